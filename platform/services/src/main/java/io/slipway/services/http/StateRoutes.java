@@ -8,6 +8,7 @@ import io.slipway.json.Json;
 import io.slipway.services.plan.ServiceState;
 import io.slipway.services.run.PlanEngine;
 import io.slipway.services.run.SchedulerCalls;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
@@ -74,9 +75,9 @@ final class StateRoutes {
                 : zone(service, ServiceJson.taskName(service.spec(), node.get().index()));
     }
 
-    private CompletionStage<TreeMap<String, String>> zonesOf(Service service) {
+    private CompletionStage<Map<String, String>> zonesOf(Service service) {
         return scheduler.tasks(service.state().app()).thenApply(tasks -> {
-            TreeMap<String, String> zones = new TreeMap<>();
+            Map<String, String> zones = new TreeMap<>();
             for (JsonNode task : tasks) {
                 if (task.hasNonNull("zone")) {
                     int index = task.path("instanceIndex").asInt();

@@ -21,6 +21,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -166,12 +167,12 @@ public final class FakeJenkins implements HttpTransport {
 
     /** A user takes a node offline, or online again. */
     public void hold(String node, boolean temporarilyOffline) {
-        nodes.get(node).temporarilyOffline = temporarilyOffline;
+        Objects.requireNonNull(nodes.get(node)).temporarilyOffline = temporarilyOffline;
     }
 
     /** A monitor of the controller takes a node offline. */
     public void offlineReason(String node, String reason) {
-        nodes.get(node).temporarilyOffline = true;
+        Objects.requireNonNull(nodes.get(node)).temporarilyOffline = true;
         nodes.get(node).offlineReason = reason;
     }
 
@@ -370,7 +371,7 @@ public final class FakeJenkins implements HttpTransport {
         }
         try {
             JsonNode json = JSON.readTree(form.getOrDefault("json", ""));
-            expect(form.get("type").equals("hudson.slaves.DumbSlave$DescriptorImpl"), "type", request);
+            expect("hudson.slaves.DumbSlave$DescriptorImpl".equals(form.get("type")), "type", request);
             expect(json.path("name").asText().equals(name), "name", request);
             expect(json.path("launcher").path("webSocket").asBoolean(), "web socket", request);
             nodes.put(
@@ -420,8 +421,9 @@ public final class FakeJenkins implements HttpTransport {
                 .filter(entry -> fits.test(item.label, withName(entry.getKey(), entry.getValue())))
                 .map(Map.Entry::getKey)
                 .toList();
-        boolean offline =
-                suitable.stream().noneMatch(name -> nodes.get(name).connected && !nodes.get(name).temporarilyOffline);
+        boolean offline = suitable.stream()
+                .map(name -> Objects.requireNonNull(nodes.get(name)))
+                .noneMatch(node -> node.connected && !node.temporarilyOffline);
         String only = suitable.size() == 1 ? suitable.get(0) : null;
         if (offline) {
             return only != null
