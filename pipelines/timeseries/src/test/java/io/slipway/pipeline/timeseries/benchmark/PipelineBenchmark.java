@@ -21,10 +21,12 @@ import java.util.stream.Stream;
  * machine's cores: 1 / (1/producer + 1/consumer + 1/store), each measured alone in the same round. Rounds alternate
  * between starting with the parts and with the whole pipeline. Each measurement starts when the servers are idle. The
  * result is the median round. At the end, rows are sent at half of its rate, and their delay is measured.
+ *
+ * <p>It measures a pipeline that has run for a while, see {@link Compilation}.
  */
 public final class PipelineBenchmark {
-    /** The number of warm-up rounds for the JIT compilers, one in each order. */
-    private static final int WARM_UP = 2;
+    /** Rounds that do not count, because the loops of the parts are not compiled yet. */
+    private static final int WARM_UP = 1;
 
     private PipelineBenchmark() {}
 
@@ -60,13 +62,16 @@ public final class PipelineBenchmark {
             throws Exception {
         System.out.printf(
                 Locale.ROOT, "%,d rows of about %d bytes%n", input.points().size(), input.bytesPerMessage());
-        System.out.printf(
-                "%8s %12s %12s %12s %12s %12s %7s%n",
-                "round", "producer", "consumer", "store", "limit", "end to end", "ratio");
         var results = new ArrayList<Round.Result>();
         // Each round writes the same rows again, to both.
         StoreAddress alone = keyspace(cassandra, "alone");
         StoreAddress together = keyspace(cassandra, "together");
+        var compilation = new Compilation();
+        Round.Pipeline unused =
+                new Round(folder, kafka, alone, together, true, "warm-up", input).pipeline(0, compilation::continues);
+        System.out.printf(
+                "%8s %12s %12s %12s %12s %12s %7s%n",
+                "round", "producer", "consumer", "store", "limit", "end to end", "ratio");
         for (int i = 0; i < WARM_UP + rounds; i++) {
             String name = "round" + i;
             boolean togetherFirst = i % 2 == 1;

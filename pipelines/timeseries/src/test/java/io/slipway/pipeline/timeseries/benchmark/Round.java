@@ -27,6 +27,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -59,6 +60,7 @@ record Round(
     private static final long SORT_BYTES = 85L << 20;
 
     private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final long LOOK_NANOS = 20_000_000;
 
     /** The throughput in rows per second. */
     record Result(double producer, double consumer, double store, double endToEnd) {
@@ -188,11 +190,19 @@ record Round(
 
     /** @param perSecond the maximum number of rows per second; 0 for no limit */
     Pipeline pipeline(int perSecond) throws Exception {
+        return pipeline(perSecond, () -> false);
+    }
+
+    /**
+     * Sends all rows through the pipeline, and again as long as {@code again} says so.
+     *
+     * @return the result of the last pass
+     */
+    Pipeline pipeline(int perSecond, BooleanSupplier again) throws Exception {
         create("together");
         Quiet.await();
         TopicAddress topics = address("together");
         var vitals = new ProgramStatus("sink", InstantSource.system());
-        var started = new AtomicLong();
         try (PointStore points = PointStore.open(together);
                 var source = new Source(
                         new Source.Plan(topics, "rows", perSecond, 0, folder, SORT_BYTES), InstantSource.system())) {
@@ -207,19 +217,29 @@ record Round(
                     "the sink has its partitions",
                     Duration.ofMinutes(1),
                     () -> ((List<?>) sink.counters().get("partitions")).size() == 4);
-            CompletableFuture<Void> sending = CompletableFuture.runAsync(() -> send(source, started));
-            long all = input.points().size();
-            long delay = 0;
-            while ((long) sink.counters().get("pointsStored") < all && !sending.isCompletedExceptionally()) {
-                delay = Math.max(delay, (long) sink.counters().get("delayMs"));
-                LockSupport.parkNanos(5_000_000);
+            Pipeline result = pass(source, sink);
+            while (again.getAsBoolean()) {
+                result = pass(source, sink);
             }
-            sending.join();
-            double rate = rate(started.get());
             sink.stop();
             thread.join();
-            return new Pipeline(rate, delay);
+            return result;
         }
+    }
+
+    private Pipeline pass(Source source, Sink sink) {
+        long all = (long) sink.counters().get("pointsStored") + input.points().size();
+        var started = new AtomicLong();
+        CompletableFuture<Void> sending = CompletableFuture.runAsync(() -> send(source, started));
+        long delay = 0;
+        for (Map<String, Object> counters = sink.counters();
+                (long) counters.get("pointsStored") < all && !sending.isCompletedExceptionally();
+                counters = sink.counters()) {
+            delay = Math.max(delay, (long) counters.get("delayMs"));
+            LockSupport.parkNanos(LOOK_NANOS);
+        }
+        sending.join();
+        return new Pipeline(rate(started.get()), delay);
     }
 
     private void send(Source source, AtomicLong started) {
