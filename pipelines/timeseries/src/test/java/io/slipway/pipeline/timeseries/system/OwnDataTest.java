@@ -128,7 +128,27 @@ class OwnDataTest {
             assertThat(exported(query, "power")).isEqualTo(ROWS);
             assertThat(exported(query, "weather")).isEqualTo(1000);
             assertThat(exported(query, "cpu.usage")).isEqualTo(1);
+            expires(pipeline, query);
         }
+    }
+
+    /** Old points are replaced by a point for each day and site, or removed; other metrics stay. */
+    private static void expires(Pipeline pipeline, ProgramProcess query) throws Exception {
+        pipeline.with("RETENTION", "power=30d/1d,weather=30d").start("SchemaProgram");
+        query.await("old points are gone", Pipeline.LONG, () -> {
+            long left = sum(Pipeline.counts(query, "power", "site"));
+            return left <= 30 * 200
+                    && Pipeline.counts(query, "weather", "place.city").isEmpty();
+        });
+        long days = exported(query, "power:count_1d") / 10;
+        assertThat(days).as("one more if midnight has passed").isBetween(70L, 71L);
+        assertThat(exported(query, "power")).isEqualTo(ROWS - days * 200);
+        assertThat(exported(query, "power:avg_1d")).isEqualTo(days * 10);
+        assertThat(exported(query, "topic")).isEqualTo(1000);
+    }
+
+    private static long sum(Map<String, Long> counts) {
+        return counts.values().stream().mapToLong(Long::longValue).sum();
     }
 
     /** Sends the lines of {@link #json}, and one that does not fit. */
