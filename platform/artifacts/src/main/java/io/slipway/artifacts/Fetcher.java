@@ -2,6 +2,7 @@ package io.slipway.artifacts;
 
 import io.slipway.artifacts.cache.ArtifactCache;
 import io.slipway.artifacts.cache.StoredFile;
+import io.slipway.artifacts.image.ImageDownload;
 import io.slipway.artifacts.maven.LockFile;
 import io.slipway.artifacts.maven.MavenRepositories;
 import io.slipway.artifacts.maven.MavenUri;
@@ -18,6 +19,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -111,6 +113,34 @@ public final class Fetcher implements AutoCloseable {
             job.meter().fileDone();
             return file;
         });
+    }
+
+    /**
+     * Brings a container image into the cache, as an archive that engines load.
+     *
+     * @throws ArtifactException NOT_FOUND, REFUSED, CHECKSUM_MISMATCH, UNREACHABLE, CANCELLED
+     */
+    public StoredFile store(ImageDownload.Order image, FetchListener listener, Cancellation cancellation) {
+        return run(
+                listener,
+                cancellation,
+                job -> new ImageDownload(image, cache, downloads, job.meter(), cancellation).run());
+    }
+
+    /**
+     * Brings a file of an imported bundle into the cache. It always comes from the masters, so the result is never a
+     * file that only a task has fetched.
+     *
+     * @param cluster says where the masters are; its items are ignored
+     * @return empty if they do not have it, or do not answer
+     */
+    public Optional<StoredFile> bundled(
+            String sha256, FetchRequest cluster, FetchListener listener, Cancellation cancellation) {
+        return run(
+                ClusterFiles.of(cluster, cache, downloads.parts()),
+                listener,
+                cancellation,
+                job -> job.cluster().find(sha256, "file " + sha256, job.meter(), cancellation));
     }
 
     /**

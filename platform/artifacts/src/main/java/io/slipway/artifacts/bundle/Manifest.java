@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.slipway.artifacts.cache.Sha256;
+import io.slipway.artifacts.image.ImageArchive;
 import io.slipway.artifacts.transfer.ArtifactException;
 import io.slipway.artifacts.transfer.ArtifactException.Code;
 import java.io.IOException;
@@ -42,7 +43,8 @@ public record Manifest(String format, int version, List<Packaged> packages, Stri
      * A file.
      *
      * @param size in bytes
-     * @param source its URL or Maven coordinates; for the file with the definitions {@code repository}
+     * @param source its URL, Maven coordinates or {@link ImageArchive#source}; for the file with the definitions
+     *     {@code repository}
      */
     public record Item(String sha256, long size, String source) {}
 
@@ -116,11 +118,13 @@ public record Manifest(String format, int version, List<Packaged> packages, Stri
         return files.stream().mapToLong(Item::size).sum();
     }
 
-    /** The SHA-256 of the files that were downloaded from a URL, by that URL. */
+    /** The SHA-256 of the files that were downloaded from a URL, and of images, by their source. */
     public Map<String, String> addresses() {
         Map<String, String> addresses = new LinkedHashMap<>();
         files.stream()
-                .filter(file -> file.source.startsWith("http:") || file.source.startsWith("https:"))
+                .filter(file -> file.source.startsWith("http:")
+                        || file.source.startsWith("https:")
+                        || ImageArchive.isSource(file.source))
                 .forEach(file -> addresses.put(file.source, file.sha256));
         return addresses;
     }

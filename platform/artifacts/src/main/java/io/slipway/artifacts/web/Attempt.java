@@ -185,10 +185,10 @@ final class Attempt {
         if (request.token() != null && uri.equals(request.uri())) {
             builder.header("Authorization", "token=" + request.token());
         }
-        proxies.ofVariables(uri).filter(proxy -> !proxy.user().isEmpty()).ifPresent(proxy -> {
-            byte[] user = (proxy.user() + ":" + proxy.password()).getBytes(StandardCharsets.UTF_8);
-            builder.header("Proxy-Authorization", "Basic " + Base64.getEncoder().encodeToString(user));
-        });
+        if (uri.equals(request.uri())) {
+            request.headers().forEach(builder::header);
+        }
+        Downloads.logInAtProxy(proxies, uri, builder);
         Validator unless = request.unless();
         if (offset > 0) {
             builder.header("Range", "bytes=" + offset + "-");

@@ -5,10 +5,16 @@ import io.slipway.artifacts.transfer.ArtifactException.Code;
 import io.slipway.artifacts.transfer.Cancellation;
 import io.slipway.artifacts.transfer.TransferMeter;
 import io.slipway.runtime.time.Clock;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,13 +59,20 @@ public final class Downloads {
      * @param unless the version that the caller already has; NONE to download in any case
      * @param hashKnown whether the caller verifies the content, so that it can be resumed without a validator
      * @param token only sent to that host, as {@code Authorization: token=}; null if none is needed
+     * @param headers only sent to that host
      */
     public record Request(
             URI uri,
             Path target,
             Validator unless,
             boolean hashKnown,
-            @Nullable String token) {
+            @Nullable String token,
+            Map<String, String> headers) {
+        /** Without further headers. */
+        public Request(URI uri, Path target, Validator unless, boolean hashKnown, @Nullable String token) {
+            this(uri, target, unless, hashKnown, token, Map.of());
+        }
+
         @Override
         public String toString() {
             return shown(uri);
@@ -99,6 +112,19 @@ public final class Downloads {
                 wait = wait.multipliedBy(2);
             }
         }
+    }
+
+    /** Sends one request whose response is small, with the same proxies and time-outs. Blocks. */
+    public HttpResponse<byte[]> ask(HttpRequest.Builder request) throws IOException, InterruptedException {
+        logInAtProxy(proxies, request.build().uri(), request);
+        return client.send(request.timeout(limits.stall()).build(), HttpResponse.BodyHandlers.ofByteArray());
+    }
+
+    static void logInAtProxy(Proxies proxies, URI uri, HttpRequest.Builder request) {
+        proxies.ofVariables(uri).filter(proxy -> !proxy.user().isEmpty()).ifPresent(proxy -> {
+            byte[] user = (proxy.user() + ":" + proxy.password()).getBytes(StandardCharsets.UTF_8);
+            request.header("Proxy-Authorization", "Basic " + Base64.getEncoder().encodeToString(user));
+        });
     }
 
     private static ArtifactException unreachable(URI uri, int attempts, TemporaryFailure last) {

@@ -1,0 +1,151 @@
+package io.slipway.artifacts.image;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.slipway.artifacts.cache.Sha256;
+import io.slipway.artifacts.transfer.ArtifactException;
+import io.slipway.artifacts.transfer.ArtifactException.Code;
+import io.slipway.artifacts.transfer.Cancellation;
+import io.slipway.artifacts.web.Downloads;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The repository of an image in its registry. Blocks; used by one thread.
+ *
+ * @see <a href="https://distribution.github.io/distribution/spec/api/">the registry API</a>
+ */
+final class Repository {
+    static final JsonMapper JSON = new JsonMapper();
+    private static final Pattern PARAMETER = Pattern.compile("(\\w+)=\"([^\"]*)\"");
+    private static final Pattern LOOPBACK = Pattern.compile("(localhost|127(\\.[0-9]+){3}|\\[::1])(:[0-9]+)?");
+    private static final String MANIFESTS = String.join(
+            ", ",
+            "application/vnd.oci.image.index.v1+json",
+            "application/vnd.oci.image.manifest.v1+json",
+            "application/vnd.docker.distribution.manifest.list.v2+json",
+            "application/vnd.docker.distribution.manifest.v2+json");
+
+    private final ImageName image;
+    private final @Nullable RegistryLogin login;
+    private final Downloads downloads;
+    private String scheme = "https";
+    private String challenge = "";
+
+    Repository(ImageName image, @Nullable RegistryLogin login, Downloads downloads) {
+        this.image = image;
+        this.login = login;
+        this.downloads = downloads;
+    }
+
+    /** @param version a tag or a digest, which is then checked */
+    JsonNode manifest(String version) {
+        HttpResponse<byte[]> response = getManifest(version);
+        if (response.statusCode() == 401 && challenge.isEmpty()) {
+            challenge = response.headers().firstValue("WWW-Authenticate").orElse("");
+            response = getManifest(version);
+        }
+        JsonNode manifest = json(response);
+        if (version.contains(":") && !version.equals("sha256:" + Sha256.of(response.body()))) {
+            throw failure(Code.CHECKSUM_MISMATCH, "its manifest does not have the digest " + version);
+        }
+        return manifest;
+    }
+
+    /** Like engines, it only does without TLS for a registry on this machine. */
+    private HttpResponse<byte[]> getManifest(String version) {
+        HttpRequest.Builder request =
+                HttpRequest.newBuilder(uri("manifests/" + version)).header("Accept", MANIFESTS);
+        authorization().forEach(request::header);
+        try {
+            return send(request);
+        } catch (ArtifactException e) {
+            if (e.code() != Code.UNREACHABLE
+                    || scheme.equals("http")
+                    || !LOOPBACK.matcher(image.registry()).matches()) {
+                throw e;
+            }
+            scheme = "http";
+            return getManifest(version);
+        }
+    }
+
+    URI uri(String path) {
+        String host = image.registry().equals(ImageName.DOCKER_HUB) ? "registry-1.docker.io" : image.registry();
+        return URI.create(scheme + "://" + host + "/v2/" + image.repository() + "/" + path);
+    }
+
+    /** The headers for a request that follows at once: tokens are only valid for minutes. */
+    Map<String, String> authorization() {
+        if (!challenge.toLowerCase(Locale.ROOT).startsWith("bearer")) {
+            return login == null || challenge.isEmpty() ? Map.of() : Map.of("Authorization", login.basic());
+        }
+        Map<String, String> parameters = new HashMap<>();
+        for (Matcher found = PARAMETER.matcher(challenge); found.find(); ) {
+            parameters.put(found.group(1), found.group(2));
+        }
+        String realm = parameters.getOrDefault("realm", "");
+        if (!realm.matches("(https|" + scheme + ")://[\\w.:\\[\\]-]+[\\w./?=&%~:-]*")) {
+            throw failure(Code.REFUSED, "the registry asks for a login at the unsafe address '" + realm + "'");
+        }
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(realm + (realm.contains("?") ? "&" : "?")
+                + "service=" + URLEncoder.encode(parameters.getOrDefault("service", ""), StandardCharsets.UTF_8)
+                + "&scope=repository:" + image.repository() + ":pull"));
+        if (login != null) {
+            request.header("Authorization", login.basic());
+        }
+        JsonNode answer = json(send(request));
+        return Map.of(
+                "Authorization",
+                "Bearer "
+                        + answer.path("token")
+                                .asText(answer.path("access_token").asText()));
+    }
+
+    private HttpResponse<byte[]> send(HttpRequest.Builder request) {
+        try {
+            return downloads.ask(request);
+        } catch (IOException e) {
+            throw failure(Code.UNREACHABLE, image.registry() + " does not answer (" + e + ")");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw Cancellation.stopped();
+        }
+    }
+
+    private JsonNode json(HttpResponse<byte[]> response) {
+        JsonNode json;
+        try {
+            json = JSON.readTree(response.body());
+        } catch (IOException e) {
+            json = JSON.missingNode();
+        }
+        int status = response.statusCode();
+        if (status == 200 && json.isObject()) {
+            return json;
+        }
+        String said = "the registry answers " + status + " "
+                + json.at("/errors/0/message").asText("without a reason");
+        if (status == 401 || status == 403) {
+            throw failure(
+                    Code.REFUSED,
+                    said + "; check the name, and " + (login == null ? "give a login for " : "the login for ")
+                            + image.registry());
+        }
+        throw failure(status == 404 ? Code.NOT_FOUND : Code.REFUSED, said);
+    }
+
+    ArtifactException failure(Code code, String why) {
+        return new ArtifactException(code, "cannot download the image " + image + ": " + why);
+    }
+}
