@@ -15,6 +15,7 @@
         <slipway.skip.browser>false</slipway.skip.browser>
         <slipway.skip.network>false</slipway.skip.network>
         <slipway.skip.containers>false</slipway.skip.containers>
+        <slipway.skip.images>false</slipway.skip.images>
     </properties>
 
     <dependencies>
@@ -100,6 +101,7 @@
                         <slipway.skip.browser>${slipway.skip.browser}</slipway.skip.browser>
                         <slipway.skip.network>${slipway.skip.network}</slipway.skip.network>
                         <slipway.skip.containers>${slipway.skip.containers}</slipway.skip.containers>
+                        <slipway.skip.images>${slipway.skip.images}</slipway.skip.images>
                     </systemPropertyVariables>
                 </configuration>
                 <executions>
@@ -140,6 +142,7 @@
                         </goals>
                         <configuration>
                             <skipTests>${slipway.skip.services}</skipTests>
+                            <forkedProcessTimeoutInSeconds>3600</forkedProcessTimeoutInSeconds>
                             <includes>
                                 <include>**/PipelineSystemTest.java</include>
                                 <include>**/CassandraLoadSystemTest.java</include>

@@ -3,10 +3,6 @@ package io.slipway.agent;
 import io.slipway.agent.check.NetworkProber;
 import io.slipway.agent.checkpoint.Checkpoints;
 import io.slipway.agent.cleanup.DiskCleanup;
-import io.slipway.agent.container.ContainerKind;
-import io.slipway.agent.container.Containerizers;
-import io.slipway.agent.container.process.ProcessContainerizer;
-import io.slipway.agent.container.process.ProcessSettings;
 import io.slipway.agent.fetch.TaskFetcher;
 import io.slipway.agent.http.AgentApi;
 import io.slipway.agent.http.AgentSnapshots;
@@ -141,17 +137,18 @@ public final class Agent {
             boolean rebooted = boot.isAfter(checkpoints.boot());
             Jdks jdks = JdkSearch.ofThisMachine().find();
             Resources resources = config.resources() == null ? DetectedResources.of(config.work()) : config.resources();
+            ContainerSetup containers = ContainerSetup.of(config, checkpoints.folder(), environment);
             AgentInfo info = new AgentInfo(
                     known.orElse(null),
                     config.hostname(),
                     config.port(),
                     resources,
-                    jdks.describe(config.attributes()),
+                    containers.describe(jdks.describe(config.attributes())),
                     config.version());
             TaskServices services = new TaskServices(
                     loop,
                     threads.retrying(loop),
-                    containerizers(config, work, loop, threads),
+                    containers.open(work.name(), loop, threads.executor()),
                     fetcher,
                     checkpoints,
                     new Sandboxes(config.work()),
@@ -180,22 +177,6 @@ public final class Agent {
             work.close();
             throw new AgentException("cannot start an agent in " + config.work() + ": " + e.getMessage(), e);
         }
-    }
-
-    /** The kinds of containers that this agent supports. */
-    private static Containerizers containerizers(
-            AgentConfig config, WorkFolder work, EventLoop loop, WorkerThreads threads) throws IOException {
-        AgentConfig.Containment containment = config.containers();
-        ProcessSettings settings = new ProcessSettings(
-                config.work(),
-                work.name(),
-                containment.controlGroups(),
-                containment.capCpu(),
-                containment.maxProcesses(),
-                containment.logBytes(),
-                containment.logFiles());
-        return new Containerizers(
-                Map.of(ContainerKind.PROCESS, new ProcessContainerizer(settings, loop, threads.executor())));
     }
 
     /**

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param containers how tasks are isolated
  * @param sandboxMaxAge sandboxes of ended tasks are deleted after this time
  * @param sandboxMaxNumber how many sandboxes of ended tasks are kept
+ * @param docker how tasks with images are run
  */
 public record AgentConfig(
         Path work,
@@ -31,7 +32,8 @@ public record AgentConfig(
         @Nullable Path log,
         Containment containers,
         Duration sandboxMaxAge,
-        int sandboxMaxNumber) {
+        int sandboxMaxNumber,
+        Docker docker) {
     /** A week, as in Mesos ({@code --gc_delay}). */
     public static final Duration DEFAULT_SANDBOX_MAX_AGE = Duration.ofDays(7);
 
@@ -52,6 +54,26 @@ public record AgentConfig(
         public static final Containment DEFAULT = new Containment(true, false, 10_000, 10 << 20, 5);
     }
 
+    /**
+     * How tasks with images are run.
+     *
+     * @param enabled whether they are, if there is an engine
+     * @param socket of the engine; null to find it
+     * @param logins a Docker configuration with the logins that all tasks use; null for none
+     * @param pullStall a pull fails when it has made no progress for so long
+     */
+    public record Docker(
+            boolean enabled,
+            @Nullable Path socket,
+            @Nullable Path logins,
+            Duration pullStall) {
+        /** With the engine that the machine has; pulls may stall for 5 minutes. */
+        public static final Docker DEFAULT = new Docker(true, null, null, Duration.ofMinutes(5));
+
+        /** Only processes are run. */
+        public static final Docker NONE = new Docker(false, null, null, DEFAULT.pullStall());
+    }
+
     /** Reports all problems at once. @throws io.slipway.runtime.config.ConfigException when there is one */
     public AgentConfig {
         work = work.toAbsolutePath().normalize();
@@ -70,7 +92,7 @@ public record AgentConfig(
         problems.throwIfAny();
     }
 
-    /** A configuration with defaults for everything else. */
+    /** A configuration without images, and with defaults for everything else. */
     public static AgentConfig of(Path work, String hostname, int port, String version) {
         return new AgentConfig(
                 work,
@@ -82,6 +104,7 @@ public record AgentConfig(
                 null,
                 Containment.DEFAULT,
                 DEFAULT_SANDBOX_MAX_AGE,
-                DEFAULT_SANDBOX_MAX_NUMBER);
+                DEFAULT_SANDBOX_MAX_NUMBER,
+                Docker.NONE);
     }
 }

@@ -33,7 +33,8 @@ class AgentConfigTest {
                         null,
                         new AgentConfig.Containment(true, false, 0, 10, -1),
                         Duration.ofDays(-1),
-                        -1))
+                        -1,
+                        AgentConfig.Docker.NONE))
                 .isInstanceOfSatisfying(
                         ConfigException.class, e -> assertThat(e.problems()).hasSize(7));
     }

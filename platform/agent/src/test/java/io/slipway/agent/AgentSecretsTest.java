@@ -63,7 +63,8 @@ class AgentSecretsTest {
                 null,
                 AgentConfig.Containment.DEFAULT,
                 Duration.ofDays(7),
-                10);
+                10,
+                AgentConfig.Docker.NONE);
         agent = Agent.start(
                 config,
                 new ComponentContext(loop, Ids.secure(), new Metrics()),

@@ -68,7 +68,8 @@ class AgentTest {
                 null,
                 AgentConfig.Containment.DEFAULT,
                 Duration.ofDays(7),
-                10);
+                10,
+                AgentConfig.Docker.NONE);
         agent = Agent.start(
                 config,
                 new ComponentContext(

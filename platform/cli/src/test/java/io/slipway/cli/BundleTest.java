@@ -151,8 +151,8 @@ class BundleTest {
         edit("resource.json", "{ }", "{ \"a\": \"mvn:a:b:1\" }");
         assertThat(create("hello").err()).contains("are not locked (mvn:a:b:1)");
         edit("resource.json", "{ \"a\": \"mvn:a:b:1\" }", "{ }");
-        edit("marathon.json.mustache", "\"cmd\"", "\"container\": {\"docker\": {\"image\": \"nginx:1\"}}, \"cmd\"");
-        assertThat(create("hello").err()).contains("needs the container image nginx:1");
+        edit("marathon.json.mustache", "\"cmd\"", "\"container\": {\"docker\": {\"image\": \"Nginx:1\"}}, \"cmd\"");
+        assertThat(create("hello").err()).contains("'Nginx:1' is not the name of an image");
         assertThat(bundle).doesNotExist();
     }
 }

@@ -157,7 +157,12 @@ final class AppReader {
     }
 
     private static UpgradeStrategy upgradeStrategy(JsonFields fields) {
-        return new UpgradeStrategy(part(fields, "minimumHealthCapacity"), part(fields, "maximumOverCapacity"));
+        // Marathon 1.5 wants both, but examples of DC/OS and earlier specs have only the first.
+        return new UpgradeStrategy(
+                part(fields, "minimumHealthCapacity"),
+                fields.has("maximumOverCapacity")
+                        ? part(fields, "maximumOverCapacity")
+                        : UpgradeStrategy.DEFAULT.maximumOverCapacity());
     }
 
     private static double part(JsonFields fields, String name) {

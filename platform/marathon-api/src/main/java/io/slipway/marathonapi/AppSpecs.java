@@ -94,18 +94,23 @@ public final class AppSpecs {
         if (resident && !json.has("residency")) {
             json.putObject("residency");
         }
-        if (!json.has("upgradeStrategy")) {
-            UpgradeStrategy strategy =
-                    resident || hasExternalVolume(json) ? UpgradeStrategy.RESIDENT : UpgradeStrategy.DEFAULT;
-            if (isSingleInstance(json)) {
-                strategy = new UpgradeStrategy(0, 0);
-            }
-            json.putObject("upgradeStrategy")
-                    .put("minimumHealthCapacity", strategy.minimumHealthCapacity())
-                    .put("maximumOverCapacity", strategy.maximumOverCapacity());
-        }
+        addUpgradeStrategy(json, resident);
         if (!json.has("unreachableStrategy") && resident) {
             json.put("unreachableStrategy", "disabled");
+        }
+    }
+
+    private static void addUpgradeStrategy(ObjectNode json, boolean resident) {
+        UpgradeStrategy usual =
+                resident || hasExternalVolume(json) ? UpgradeStrategy.RESIDENT : UpgradeStrategy.DEFAULT;
+        if (isSingleInstance(json)) {
+            usual = new UpgradeStrategy(0, 0);
+        }
+        if (!json.has("upgradeStrategy")) {
+            json.putObject("upgradeStrategy").put("minimumHealthCapacity", usual.minimumHealthCapacity());
+        }
+        if (json.get("upgradeStrategy") instanceof ObjectNode strategy && !strategy.has("maximumOverCapacity")) {
+            strategy.put("maximumOverCapacity", usual.maximumOverCapacity());
         }
     }
 

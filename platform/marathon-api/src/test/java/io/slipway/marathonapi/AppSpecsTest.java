@@ -48,6 +48,16 @@ class AppSpecsTest {
     }
 
     @Test
+    void aMissingOverCapacityTakesTheDefaultOfItsKindOfApp() {
+        String app = "{" + BASE + ",'upgradeStrategy':{'minimumHealthCapacity':0.9}";
+        assertThat(create(app + "}").upgradeStrategy()).isEqualTo(new UpgradeStrategy(0.9, 1));
+        assertThat(create(app + ",'container':{'type':'MESOS','volumes':[{'containerPath':'data','mode':'RW',"
+                                + "'persistent':{'size':10}}]}}")
+                        .upgradeStrategy())
+                .isEqualTo(new UpgradeStrategy(0.9, 0));
+    }
+
+    @Test
     void givesContainerNetworksAContainerAndAPort() {
         AppDefinition app = create("{" + BASE + ",'networks':[{'mode':'container/bridge'}]}");
         assertThat(app.container().type()).isEqualTo(Container.Type.MESOS);

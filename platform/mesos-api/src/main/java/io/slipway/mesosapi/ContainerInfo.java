@@ -29,6 +29,12 @@ public record ContainerInfo(
         List<PortMapping> portMappings,
         List<Mount> mounts,
         @Nullable String hostname) {
+    /**
+     * The secret variable with the Docker configuration that has the login for the image's registry. The container does
+     * not get it.
+     */
+    public static final String PULL_CONFIG_VARIABLE = "SLIPWAY_PULL_CONFIG";
+
     /** The type of a container. */
     public enum Type {
         DOCKER,

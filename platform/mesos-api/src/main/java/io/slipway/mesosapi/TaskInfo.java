@@ -52,6 +52,9 @@ public record TaskInfo(
     /** The agent attribute (a set) with the major versions of the agent's JDKs. */
     public static final String JDK_ATTRIBUTE = "jdk";
 
+    /** The agent attribute that is {@code docker} if the agent runs container images, else {@code none} or missing. */
+    public static final String ENGINE_ATTRIBUTE = "container-engine";
+
     /** Copies the collections. */
     public TaskInfo {
         volumes = List.copyOf(volumes);

@@ -86,6 +86,20 @@ public final class AgentKeys {
     public static final Setting<Integer> MAX_PROCESSES = Setting.number(
                     "max-processes", 1, 4_000_000, "Maximum number of processes and threads of a task.")
             .or("10000");
+    public static final Setting<String> DOCKER = Setting.of(
+                    "docker",
+                    "auto, none, or the path of a socket such as /var/run/docker.sock",
+                    AgentKeys::engine,
+                    "The socket of the Docker or Podman engine that runs container images. `auto` finds it, `none` runs"
+                            + " only processes.")
+            .or("auto");
+    public static final Setting<Optional<Path>> DOCKER_CONFIG = CommonKeys.file(
+            "docker-config",
+            "a file",
+            "File with the logins for registries that all tasks use, as `docker login` writes it.");
+    public static final Setting<Duration> PULL_STALL = Setting.duration(
+                    "pull-stall", "Time without progress after which the pull of an image fails.")
+            .or("5m");
     public static final Setting<Boolean> STOP_TASKS = Setting.flag(
                     "stop-tasks", "Whether stopping the agent also stops its tasks.")
             .or("false");
@@ -114,6 +128,9 @@ public final class AgentKeys {
             CONTROL_GROUPS,
             CAP_CPU,
             MAX_PROCESSES,
+            DOCKER,
+            DOCKER_CONFIG,
+            PULL_STALL,
             STOP_TASKS,
             CommonKeys.MAX_REQUESTS,
             CommonKeys.MAX_REQUEST_MEMORY,
@@ -121,4 +138,13 @@ public final class AgentKeys {
             CommonKeys.LOG_LEVEL);
 
     private AgentKeys() {}
+
+    /** Also accepts the form of {@code DOCKER_HOST}. */
+    private static String engine(String text) {
+        String socket = text.replaceFirst("^unix://", "");
+        if (!socket.matches("auto|none|/.+")) {
+            throw new IllegalArgumentException("engines at network addresses cannot mount this machine's sandboxes");
+        }
+        return socket;
+    }
 }

@@ -4,16 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.runtime.files.FileTree;
+import io.slipway.testing.DockerEngine;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -31,8 +34,7 @@ class AirGapSystemTest {
     private MasterFleet fleet;
     private Path bundle;
 
-    @BeforeEach
-    void prepare() throws IOException {
+    private void createBundle() {
         Path packages = folder.resolve("packages");
         local(
                 "package",
@@ -55,6 +57,10 @@ class AirGapSystemTest {
                 packages.toString(),
                 "-o",
                 bundle.toString());
+    }
+
+    @BeforeEach
+    void start() throws IOException {
         network = new HostNetwork(Files.createDirectory(folder.resolve("hosts")));
         fleet = new MasterFleet(folder, network, 1, Map.of());
         fleet.start();
@@ -89,7 +95,77 @@ class AirGapSystemTest {
     }
 
     @Test
+    @DisabledIfSystemProperty(named = "slipway.skip.images", matches = "true", disabledReason = "no engine or registry")
+    void runsTheImagesOfABundle() throws IOException {
+        Path images = bundleOfImages();
+        Path spec = Files.writeString(
+                folder.resolve("early.json"),
+                "{\"id\":\"early\",\"container\":{\"docker\":{\"image\":\"web\"}},\"mem\":32}");
+        cli("app", "add", spec.toString());
+        Slipway.await(
+                "the reason",
+                SOON,
+                () -> fleet.cli("app", "status", "early").out().contains("has no container engine") ? true : null);
+        fleet.frontDoor(fleet.awaitLeader()).send("DELETE", "/v2/apps/early?force=true", "");
+
+        try (DockerEngine engine = DockerEngine.inNetworkOf(network.host("a1").pid())) {
+            engine.start();
+            fleet.agent("a1").kill();
+            fleet.agent("a1").with("DOCKER_HOST", "unix://" + engine.socket()).start();
+            cli("bundle", "import", images.toString());
+            for (String name : List.of("by-tag", "by-digest")) {
+                cli("package", "install", name, "--wait", "--timeout", "2m");
+                JsonNode task =
+                        fleet.frontDoor(fleet.awaitLeader()).running(name).get(0);
+                String url = "http://" + network.address("a1") + ":" + task.at("/ports/0");
+                assertThat(Slipway.at(url).get("/").body()).isEqualTo("in the image\n");
+            }
+        }
+    }
+
+    /** Creates it on a host with a private registry, which is gone afterwards. */
+    private Path bundleOfImages() throws IOException {
+        Path packages = folder.resolve("with-images");
+        Path images = folder.resolve("images.bundle");
+        try (Host outside = new Host("outside", folder)) {
+            outside.boot();
+            outside.run("ip", "link", "set", "lo", "up");
+            TestImages.registry(outside, folder, 5001, true);
+            try (DockerEngine engine = DockerEngine.inNetworkOf(outside.pid())) {
+                engine.start();
+                TestImages.build(engine);
+                String digest = TestImages.push(engine, "127.0.0.1:5001/web:1");
+                writePackage(packages, "by-tag", "127.0.0.1:5001/web:1");
+                writePackage(packages, "by-digest", "127.0.0.1:5001/web@" + digest);
+            }
+            Path login = Files.writeString(folder.resolve("login.json"), TestImages.LOGIN.formatted("127.0.0.1:5001"));
+            String cpu = System.getProperty("os.arch").replace("aarch64", "arm64");
+            outside.run(
+                    Slipway.LAUNCHER.toString(),
+                    "bundle",
+                    "create",
+                    "--packages=by-tag,by-digest",
+                    "--repository=" + packages,
+                    "--platform=linux/" + cpu,
+                    "--docker-config=" + login,
+                    "--cache=" + folder.resolve("cache"),
+                    "--output=" + images);
+        }
+        return images;
+    }
+
+    private static void writePackage(Path packages, String name, String image) throws IOException {
+        local("package", "new", name, "--folder", packages.toString());
+        Files.writeString(packages.resolve("B/" + name + "/0/marathon.json.mustache"), """
+            {"id": "{{service.name}}", "cpus": 0.1, "mem": 32, "networks": [{"mode": "container/bridge"}],
+             "container": {"docker": {"image": "%s", "forcePullImage": true}, "portMappings": [{"containerPort": 80}]},
+             "healthChecks": [{"protocol": "HTTP", "intervalSeconds": 2, "timeoutSeconds": 1}]}
+            """.formatted(image));
+    }
+
+    @Test
     void installsFromABundleAlsoAfterAFailover() throws IOException {
+        createBundle();
         Path damaged = Files.copy(bundle, folder.resolve("cut.bundle"));
         try (FileChannel channel = FileChannel.open(damaged, StandardOpenOption.WRITE)) {
             channel.truncate(Files.size(damaged) / 2);

@@ -116,6 +116,11 @@ final class HostNetwork implements AutoCloseable, MasterFleet.Site {
         return usual; // a host has all its ports to itself
     }
 
+    /** The address at which hosts reach the test. */
+    String ownAddress() {
+        return prefix + 254;
+    }
+
     /** Drops all packets from {@code from} to {@code to}. */
     void drop(String from, String to) {
         rule(to, "ip saddr " + address(from) + " drop");

@@ -4,6 +4,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -29,14 +30,20 @@ public final class DockerEngine implements AutoCloseable {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final AtomicInteger NUMBERS = new AtomicInteger();
 
-    private final boolean network;
+    private final List<String> enter;
+    private final List<String> options;
     private final Path folder;
     private final String controlGroup;
     private @Nullable Process first;
     private long pid;
 
-    private DockerEngine(boolean network) {
-        this.network = network;
+    /**
+     * @param enter the beginning of the command that creates its namespaces
+     * @param options of the daemon
+     */
+    private DockerEngine(List<String> enter, List<String> options) {
+        this.enter = enter;
+        this.options = options;
         folder = Path.of(
                 System.getProperty("java.io.tmpdir"),
                 NAME + ProcessHandle.current().pid() + "-" + NUMBERS.incrementAndGet());
@@ -51,12 +58,25 @@ public final class DockerEngine implements AutoCloseable {
 
     /** One whose containers are hosts of a network apart. */
     public static DockerEngine withNetwork() {
-        return new DockerEngine(true);
+        return new DockerEngine(List.of("unshare", "--net"), List.of("--bridge", "none"));
     }
 
     /** One whose containers have this machine's network, or none. */
     public static DockerEngine onThisNetwork() {
-        return new DockerEngine(false);
+        return new DockerEngine(
+                List.of("unshare"), List.of("--bridge", "none", "--iptables=false", "--ip6tables=false"));
+    }
+
+    /** One with the usual bridge, in a network that the test has created for this process. */
+    public static DockerEngine inNetworkOf(long pid, String... options) {
+        List<String> all = new ArrayList<>(List.of("--bip", "172.29.0.1/24"));
+        all.addAll(List.of(options));
+        return new DockerEngine(List.of("nsenter", "-t", String.valueOf(pid), "--net", "unshare"), all);
+    }
+
+    /** The socket of its API. */
+    public Path socket() {
+        return folder.resolve("docker.sock");
     }
 
     /** Short, and unique on this machine. */
@@ -76,17 +96,12 @@ public final class DockerEngine implements AutoCloseable {
 
     /** Starts it and waits until it answers. */
     public void start() {
-        List<String> command = new ArrayList<>(
-                List.of("unshare", "--mount", "--pid", "--fork", "--kill-child", "--propagation", "private"));
-        if (network) {
-            command.add("--net");
-        }
+        List<String> command = new ArrayList<>(enter);
+        command.addAll(List.of("--mount", "--pid", "--fork", "--kill-child", "--propagation", "private"));
         Process started;
         try {
             command.addAll(List.of("--mount-proc", "sh", script().toString(), folder.toString(), "/" + controlGroup));
-            if (!network) {
-                command.addAll(List.of("--iptables=false", "--ip6tables=false"));
-            }
+            command.addAll(options);
             started = new ProcessBuilder(command)
                     .redirectError(folder.resolve("engine.err").toFile())
                     .start();
@@ -100,6 +115,33 @@ public final class DockerEngine implements AutoCloseable {
             throw new UncheckedIOException(e);
         }
         pid = started.children().findFirst().orElseThrow().pid();
+        awaitAnswer(started);
+    }
+
+    /** Stops the daemon alone, and waits until it no longer answers. */
+    public void stopDaemon() {
+        tell("stop");
+        Commands.await(
+                "the Docker engine to stop", SOON, () -> attempt("version").exitCode() == 0 ? null : true);
+    }
+
+    /** Starts the daemon again and waits until it answers. */
+    public void startDaemon() {
+        tell("start");
+        awaitAnswer(Objects.requireNonNull(first));
+    }
+
+    private void tell(String line) {
+        try {
+            OutputStream in = Objects.requireNonNull(first).getOutputStream();
+            in.write((line + "\n").getBytes(StandardCharsets.UTF_8));
+            in.flush();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void awaitAnswer(Process started) {
         Commands.await("the Docker engine to answer", SOON, () -> {
             if (attempt("version").exitCode() == 0) {
                 return true;
@@ -129,7 +171,7 @@ public final class DockerEngine implements AutoCloseable {
 
     /** A command of the docker client. */
     public List<String> command(String... arguments) {
-        List<String> all = new ArrayList<>(List.of("docker", "-H", "unix://" + folder.resolve("docker.sock")));
+        List<String> all = new ArrayList<>(List.of("docker", "-H", "unix://" + socket()));
         all.addAll(List.of(arguments));
         return all;
     }

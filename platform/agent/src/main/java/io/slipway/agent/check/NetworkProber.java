@@ -85,7 +85,8 @@ public final class NetworkProber {
      * @param host the task's address, for probes without one
      */
     public Prober of(String host, Container container) {
-        return (probe, timeout) -> {
+        return (given, timeout) -> {
+            HealthCheck.Probe probe = direct(given, container);
             if (probe instanceof HealthCheck.Http http) {
                 String other = http.host();
                 return other != null
@@ -100,6 +101,11 @@ public final class NetworkProber {
                                         () -> http(http, LOOPBACK, false, timeout)));
             }
             if (probe instanceof HealthCheck.Tcp tcp) {
+                Optional<InetSocketAddress> own = container.direct(tcp.port());
+                if (own.isPresent()) {
+                    return tcp(own.get().getHostString(), own.get().getPort(), timeout)
+                            .thenApply(Try::answer);
+                }
                 return reaching(
                         host,
                         found -> orLoopback(tcp(found, tcp.port(), timeout), () -> tcp(LOOPBACK, tcp.port(), timeout)));
@@ -130,6 +136,23 @@ public final class NetworkProber {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
         return cause instanceof ConnectException;
+    }
+
+    /** An HTTP probe goes to the container's own address, if it has one. */
+    private static HealthCheck.Probe direct(HealthCheck.Probe probe, Container container) {
+        if (!(probe instanceof HealthCheck.Http http) || http.host() != null) {
+            return probe;
+        }
+        return container
+                .direct(http.port())
+                .map(own -> new HealthCheck.Http(
+                        http.scheme(),
+                        own.getHostString(),
+                        own.getPort(),
+                        http.path(),
+                        http.ignoreInformational(),
+                        http.followRedirects()))
+                .orElse(http);
     }
 
     /** A name that cannot be resolved is a problem of the machine and says nothing about the task. */

@@ -111,6 +111,11 @@ public final class Checkpoints {
         Files.deleteIfExists(meta.resolve(AGENT));
     }
 
+    /** The folder of all checkpoints. Only the agent has access to it. */
+    public Path folder() {
+        return meta;
+    }
+
     /** The machine's boot id when the agent last ran; empty before the first start, or when the file is damaged. */
     public Optional<String> boot() throws IOException {
         try {

@@ -1,8 +1,10 @@
 package io.slipway.agent.container;
 
 import io.slipway.mesosapi.ContainerId;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** One running or ended container. Thread-safe; no method blocks; futures complete on any thread. */
@@ -30,6 +32,16 @@ public interface Container {
      * {@code timeout}.
      */
     CompletableFuture<CommandOutcome> execute(String command, Duration timeout);
+
+    /**
+     * Where this machine reaches one of its ports without a forwarder, which would accept connections in its place.
+     * Empty on the machine's own network.
+     *
+     * @param port a host port that is mapped to it, or one of its own
+     */
+    default Optional<InetSocketAddress> direct(int port) {
+        return Optional.empty();
+    }
 
     /** When it was started. */
     Instant started();

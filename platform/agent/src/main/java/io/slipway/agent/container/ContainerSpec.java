@@ -17,12 +17,13 @@ import org.jspecify.annotations.Nullable;
  *     has access to it
  * @param sandbox an existing folder; the task's working folder, with its {@code stdout} and {@code stderr}
  * @param folders more folders that the task's user must own, such as persistent volumes
- * @param command the program and its arguments, at least the program
+ * @param command the program and its arguments, at least the program; with an image the arguments of its entry point
  * @param environment all variables of the task
  * @param user the user it runs as; null for the agent's own
  * @param limits its resource limits
  * @param secrets the names of the variables whose values must never be written to disk. They may be missing from {@code
  *     environment} when an earlier agent process launched the container
+ * @param image null for a process
  */
 public record ContainerSpec(
         ContainerId id,
@@ -33,14 +34,15 @@ public record ContainerSpec(
         Map<String, String> environment,
         @Nullable String user,
         ContainerLimits limits,
-        Set<String> secrets) {
+        Set<String> secrets,
+        @Nullable ImageSpec image) {
     /**
      * Copies the collections.
      *
      * @throws IllegalArgumentException without a program
      */
     public ContainerSpec {
-        if (command.isEmpty()) {
+        if (command.isEmpty() && image == null) {
             throw new IllegalArgumentException("container " + id + ": no program to run");
         }
         folders = List.copyOf(folders);
@@ -49,7 +51,7 @@ public record ContainerSpec(
         secrets = Set.copyOf(secrets);
     }
 
-    /** A container without secrets. */
+    /** A process without secrets. */
     public ContainerSpec(
             ContainerId id,
             Path records,
@@ -59,14 +61,14 @@ public record ContainerSpec(
             Map<String, String> environment,
             @Nullable String user,
             ContainerLimits limits) {
-        this(id, records, sandbox, folders, command, environment, user, limits, Set.of());
+        this(id, records, sandbox, folders, command, environment, user, limits, Set.of(), null);
     }
 
     /** The same with more variables. */
     public ContainerSpec withVariables(Map<String, String> more) {
         Map<String, String> all = new LinkedHashMap<>(environment);
         all.putAll(more);
-        return new ContainerSpec(id, records, sandbox, folders, command, all, user, limits, secrets);
+        return new ContainerSpec(id, records, sandbox, folders, command, all, user, limits, secrets, image);
     }
 
     @Override

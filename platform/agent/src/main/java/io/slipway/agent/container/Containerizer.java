@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +14,16 @@ import org.jspecify.annotations.Nullable;
  * outlive the agent. Thread-safe. Methods do not block unless they say so; futures complete on any thread.
  */
 public interface Containerizer extends AutoCloseable {
+    /**
+     * Gets the image of a container before it is launched, if it has one. The future fails with a {@link
+     * LaunchException}; cancel it to stop.
+     *
+     * @param progress gets the progress, for people, on a thread that may block
+     */
+    default CompletableFuture<Void> provideImage(ContainerSpec spec, ImageSource source, Consumer<String> progress) {
+        return CompletableFuture.completedFuture(null);
+    }
+
     /**
      * Starts a container. The future completes when its program is about to run, and fails with a {@link
      * LaunchException}; then nothing of the container is left.

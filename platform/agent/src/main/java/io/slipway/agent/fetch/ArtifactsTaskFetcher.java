@@ -3,14 +3,18 @@ package io.slipway.agent.fetch;
 import io.slipway.agent.container.DiskFull;
 import io.slipway.agent.container.LaunchException;
 import io.slipway.artifacts.FetchItem;
+import io.slipway.artifacts.FetchListener;
 import io.slipway.artifacts.FetchRequest;
 import io.slipway.artifacts.Fetcher;
+import io.slipway.artifacts.cache.StoredFile;
 import io.slipway.artifacts.transfer.ArtifactException;
 import io.slipway.artifacts.transfer.Cancellation;
 import io.slipway.artifacts.transfer.FetchProgress;
 import io.slipway.mesosapi.CommandInfo;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -47,6 +51,14 @@ public final class ArtifactsTaskFetcher implements TaskFetcher {
                     "too many tasks are waiting for their files on this agent; try again", false, e));
         }
         return running;
+    }
+
+    @Override
+    public Optional<Path> bundled(String sha256, Order order, Consumer<String> progress) {
+        FetchRequest cluster = new FetchRequest(List.of(), order.sandbox(), order.locks(), order.token());
+        FetchListener listener = step -> progress.accept(
+                String.format(Locale.ROOT, "getting the image from the masters: %.1f MB", step.bytesDone() / MEGA));
+        return fetcher.bundled(sha256, cluster, listener, new Cancellation()).map(StoredFile::path);
     }
 
     @Override

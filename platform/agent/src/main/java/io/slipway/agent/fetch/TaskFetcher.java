@@ -4,13 +4,14 @@ import io.slipway.mesosapi.CommandInfo;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Fetches the files of tasks into their sandboxes. Thread-safe; only {@link #prune} blocks. */
+/** Fetches the files of tasks into their sandboxes. Thread-safe; only {@link #bundled} and {@link #prune} block. */
 public interface TaskFetcher {
     /**
      * Starts a fetch.
@@ -18,6 +19,16 @@ public interface TaskFetcher {
      * @param progress gets the progress, for people, several times a second, on a thread that may block
      */
     Fetching start(Order order, Consumer<String> progress);
+
+    /**
+     * Gets a file of an imported bundle from the masters. Blocks until it is done or interrupted.
+     *
+     * @param order says where the masters are
+     * @return empty if they do not have it
+     */
+    default Optional<Path> bundled(String sha256, Order order, Consumer<String> progress) {
+        return Optional.empty();
+    }
 
     /**
      * Deletes cached files that are too old, or that take up missing disk space. Blocks.

@@ -14,7 +14,7 @@ sealed interface TaskAction {
     /** Request the task's secrets from the master. */
     record RequestSecrets() implements TaskAction {}
 
-    /** Fetch the task's files. */
+    /** Fetch the task's files and its image. */
     record Fetch() implements TaskAction {}
 
     /** Stop fetching. */

@@ -7,10 +7,12 @@ import io.slipway.agent.container.ContainerKind;
 import io.slipway.agent.container.ContainerLimits;
 import io.slipway.agent.container.ContainerSpec;
 import io.slipway.agent.container.Containerizer;
+import io.slipway.agent.container.ImageSource;
+import io.slipway.agent.container.ImageSpec;
 import io.slipway.agent.container.LaunchException;
 import io.slipway.agent.jdk.Jdk;
 import io.slipway.mesosapi.AgentId;
-import io.slipway.mesosapi.CommandInfo;
+import io.slipway.mesosapi.ContainerInfo;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.resources.Resources;
 import java.nio.file.Path;
@@ -19,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -78,6 +81,9 @@ final class TaskContainer {
      */
     void check() {
         containerizer();
+        if (ContainerKind.of(record.task()) != ContainerKind.PROCESS) {
+            return;
+        }
         try {
             jdk = services.jdks()
                     .choose(record.task().labels().get(TaskInfo.JDK_LABEL))
@@ -94,6 +100,12 @@ final class TaskContainer {
     /** See {@link Containerizer#asUser}. Blocks. */
     List<String> asUser() {
         return containerizer().asUser(record.user());
+    }
+
+    /** See {@link Containerizer#provideImage}. */
+    CompletableFuture<Void> provideImage(ImageSource.@Nullable Bundled bundled, Consumer<String> progress) {
+        ImageSource source = new ImageSource(secrets.variables().get(ContainerInfo.PULL_CONFIG_VARIABLE), bundled);
+        return containerizer().provideImage(spec(), source, progress);
     }
 
     /** Starts the container; the listener gets the result. */
@@ -155,27 +167,25 @@ final class TaskContainer {
         if (secrets.hasFiles()) {
             folders.add(services.secretFiles().folder(record.containerId()));
         }
+        TaskCommand command = TaskCommand.of(task);
+        ContainerInfo info = task.container();
+        ImageSpec image = info == null || info.image() == null
+                ? null
+                : new ImageSpec(info.image(), info, command.entrypoint(), task.taskId());
         return new ContainerSpec(
                 record.containerId(),
                 services.checkpoints().folder(record.containerId()),
                 record.sandbox(),
                 folders,
-                commandLine(task.command()),
-                TaskVariables.of(record, secrets.variables(), agentId, jdk, services.agentEnvironment(), record.user()),
+                command.arguments(),
+                image == null
+                        ? TaskVariables.of(
+                                record, secrets.variables(), agentId, jdk, services.agentEnvironment(), record.user())
+                        : TaskVariables.inImage(record, secrets.variables(), agentId),
                 record.user(),
                 limits(task.resources()),
-                task.command().secrets().variables().keySet());
-    }
-
-    private static List<String> commandLine(CommandInfo command) {
-        String value = command.value() == null ? "" : command.value();
-        if (command.shell()) {
-            return List.of("/bin/sh", "-c", value);
-        }
-        List<String> line = new ArrayList<>();
-        line.add(value);
-        command.arguments().stream().skip(1).forEach(line::add);
-        return line;
+                task.command().secrets().variables().keySet(),
+                image);
     }
 
     private static ContainerLimits limits(Resources resources) {

@@ -1,33 +1,39 @@
 package io.slipway.agent.task;
 
 import io.slipway.agent.checkpoint.TaskRecord;
+import io.slipway.agent.container.ContainerKind;
+import io.slipway.agent.container.ImageSource;
 import io.slipway.agent.fetch.FetchException;
 import io.slipway.agent.fetch.TaskFetcher;
+import io.slipway.artifacts.cache.Sha256;
+import io.slipway.artifacts.image.ImageArchive;
 import java.net.URI;
-import java.util.List;
-import java.util.function.Supplier;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Fetches the files of one task into its sandbox and logs the progress there. Owner: the agent's loop. */
+/** Fetches the files of one task and then its image, and logs the progress in its sandbox. Owner: the agent's loop. */
 final class TaskFetch {
     private static final Logger LOG = LoggerFactory.getLogger(TaskFetch.class);
 
     private final TaskRecord record;
     private final TaskServices services;
     private final TaskThreads threads;
-    private TaskFetcher.@Nullable Fetching fetching;
+    private Runnable cancellation = () -> {};
+    private boolean cancelled;
 
     /** Called on the agent's loop. */
     interface Listener {
         /** The progress, for people; several times a second. */
         void progress(String message);
 
-        /** All files are in the sandbox. */
+        /** All files are in the sandbox, and the engine has the image. */
         void fetched();
 
-        /** A file could not be fetched, or the fetch was cancelled. */
+        /** A file or the image could not be fetched, or the fetch was cancelled. */
         void failed(String message);
     }
 
@@ -37,35 +43,64 @@ final class TaskFetch {
         this.threads = threads;
     }
 
-    /** @param asUser see {@link TaskFetcher.Order} */
-    void start(Supplier<List<String>> asUser, Listener listener) {
+    /** The files come first: they may have the login for the image's registry. */
+    void start(TaskContainer container, Listener listener) {
         FetchLog log = new FetchLog(record.sandbox(), services.loop().clock());
         TaskFetcher.Order order = new TaskFetcher.Order(
-                record.task().command().uris(), record.sandbox(), lockFilesUrl(), record.token(), asUser);
-        fetching = services.fetcher().start(order, message -> {
+                record.task().command().uris(), record.sandbox(), lockFilesUrl(), record.token(), container::asUser);
+        Consumer<String> progress = message -> {
             log.progress(message);
             threads.onLoop(() -> listener.progress(message));
-        });
+        };
+        Runnable image = () -> {
+            if (cancelled || ContainerKind.of(record.task()) == ContainerKind.PROCESS) {
+                listener.fetched();
+            } else {
+                provideImage(container.provideImage(bundled(order), progress), log, listener);
+            }
+        };
+        if (order.uris().isEmpty()) {
+            image.run();
+            return;
+        }
+        TaskFetcher.Fetching fetching = services.fetcher().start(order, progress);
+        cancellation = fetching::cancel;
         fetching.done().whenComplete((done, failure) -> {
             @Nullable Throwable cause = Failures.cause(failure);
             threads.blocking(() -> {
                 log.end(cause == null ? "fetched all files" : "cannot fetch: " + cause.getMessage());
-                threads.onLoop(() -> {
-                    if (cause == null) {
-                        listener.fetched();
-                    } else {
-                        listener.failed(message(cause));
-                    }
-                });
+                threads.onLoop(cause == null ? image : () -> listener.failed(message(cause)));
             });
         });
     }
 
+    private void provideImage(CompletableFuture<Void> providing, FetchLog log, Listener listener) {
+        cancellation = () -> providing.cancel(false);
+        providing.whenComplete((done, failure) -> {
+            @Nullable Throwable cause = Failures.cause(failure);
+            if (cause == null) {
+                threads.onLoop(listener::fetched);
+                return;
+            }
+            String message = Objects.requireNonNullElse(cause.getMessage(), "the pull was cancelled");
+            threads.blocking(() -> {
+                log.end(message);
+                threads.onLoop(() -> listener.failed(message));
+            });
+        });
+    }
+
+    private ImageSource.@Nullable Bundled bundled(TaskFetcher.Order order) {
+        String sha256 = record.task().labels().get(ImageArchive.LABEL);
+        return sha256 == null || !Sha256.isOne(sha256)
+                ? null
+                : new ImageSource.Bundled(sha256, progress -> services.fetcher().bundled(sha256, order, progress));
+    }
+
     /** Makes a running fetch fail soon. */
     void cancel() {
-        if (fetching != null) {
-            fetching.cancel();
-        }
+        cancelled = true;
+        cancellation.run();
     }
 
     private static String message(Throwable failure) {

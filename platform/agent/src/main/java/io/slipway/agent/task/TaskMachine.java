@@ -55,7 +55,7 @@ final class TaskMachine {
 
     /**
      * @param hasSecrets whether it needs secrets from the master
-     * @param hasFiles whether it has files to fetch
+     * @param hasFiles whether it has files or an image to fetch
      * @param reportsKilling whether the framework understands TASK_KILLING
      * @param awaitsGroup whether it starts only together with other tasks
      */

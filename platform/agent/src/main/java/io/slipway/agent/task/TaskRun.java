@@ -6,6 +6,7 @@ import io.slipway.agent.checkpoint.ReportRecord;
 import io.slipway.agent.checkpoint.TaskRecord;
 import io.slipway.agent.container.Container;
 import io.slipway.agent.container.ContainerExit;
+import io.slipway.agent.container.ContainerKind;
 import io.slipway.agent.container.LaunchException;
 import io.slipway.agent.status.Reports;
 import io.slipway.http.BearerToken;
@@ -77,7 +78,7 @@ public final class TaskRun {
         this.container = new TaskContainer(record, agentId, services, threads, secrets, new ContainerEvents());
         this.machine = new TaskMachine(
                 !record.task().command().secrets().isEmpty(),
-                !record.task().command().uris().isEmpty(),
+                !record.task().command().uris().isEmpty() || ContainerKind.of(record.task()) != ContainerKind.PROCESS,
                 record.framework().capabilities().contains(FrameworkInfo.Capability.TASK_KILLING_STATE),
                 record.task().group() != null);
     }
@@ -241,7 +242,7 @@ public final class TaskRun {
             } else if (action instanceof TaskAction.RequestSecrets) {
                 secrets.request();
             } else if (action instanceof TaskAction.Fetch) {
-                fetch.start(container::asUser, new FetchEvents());
+                fetch.start(container, new FetchEvents());
             } else if (action instanceof TaskAction.CancelFetch) {
                 fetch.cancel();
             } else if (action instanceof TaskAction.AwaitGroup) {

@@ -1,8 +1,10 @@
 package io.slipway.agent.task;
 
 import io.slipway.agent.checkpoint.TaskRecord;
+import io.slipway.agent.container.ImageSpec;
 import io.slipway.agent.jdk.Jdk;
 import io.slipway.mesosapi.AgentId;
+import io.slipway.mesosapi.ContainerInfo;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +53,21 @@ final class TaskVariables {
             variables.put("JAVA_HOME", jdk.home().toString());
             variables.put("PATH", jdk.home().resolve("bin") + ":" + variables.get("PATH"));
         }
-        variables.put("MESOS_SANDBOX", record.sandbox().toString());
+        return withIdentity(variables, record, agent, record.sandbox().toString());
+    }
+
+    /** All variables of a task with an image, which brings its own {@code PATH}, home and language. */
+    static Map<String, String> inImage(TaskRecord record, Map<String, String> secrets, AgentId agent) {
+        Map<String, String> variables =
+                new LinkedHashMap<>(record.task().command().environment());
+        variables.putAll(secrets);
+        variables.remove(ContainerInfo.PULL_CONFIG_VARIABLE);
+        return withIdentity(variables, record, agent, ImageSpec.SANDBOX);
+    }
+
+    private static Map<String, String> withIdentity(
+            Map<String, String> variables, TaskRecord record, AgentId agent, String sandbox) {
+        variables.put("MESOS_SANDBOX", sandbox);
         variables.put("MESOS_DIRECTORY", record.sandbox().toString());
         variables.put("MESOS_AGENT_ID", agent.value());
         variables.put("MESOS_SLAVE_ID", agent.value());

@@ -7,6 +7,8 @@ import io.slipway.artifacts.FetcherConfig;
 import io.slipway.artifacts.bundle.Manifest;
 import io.slipway.artifacts.cache.Sha256;
 import io.slipway.artifacts.cache.StoredFile;
+import io.slipway.artifacts.image.ImageArchive;
+import io.slipway.artifacts.image.ImageName;
 import io.slipway.artifacts.maven.LockFile;
 import io.slipway.artifacts.maven.MavenUri;
 import io.slipway.artifacts.transfer.ArtifactException;
@@ -38,14 +40,16 @@ import java.util.TreeMap;
 final class BundleCollector {
     private final Context context;
     private final Path cache;
+    private final BundleImages images;
     private final Map<String, Manifest.Item> files = new TreeMap<>();
     private final Map<String, Path> sources = new LinkedHashMap<>();
     private final Map<String, byte[]> locks = new LinkedHashMap<>();
 
     /** @param cache folder for downloads */
-    BundleCollector(Context context, Path cache) {
+    BundleCollector(Context context, Path cache, BundleImages images) {
         this.context = context;
         this.cache = cache;
+        this.images = images;
     }
 
     /** What one package needs, checked before anything is downloaded. */
@@ -106,10 +110,12 @@ final class BundleCollector {
                                     .toList())
                     + ". Others are found with --repository.");
         }
-        if (!needs.images().isEmpty()) {
-            throw new CommandException("package '" + name + "' needs the container image "
-                    + String.join(", ", needs.images())
-                    + ", and bundles cannot contain images yet. Leave this package out.");
+        for (String image : needs.images()) {
+            try {
+                ImageName unused = ImageName.parse(image);
+            } catch (IllegalArgumentException e) {
+                throw new CommandException("package '" + name + "': " + e.getMessage() + ".");
+            }
         }
         for (String uri : needs.uris().keySet()) {
             if (MavenUri.isOne(uri) && MavenUri.parse(uri).lock() == null) {
@@ -142,6 +148,12 @@ final class BundleCollector {
                     sizes.put(file.sha256(), file.size());
                 }
             });
+            for (String image : wanted.needs.images()) {
+                ImageName name = ImageName.parse(image);
+                StoredFile archive = fetcher.store(images.order(name), listener, new Cancellation());
+                add(archive, ImageArchive.source(name));
+                sizes.put(archive.sha256(), archive.size());
+            }
         }
         long bytes = sizes.values().stream().mapToLong(Long::longValue).sum();
         return new BundleContents.Part(wanted.definition.name(), wanted.definition.version(), sizes.size(), bytes);

@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
         name = "create",
         description = {
             "Collects packages and all files that they need with default options in one file: their locked Maven files,"
-                    + " files from the web, and command-line tools.",
+                    + " files from the web, container images and command-line tools.",
             "Run it on a machine with internet access; no cluster is needed. If it was interrupted, run it again to"
                     + " continue."
         },
@@ -57,6 +57,20 @@ final class BundleCreate extends ApiCommand {
     @Option(names = "--cache", paramLabel = "FOLDER", description = "Folder for downloads. Default: ~/.slipway/cache.")
     private @Nullable Path cache;
 
+    @Option(
+            names = "--platform",
+            paramLabel = "OS/CPU",
+            defaultValue = "linux/amd64",
+            description = "The agents' kind of machine, for container images. Default: ${DEFAULT-VALUE}.")
+    private String platform = "";
+
+    @Option(
+            names = "--docker-config",
+            paramLabel = "FILE",
+            description = "File with logins for registries, as 'docker login' writes it. Default:"
+                    + " ~/.docker/config.json.")
+    private @Nullable Path dockerConfig;
+
     BundleCreate(Context context) {
         super(context);
     }
@@ -72,8 +86,11 @@ final class BundleCreate extends ApiCommand {
         if (own != null) {
             all.add(own);
         }
-        BundleContents contents =
-                new BundleCollector(context(), cache == null ? DownloadFolders.cache() : cache).collect(all, packages);
+        BundleContents contents = new BundleCollector(
+                        context(),
+                        cache == null ? DownloadFolders.cache() : cache,
+                        BundleImages.of(platform, dockerConfig))
+                .collect(all, packages);
         contents.write(output);
         if (json()) {
             terminal().json(Json.parse(contents.manifest().toBytes()).with("file", output.toString()));

@@ -51,7 +51,8 @@ public final class TaskCheck {
         if (!left.contains(task.resources())) {
             return "Task uses more resources [" + task.resources() + "] than available [" + left + "]";
         }
-        String command = commandProblem(task.command());
+        boolean hasImage = task.container() != null && task.container().image() != null;
+        String command = hasImage ? null : commandProblem(task.command());
         return command != null ? command : volumesProblem(task, present);
     }
 

@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 final class ContainerJson {
     private static final Set<String> FIELDS = Set.of("type", "volumes", "hostname", "docker", "mesos", "network_infos");
 
+    /** The name by which Marathon asks Mesos' own containerizer for a bridge. */
+    private static final String BRIDGE = "mesos-bridge";
+
     private ContainerJson() {}
 
     /** The fields of a container, without secrets. */
@@ -30,8 +33,13 @@ final class ContainerJson {
             object.put("hostname", container.hostname());
         }
         Network network = container.network();
-        if (network != null && network.name() != null) {
-            object.putArray("network_infos").addObject().put("name", network.name());
+        boolean ofMesos = container.type() == ContainerInfo.Type.MESOS;
+        if (network != null && (network.name() != null || (ofMesos && network.mode() == Network.Mode.BRIDGE))) {
+            ObjectNode info = object.putArray("network_infos").addObject();
+            info.put("name", network.name() == null ? BRIDGE : network.name());
+            if (ofMesos) {
+                writePorts(container, info);
+            }
         }
         if (container.type() == ContainerInfo.Type.DOCKER) {
             writeDocker(container, object.putObject("docker"));
@@ -50,16 +58,7 @@ final class ContainerJson {
         if (container.network() != null) {
             docker.put("network", container.network().mode().name());
         }
-        if (!container.portMappings().isEmpty()) {
-            docker.set(
-                    "port_mappings",
-                    Json.array(
-                            container.portMappings(),
-                            mapping -> CommonJson.object()
-                                    .put("host_port", mapping.hostPort())
-                                    .put("container_port", mapping.containerPort())
-                                    .put("protocol", mapping.protocol())));
-        }
+        writePorts(container, docker);
         if (!container.parameters().isEmpty()) {
             docker.set(
                     "parameters",
@@ -68,6 +67,19 @@ final class ContainerJson {
                             parameter -> CommonJson.object()
                                     .put("key", parameter.key())
                                     .put("value", parameter.value())));
+        }
+    }
+
+    private static void writePorts(ContainerInfo container, ObjectNode holder) {
+        if (!container.portMappings().isEmpty()) {
+            holder.set(
+                    "port_mappings",
+                    Json.array(
+                            container.portMappings(),
+                            mapping -> CommonJson.object()
+                                    .put("host_port", mapping.hostPort())
+                                    .put("container_port", mapping.containerPort())
+                                    .put("protocol", mapping.protocol())));
         }
     }
 
@@ -131,10 +143,25 @@ final class ContainerJson {
                 image != null && !image.get("cached", JsonPart::bool, true),
                 false,
                 List.of(),
-                network == null ? null : new Network(Network.Mode.USER, network),
-                List.of(),
+                network == null ? null : mesosNetwork(network),
+                part.list("network_infos", ContainerJson::readPorts).stream()
+                        .flatMap(List::stream)
+                        .toList(),
                 mounts,
                 hostname);
+    }
+
+    private static Network mesosNetwork(String name) {
+        return name.equals(BRIDGE) ? new Network(Network.Mode.BRIDGE, null) : new Network(Network.Mode.USER, name);
+    }
+
+    private static List<ContainerInfo.PortMapping> readPorts(JsonPart holder) {
+        return holder.list(
+                "port_mappings",
+                mapping -> new ContainerInfo.PortMapping(
+                        mapping.get("host_port").wholeInt(),
+                        mapping.get("container_port").wholeInt(),
+                        mapping.get("protocol", JsonPart::text, "tcp")));
     }
 
     private static ContainerInfo readDocker(
@@ -151,12 +178,7 @@ final class ContainerJson {
                                 parameter.get("key").text(),
                                 parameter.get("value").text())),
                 mode == null && network == null ? null : new Network(mode == null ? Network.Mode.USER : mode, network),
-                docker.list(
-                        "port_mappings",
-                        mapping -> new ContainerInfo.PortMapping(
-                                mapping.get("host_port").wholeInt(),
-                                mapping.get("container_port").wholeInt(),
-                                mapping.get("protocol", JsonPart::text, "tcp"))),
+                readPorts(docker),
                 mounts,
                 hostname);
     }

@@ -131,6 +131,20 @@ final class RandomMessages {
         if (random.nextBoolean()) {
             return ContainerInfo.of(mounts);
         }
+        if (random.nextBoolean()) {
+            return new ContainerInfo(
+                    ContainerInfo.Type.MESOS,
+                    text(),
+                    random.nextBoolean(),
+                    false,
+                    List.of(),
+                    random.nextBoolean()
+                            ? new ContainerInfo.Network(ContainerInfo.Network.Mode.BRIDGE, null)
+                            : new ContainerInfo.Network(ContainerInfo.Network.Mode.USER, text()),
+                    list(() -> new ContainerInfo.PortMapping(random.nextInt(65536), random.nextInt(65536), "tcp")),
+                    mounts,
+                    null);
+        }
         return new ContainerInfo(
                 ContainerInfo.Type.DOCKER,
                 text(),

@@ -103,6 +103,16 @@ public record AgentSettings(
                         usual.logBytes(),
                         usual.logFiles()),
                 values.get(AgentKeys.SANDBOX_MAX_AGE),
-                values.get(AgentKeys.SANDBOX_MAX_NUMBER));
+                values.get(AgentKeys.SANDBOX_MAX_NUMBER),
+                docker());
+    }
+
+    private AgentConfig.Docker docker() {
+        String engine = values.get(AgentKeys.DOCKER);
+        return new AgentConfig.Docker(
+                !engine.equals("none"),
+                engine.startsWith("/") ? Path.of(engine) : null,
+                values.get(AgentKeys.DOCKER_CONFIG).orElse(null),
+                values.get(AgentKeys.PULL_STALL));
     }
 }

@@ -101,6 +101,7 @@ public record UpSettings(
                 Logging.file(home),
                 AgentConfig.Containment.DEFAULT,
                 AgentConfig.DEFAULT_SANDBOX_MAX_AGE,
-                AgentConfig.DEFAULT_SANDBOX_MAX_NUMBER);
+                AgentConfig.DEFAULT_SANDBOX_MAX_NUMBER,
+                AgentConfig.Docker.DEFAULT);
     }
 }

@@ -203,6 +203,7 @@ class DependencyRulesTest {
         room("org.bouncycastle..", "io.slipway.certificates..");
         room("org.apache.sshd..", "io.slipway.installer.ssh..");
         room("org.eclipse.jetty..", "io.slipway.http.jetty..");
+        room("com.github.dockerjava..", "io.slipway.agent.container.docker..");
         room("picocli..", "io.slipway.cli..", "io.slipway.node.command..", "io.slipway.installer.cli..");
         room("com.github.mustachejava..", "io.slipway.packages.render..");
         room("com.networknt..", "io.slipway.packages.options..");

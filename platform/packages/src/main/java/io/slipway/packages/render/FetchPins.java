@@ -3,11 +3,13 @@ package io.slipway.packages.render;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.artifacts.image.ImageArchive;
+import io.slipway.artifacts.image.ImageName;
 import java.util.Map;
 
 /**
  * Adds the SHA-256 to files that apps fetch, if an imported bundle has them. Agents then get them from the masters, and
- * need no access to the original address. Pure.
+ * need no access to the original address. The same goes for the images of apps. Pure.
  */
 public final class FetchPins {
     private FetchPins() {}
@@ -27,6 +29,7 @@ public final class FetchPins {
     private static void addBelow(JsonNode json, Map<String, String> hashes) {
         if (json instanceof ObjectNode object) {
             replaceUris(object, hashes);
+            pinImage(object, hashes);
         }
         for (JsonNode item : json.path("fetch")) {
             String sha256 = hashes.get(item.path("uri").asText());
@@ -37,6 +40,15 @@ public final class FetchPins {
             }
         }
         json.forEach(inner -> addBelow(inner, hashes));
+    }
+
+    private static void pinImage(ObjectNode app, Map<String, String> hashes) {
+        ImageName.find(app.at("/container/docker/image").asText())
+                .map(image -> hashes.get(ImageArchive.source(image)))
+                .ifPresent(sha256 -> {
+                    ObjectNode labels = app.path("labels") instanceof ObjectNode own ? own : app.putObject("labels");
+                    labels.put(ImageArchive.LABEL, sha256);
+                });
     }
 
     /** The older field {@code uris} has no room for a hash. An app has either it or {@code fetch}. */

@@ -36,6 +36,10 @@ public record AppFiles(Map<String, String> uris, Set<String> images) {
                         .forEach(system -> system.forEach(binary -> files.add(
                                 binary.path("url").asText(),
                                 binary.at("/contentHash/0/value").asText("")))));
+        definition
+                .resource()
+                .ifPresent(resource ->
+                        resource.at("/assets/container/docker").forEach(image -> files.images.add(image.asText())));
         if (definition.template().isPresent()) {
             files.collect(Rendering.render(new Rendering.Order(definition, "file:///", options, null)));
         }

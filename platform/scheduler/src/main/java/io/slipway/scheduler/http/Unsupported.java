@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Fields of Marathon's API that this cluster does not support: tasks are processes on their agent's network. Fields
+ * Fields of Marathon's API that this cluster does not support, or not for tasks without an image. Fields
  * that would change what runs are rejected; fields that would only be ignored cause a warning.
  */
 final class Unsupported {
@@ -62,25 +62,18 @@ final class Unsupported {
 
     private void app(JsonNode app, String path) {
         JsonNode container = app.path("container");
-        boolean docker = container.path("type").asText("DOCKER").equalsIgnoreCase("DOCKER");
-        if (container.hasNonNull("docker")) {
-            add(
-                    path + "/container/docker",
-                    "this cluster cannot run container images yet; leave docker out, set the type to MESOS and "
-                            + "fetch the program, for instance with an mvn: coordinate");
-        } else if (container.isObject() && docker) {
-            add(path + "/container/type", "DOCKER needs an image, which this cluster cannot run yet; use MESOS");
+        boolean hasImage = container.hasNonNull("docker");
+        // A change of the networks alone may be for an app that has an image.
+        if (!hasImage && (app.hasNonNull("container") || app.hasNonNull("cmd") || app.hasNonNull("args"))) {
+            withoutImage(app, path);
         }
-        for (JsonNode network : app.path("networks")) {
-            String mode = network.path("mode").asText("container");
-            if (!mode.equals("host")) {
-                add(
-                        path + "/networks",
-                        "tasks of this cluster share the network of their agent; '" + mode
-                                + "' is not available, use [{\"mode\":\"host\"}] with portDefinitions");
-            }
+        if (hasImage && app.path("gpus").asInt() > 0) {
+            add(path + "/gpus", "GPUs are not passed into containers with an image; run the program as a process");
         }
-        volumes(container.path("volumes"), path + "/container/volumes");
+        if (hasImage && app.path("networks").size() > 1) {
+            add(path + "/networks", "a container with an image can join one network; keep one of them");
+        }
+        volumes(container.path("volumes"), hasImage, path + "/container/volumes");
         secrets(app.path("env"), path + "/env");
         String executor = app.path("executor").asText("");
         if (!executor.isEmpty() && !executor.equals("//cmd")) {
@@ -88,25 +81,55 @@ final class Unsupported {
         }
     }
 
-    private void volumes(JsonNode volumes, String path) {
+    private void withoutImage(JsonNode app, String path) {
+        JsonNode container = app.path("container");
+        if (container.isObject() && container.path("type").asText("DOCKER").equalsIgnoreCase("DOCKER")) {
+            add(path + "/container/type", "DOCKER needs an image in container.docker; without one use MESOS");
+        }
+        for (JsonNode network : app.path("networks")) {
+            String mode = network.path("mode").asText("container");
+            if (!mode.equals("host")) {
+                add(
+                        path + "/networks",
+                        "tasks without an image share the network of their agent; '" + mode
+                                + "' needs an image, or use [{\"mode\":\"host\"}] with portDefinitions");
+            }
+        }
+    }
+
+    private void volumes(JsonNode volumes, boolean hasImage, String path) {
         for (int i = 0; i < volumes.size(); i++) {
             JsonNode volume = volumes.get(i);
+            String at = path + "(" + i + ")";
+            String inside = volume.path("containerPath").asText();
             if (volume.hasNonNull("external")) {
-                add(path + "(" + i + ")/external", "external volumes are not available; use a persistent volume");
+                external(volume.path("external"), hasImage, at + "/external");
             } else if (volume.hasNonNull("secret")
-                    && !CommandSecrets.isFile(volume.path("containerPath").asText())) {
+                    && !CommandSecrets.isFile(hasImage ? inside.replaceFirst("^/", "") : inside)) {
                 add(
-                        path + "(" + i + ")/containerPath",
-                        "the file of a secret must be in the sandbox; expected a relative path such as keys/token");
-            } else if (volume.hasNonNull("hostPath")) {
+                        at + "/containerPath",
+                        hasImage
+                                ? "expected the path of a file, such as /etc/keys/token"
+                                : "the file of a secret must be in the sandbox; expected a relative path such as"
+                                        + " keys/token");
+            } else if (volume.hasNonNull("hostPath") && !hasImage) {
                 add(
-                        path + "(" + i + ")/hostPath",
-                        "tasks of this cluster see their agent's file system, without mounts; use '"
+                        at + "/hostPath",
+                        "tasks without an image see their agent's file system, without mounts; use '"
                                 + volume.path("hostPath").asText() + "' in the command instead");
             } else if (volume.hasNonNull("persistent")
                     && !volume.path("persistent").path("type").asText("root").equals("root")) {
-                add(path + "(" + i + ")/persistent/type", "only root volumes are available");
+                add(at + "/persistent/type", "only root volumes are available");
             }
+        }
+    }
+
+    private void external(JsonNode external, boolean hasImage, String path) {
+        if (!hasImage) {
+            add(path, "external volumes need a container image; without one use a persistent volume");
+        } else if (!external.path("provider").asText().equals("dvdi")
+                || external.path("name").asText("").isEmpty()) {
+            add(path, "expected the provider dvdi and a name: only volumes of the container engine are available");
         }
     }
 

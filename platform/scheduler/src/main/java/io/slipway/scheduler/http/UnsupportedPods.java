@@ -83,7 +83,7 @@ final class UnsupportedPods {
         if (container.image() != null) {
             add(
                     path + "/image",
-                    "this cluster cannot run container images yet; leave image out, and fetch the program with"
+                    "pods cannot have container images yet, only apps; leave image out, and fetch the program with"
                             + " artifacts");
         }
         for (int i = 0; i < container.mounts().size(); i++) {

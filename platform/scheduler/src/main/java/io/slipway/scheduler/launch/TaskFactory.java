@@ -8,6 +8,7 @@ import io.slipway.marathonapi.PortRequest;
 import io.slipway.marathonapi.Volume;
 import io.slipway.mesosapi.CommandInfo;
 import io.slipway.mesosapi.CommandSecrets;
+import io.slipway.mesosapi.ContainerInfo;
 import io.slipway.mesosapi.DiscoveryInfo;
 import io.slipway.mesosapi.KillPolicy;
 import io.slipway.mesosapi.Offer;
@@ -22,6 +23,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the tasks for an app's instances. Owner thread only. */
@@ -61,11 +63,23 @@ public final class TaskFactory {
                 spec.resources(),
                 command(spec),
                 volumes(spec),
-                HealthChecks.of(app, spec.ports()).orElse(null),
+                HealthChecks.of(app, reachablePorts(spec)).orElse(null),
                 killPolicy,
                 portless == null ? discovery(spec) : portless,
                 app.labels(),
-                spec.role());
+                spec.role(),
+                AppContainer.of(app, spec.ports()),
+                null);
+    }
+
+    /** For each port that of the host, or without one that of the container. */
+    private List<Integer> reachablePorts(TaskSpec spec) {
+        List<PortRequest> requests = constants.ports();
+        return requests.isEmpty()
+                ? spec.ports()
+                : IntStream.range(0, requests.size())
+                        .mapToObj(i -> spec.effectivePort(requests.get(i), i))
+                        .toList();
     }
 
     /**
@@ -155,7 +169,10 @@ public final class TaskFactory {
         if (cmd != null) {
             return new CommandInfo(uris, environment, true, cmd, List.of(), app.user(), secrets);
         }
-        String program = app.args().isEmpty() ? null : app.args().get(0);
+        // With an image, all arguments are for its entry point.
+        String program = app.args().isEmpty() || !app.images().isEmpty()
+                ? null
+                : app.args().get(0);
         return new CommandInfo(uris, environment, false, program, app.args(), app.user(), secrets);
     }
 
@@ -169,9 +186,13 @@ public final class TaskFactory {
         });
         Map<String, String> files = new HashMap<>();
         Container container = app.container();
+        Container.Docker docker = container == null ? null : container.docker();
+        if (docker != null && docker.pullSecret() != null) {
+            variables.put(ContainerInfo.PULL_CONFIG_VARIABLE, source(app, docker.pullSecret()));
+        }
         for (Volume volume : container == null ? List.<Volume>of() : container.volumes()) {
             if (volume instanceof Volume.Secret secret) {
-                files.put(secret.containerPath(), source(app, secret.secret()));
+                files.put(AppContainer.secretFile(secret.containerPath()), source(app, secret.secret()));
             }
         }
         return variables.isEmpty() && files.isEmpty() ? CommandSecrets.NONE : new CommandSecrets(variables, files);

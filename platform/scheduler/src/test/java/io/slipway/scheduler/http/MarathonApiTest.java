@@ -204,14 +204,14 @@ class MarathonApiTest extends MarathonApiCalls {
     @CsvSource(
             delimiter = '|',
             value = {
-                "'container':{'type':'DOCKER','docker':{'image':'nginx'}} | /container/docker | cannot run container",
+                "'gpus':1,'container':{'type':'MESOS','docker':{'image':'nginx'}} | /gpus | not passed into containers",
                 "'container':{'volumes':[]} | /container/docker | use MESOS",
                 "'networks':[{'mode':'container/bridge'}] | /networks | share the network of their agent",
                 "'container':{'type':'MESOS','volumes':[{'containerPath':'x','hostPath':'/x','mode':'RW'}]} "
                         + "| /container/volumes(0)/hostPath | without mounts",
                 "'secrets':{'a':{'source':'b'}},'env':{'A.B':{'secret':'a'}} | /env/A.B | letters, digits and _",
                 "'secrets':{'a':{'source':'b'}},'container':{'type':'MESOS','volumes':[{'containerPath':'/x','secret':'a'}]}"
-                    + " | /container/volumes(0)/containerPath | must be in the sandbox",
+                        + " | /container/volumes(0)/containerPath | must be in the sandbox",
                 "'executor':'/x' | /executor | only the command executor"
             })
     void rejectsUnsupportedFields(String field, String path, String words) {

@@ -18,6 +18,9 @@ import io.slipway.marathonapi.Volume;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.CommandInfo;
 import io.slipway.mesosapi.CommandSecrets;
+import io.slipway.mesosapi.ContainerInfo;
+import io.slipway.mesosapi.ContainerInfo.Mount;
+import io.slipway.mesosapi.ContainerInfo.Source;
 import io.slipway.mesosapi.HealthCheck;
 import io.slipway.mesosapi.KillPolicy;
 import io.slipway.mesosapi.PersistentVolume;
@@ -106,6 +109,43 @@ class TaskFactoryTest {
                         entry("PORT_31001", "31001"),
                         entry("PORT_8080", "8080"),
                         entry("PORTS", "31000,31001"));
+    }
+
+    @Test
+    void anAppWithAnImageGetsAContainerWithItsPortsVolumesAndLogin() {
+        AppDefinition app = app().cmd(null)
+                .args(List.of("--verbose"))
+                .secrets(Map.of("login", "team/login", "key", "team/key"))
+                .networks(List.of(new Network(Network.Mode.CONTAINER, "shop", Map.of())))
+                .container(new Container(
+                        Container.Type.MESOS,
+                        new Container.Docker("nginx", true, false, List.of(), "login"),
+                        List.of(mapping(80, 0), mapping(0, 0), mapping(8080, null)),
+                        List.of(new Volume.Secret("/etc/key", "key"), new Volume.Host("/logs", "/var/log", true)),
+                        null))
+                .build();
+        TaskInfo task = task(app, 31000, 31001, -1);
+        assertThat(task.command().value())
+                .as("the image's entry point gets all arguments")
+                .isNull();
+        assertThat(task.command().secrets())
+                .isEqualTo(new CommandSecrets(
+                        Map.of("SLIPWAY_PULL_CONFIG", "team/login"), Map.of(".secrets/etc/key", "team/key")));
+        assertThat(task.container())
+                .isEqualTo(new ContainerInfo(
+                        ContainerInfo.Type.MESOS,
+                        "nginx",
+                        true,
+                        false,
+                        List.of(),
+                        new ContainerInfo.Network(ContainerInfo.Network.Mode.USER, "shop"),
+                        List.of(
+                                new ContainerInfo.PortMapping(31000, 80, "tcp"),
+                                new ContainerInfo.PortMapping(31001, 31001, "tcp")),
+                        List.of(
+                                new Mount("/etc/key", true, new Source.HostPath(".secrets/etc/key")),
+                                new Mount("/logs", true, new Source.HostPath("/var/log"))),
+                        null));
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.slipway.agent.container.ContainerLimits;
 import io.slipway.agent.container.ContainerSpec;
 import io.slipway.agent.container.Containerizer;
 import io.slipway.agent.container.DiskFull;
+import io.slipway.agent.container.EndedContainer;
 import io.slipway.agent.container.LaunchException;
 import io.slipway.mesosapi.ContainerId;
 import io.slipway.runtime.loop.EventLoop;
@@ -154,10 +155,10 @@ public final class ProcessContainerizer implements Containerizer {
         Optional<TaskUsers.Account> account = users.resolve(spec.user());
         if (account.isPresent()) {
             TaskUsers.checkReachable(spec.sandbox(), account.get());
-            users.give(spec.sandbox(), account.get());
+            account.get().owner().give(spec.sandbox());
             for (Path folder : spec.folders()) {
                 TaskUsers.checkReachable(folder, account.get());
-                users.giveUnlessOwned(folder, account.get());
+                account.get().owner().giveUnlessOwned(folder);
             }
         }
         @Nullable Cgroup cgroup = cgroups.create(spec.id(), spec.limits(), settings.capCpu(), settings.maxProcesses());

@@ -1,14 +1,11 @@
 package io.slipway.agent.container.process;
 
 import io.slipway.agent.container.LaunchException;
+import io.slipway.agent.container.Owner;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +25,11 @@ final class TaskUsers {
     private final Map<String, Account> known = new ConcurrentHashMap<>();
 
     /** An account of the machine. */
-    record Account(String name, int uid, int gid) {}
+    record Account(String name, int uid, int gid) {
+        Owner owner() {
+            return new Owner(uid, gid);
+        }
+    }
 
     /** Detects the agent's own user. */
     TaskUsers() {
@@ -77,44 +78,6 @@ final class TaskUsers {
     /** The same as text for a shell. */
     String prefix(Account account) {
         return String.join(" ", command(account));
-    }
-
-    /**
-     * Makes {@code account} the owner of the folder and everything in it. Symbolic links are not followed, and files
-     * with several hard links are skipped, because they may be shared with a cache. The folder itself is last, so that
-     * the user cannot replace files in it before all is done.
-     */
-    void give(Path folder, Account account) throws IOException {
-        Files.walkFileTree(folder, new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult postVisitDirectory(Path path, @Nullable IOException failure) throws IOException {
-                if (failure != null) {
-                    throw failure;
-                }
-                return own(path);
-            }
-
-            @Override
-            public FileVisitResult visitFile(Path path, BasicFileAttributes attributes) throws IOException {
-                Object names = Files.getAttribute(path, "unix:nlink", LinkOption.NOFOLLOW_LINKS);
-                return attributes.isRegularFile() && Integer.valueOf(1).equals(names)
-                        ? own(path)
-                        : FileVisitResult.CONTINUE;
-            }
-
-            private FileVisitResult own(Path path) throws IOException {
-                Files.setAttribute(path, "unix:uid", account.uid(), LinkOption.NOFOLLOW_LINKS);
-                Files.setAttribute(path, "unix:gid", account.gid(), LinkOption.NOFOLLOW_LINKS);
-                return FileVisitResult.CONTINUE;
-            }
-        });
-    }
-
-    /** The same unless {@code account} owns the folder already: then it also owns the content, which may be large. */
-    void giveUnlessOwned(Path folder, Account account) throws IOException {
-        if (!Integer.valueOf(account.uid()).equals(Files.getAttribute(folder, "unix:uid"))) {
-            give(folder, account);
-        }
     }
 
     /** @throws LaunchException when other users have no access to a parent folder of {@code sandbox} */

@@ -1,9 +1,5 @@
-package io.slipway.agent.container.process;
+package io.slipway.agent.container;
 
-import io.slipway.agent.container.CommandOutcome;
-import io.slipway.agent.container.Container;
-import io.slipway.agent.container.ContainerExit;
-import io.slipway.agent.container.ContainerUsage;
 import io.slipway.mesosapi.ContainerId;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
  * @param started when its launch was started
  * @param exit how it ended
  */
-record EndedContainer(ContainerId id, Instant started, ContainerExit exit) implements Container {
+public record EndedContainer(ContainerId id, Instant started, ContainerExit exit) implements Container {
     @Override
     public long pid() {
         return 0;

@@ -1,0 +1,86 @@
+package io.slipway.agent;
+
+import io.slipway.agent.container.ContainerKind;
+import io.slipway.agent.container.Containerizer;
+import io.slipway.agent.container.Containerizers;
+import io.slipway.agent.container.docker.DockerContainerizer;
+import io.slipway.agent.container.docker.DockerSettings;
+import io.slipway.agent.container.docker.EngineSockets;
+import io.slipway.agent.container.process.ProcessContainerizer;
+import io.slipway.agent.container.process.ProcessSettings;
+import io.slipway.mesosapi.TaskInfo;
+import io.slipway.resources.Attributes;
+import io.slipway.resources.Value;
+import io.slipway.runtime.loop.EventLoop;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The kinds of containers that an agent supports.
+ *
+ * @param state a folder to which only the agent has access
+ * @param socket of the container engine; null without one
+ */
+record ContainerSetup(
+        AgentConfig config, Path state, @Nullable Path socket) {
+    /** Looks for an engine. Blocks. */
+    static ContainerSetup of(AgentConfig config, Path state, Map<String, String> environment) throws IOException {
+        AgentConfig.Docker docker = config.docker();
+        if (!docker.enabled()) {
+            return new ContainerSetup(config, state, null);
+        }
+        return new ContainerSetup(
+                config,
+                state,
+                docker.socket() != null
+                        ? docker.socket()
+                        : EngineSockets.find(environment, state).orElse(null));
+    }
+
+    /** These attributes and {@link TaskInfo#ENGINE_ATTRIBUTE}. */
+    Attributes describe(Attributes attributes) {
+        return attributes.with(TaskInfo.ENGINE_ATTRIBUTE, new Value.Text(socket == null ? "none" : "docker"));
+    }
+
+    /**
+     * Blocks.
+     *
+     * @param name of the agent; unique on the machine
+     */
+    Containerizers open(String name, EventLoop loop, Executor blocking) throws IOException {
+        AgentConfig.Containment containment = config.containers();
+        ProcessSettings settings = new ProcessSettings(
+                config.work(),
+                name,
+                containment.controlGroups(),
+                containment.capCpu(),
+                containment.maxProcesses(),
+                containment.logBytes(),
+                containment.logFiles());
+        Containerizer processes = new ProcessContainerizer(settings, loop, blocking);
+        if (socket == null) {
+            return new Containerizers(Map.of(ContainerKind.PROCESS, processes));
+        }
+        DockerSettings docker = new DockerSettings(
+                socket,
+                state,
+                name,
+                config.hostname(),
+                config.docker().logins(),
+                config.docker().pullStall(),
+                new DockerSettings.Limits(
+                        containment.controlGroups(),
+                        containment.capCpu(),
+                        containment.maxProcesses(),
+                        containment.logBytes(),
+                        containment.logFiles()));
+        return new Containerizers(Map.of(
+                ContainerKind.PROCESS,
+                processes,
+                ContainerKind.DOCKER,
+                new DockerContainerizer(docker, loop, processes)));
+    }
+}

@@ -1,0 +1,20 @@
+package io.slipway.agent.container;
+
+import io.slipway.mesosapi.ContainerInfo;
+import io.slipway.mesosapi.TaskId;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a container with an image needs beyond that of a process.
+ *
+ * @param name the image, as the task names it
+ * @param container networks, mounts and options
+ * @param entrypoint the program to which the container's command is passed; null for that of the image
+ * @param task whose container it is
+ */
+public record ImageSpec(
+        String name, ContainerInfo container, @Nullable List<String> entrypoint, TaskId task) {
+    /** Where the container sees its sandbox, as in Mesos. */
+    public static final String SANDBOX = "/mnt/mesos/sandbox";
+}

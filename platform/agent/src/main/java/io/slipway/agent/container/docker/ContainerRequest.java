@@ -1,0 +1,192 @@
+package io.slipway.agent.container.docker;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.agent.container.ContainerLimits;
+import io.slipway.agent.container.ContainerSpec;
+import io.slipway.agent.container.ImageSpec;
+import io.slipway.json.Json;
+import io.slipway.mesosapi.ContainerId;
+import io.slipway.mesosapi.ContainerInfo;
+import io.slipway.mesosapi.ContainerInfo.Mount;
+import io.slipway.mesosapi.ContainerInfo.Network;
+import io.slipway.mesosapi.ContainerInfo.Source;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.function.Function;
+
+/**
+ * The request that creates a task's container, with the defaults of Mesos: the network of the host, and the sandbox at
+ * {@link ImageSpec#SANDBOX}. Pure.
+ *
+ * @param inSandbox the path on the host for one that is relative to the sandbox
+ */
+record ContainerRequest(
+        DockerSettings settings, ContainerSpec spec, ImageSpec image, Function<String, Path> inSandbox) {
+    /** The label with {@link DockerSettings#agent}. */
+    static final String AGENT_LABEL = "slipway.agent";
+
+    /** The label with the container's own id. */
+    static final String CONTAINER_LABEL = "slipway.container";
+
+    private static final long CPU_PERIOD_US = 100_000;
+
+    /** The name of a container in the engine. */
+    static String name(ContainerId id) {
+        return "slipway-" + id.value();
+    }
+
+    /**
+     * @param inspected what the engine says about the image
+     * @throws IllegalArgumentException for invalid parameters; the message is for users
+     */
+    ObjectNode json(JsonNode inspected) {
+        ContainerInfo container = image.container();
+        ObjectNode request = Json.object().put("Image", image.name());
+        if (image.entrypoint() != null) {
+            request.set("Entrypoint", Json.texts(image.entrypoint()));
+        }
+        if (!spec.command().isEmpty()) {
+            request.set("Cmd", Json.texts(spec.command()));
+        }
+        ArrayNode variables = request.putArray("Env");
+        spec.environment().forEach((name, value) -> variables.add(name + "=" + value));
+        if (container.hostname() != null) {
+            request.put("Hostname", container.hostname());
+        }
+        if (container.type() == ContainerInfo.Type.MESOS) {
+            if (spec.user() != null) {
+                request.put("User", spec.user());
+            }
+            if (inspected.at("/Config/WorkingDir").asText("").isEmpty()) {
+                request.put("WorkingDir", ImageSpec.SANDBOX);
+            }
+        }
+        ObjectNode host = request.putObject("HostConfig").put("Privileged", container.privileged());
+        // A shell that is the first process of a container ignores SIGTERM.
+        host.put("Init", image.entrypoint() != null);
+        addLimits(host);
+        addNetwork(request);
+        addMounts(host);
+        Parameters.apply(container.parameters(), request);
+        complete(request);
+        return request;
+    }
+
+    private void addLimits(ObjectNode host) {
+        if (!settings.limits().enforced()) {
+            return;
+        }
+        ContainerLimits limits = spec.limits();
+        host.put("CpuShares", Math.max(2, limits.cpuMilli() * 1024 / 1000));
+        host.put("Memory", limits.memoryBytes());
+        host.put("PidsLimit", settings.limits().maxProcesses());
+        if (settings.limits().capCpu()) {
+            capCpu(host, limits.cpuMilli());
+        }
+    }
+
+    static void capCpu(ObjectNode host, long cpuMilli) {
+        host.put("CpuPeriod", CPU_PERIOD_US).put("CpuQuota", Math.max(1000, cpuMilli * CPU_PERIOD_US / 1000));
+    }
+
+    private void addNetwork(ObjectNode request) {
+        Network network = image.container().network();
+        Network.Mode mode = network == null ? Network.Mode.HOST : network.mode();
+        boolean named = network != null && mode == Network.Mode.USER && network.name() != null;
+        request.withObject("/HostConfig")
+                .put(
+                        "NetworkMode",
+                        network != null && named ? network.name() : mode.name().toLowerCase(Locale.ROOT));
+        // The ports of a cluster on loopback must not be open to the network.
+        String address = settings.hostname().matches("127(\\.[0-9]+){3}") ? settings.hostname() : "";
+        image.container()
+                .portMappings()
+                .forEach(port -> publish(
+                        request,
+                        port.containerPort() + "/" + port.protocol(),
+                        address,
+                        String.valueOf(port.hostPort())));
+    }
+
+    /** @param port in the container, such as {@code 80/tcp} */
+    static void publish(ObjectNode request, String port, String address, String hostPort) {
+        request.withObject("/ExposedPorts").putObject(port);
+        request.withObject("/HostConfig/PortBindings")
+                .withArrayProperty(port)
+                .addObject()
+                .put("HostIp", address)
+                .put("HostPort", hostPort);
+    }
+
+    private void addMounts(ObjectNode host) {
+        bind(host, spec.sandbox(), ImageSpec.SANDBOX, false);
+        // The sandbox has links to these.
+        spec.folders().forEach(folder -> bind(host, folder, folder.toString(), false));
+        for (Mount mount : image.container().mounts()) {
+            String path = mount.containerPath();
+            String target = path.startsWith("/") ? path : ImageSpec.SANDBOX + "/" + path;
+            if (mount.source() instanceof Source.HostPath source) {
+                addHostPath(host, source.path(), target, mount.readOnly());
+            } else if (mount.source() instanceof Source.EngineVolume volume) {
+                ObjectNode json = mount(host, "volume", volume.name(), target, mount.readOnly());
+                if (!volume.driver().isEmpty()) {
+                    ObjectNode driver =
+                            json.withObject("/VolumeOptions/DriverConfig").put("Name", volume.driver());
+                    volume.options().forEach(driver.putObject("Options")::put);
+                }
+            }
+        }
+    }
+
+    /** As in Mesos, a relative path is in the sandbox, or with a volume driver the name of a volume. */
+    private void addHostPath(ObjectNode host, String source, String target, boolean readOnly) {
+        boolean hasDriver = image.container().parameters().stream()
+                .anyMatch(parameter -> parameter.key().equals("volume-driver"));
+        if (source.startsWith("/") || hasDriver) {
+            // In this form the engine creates a missing folder.
+            host.withArrayProperty("Binds").add(source + ":" + target + (readOnly ? ":ro" : ":rw"));
+        } else {
+            bind(host, inSandbox.apply(source), target, readOnly);
+        }
+    }
+
+    private static void bind(ObjectNode host, Path source, String target, boolean readOnly) {
+        ObjectNode unused = mount(host, "bind", source.toString(), target, readOnly);
+    }
+
+    private static ObjectNode mount(ObjectNode host, String type, String source, String target, boolean readOnly) {
+        return host.withArrayProperty("Mounts")
+                .addObject()
+                .put("Type", type)
+                .put("Source", source)
+                .put("Target", target)
+                .put("ReadOnly", readOnly);
+    }
+
+    /** Adds what depends on the parameters, and what they must not change. */
+    private void complete(ObjectNode request) {
+        request.withObject("/Labels")
+                .put(AGENT_LABEL, settings.agent())
+                .put(CONTAINER_LABEL, spec.id().value())
+                .put("MESOS_TASK_ID", image.task().value());
+        ObjectNode host = request.withObject("/HostConfig");
+        if (host.has("Memory") && !host.has("MemorySwap")) {
+            host.set("MemorySwap", host.get("Memory"));
+        }
+        if (!host.has("LogConfig")) {
+            // The engine keeps the output for the time in which the agent does not run.
+            host.putObject("LogConfig")
+                    .put("Type", "json-file")
+                    .putObject("Config")
+                    .put("max-size", "10m")
+                    .put("max-file", "2");
+        }
+        JsonNode endpoint = request.remove(Parameters.ENDPOINT);
+        if (endpoint != null) {
+            request.withObject("/NetworkingConfig/EndpointsConfig")
+                    .set(host.path("NetworkMode").asText(), endpoint);
+        }
+    }
+}

@@ -1,0 +1,303 @@
+package io.slipway.agent.container.docker;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.agent.container.CommandOutcome;
+import io.slipway.agent.container.Container;
+import io.slipway.agent.container.ContainerExit;
+import io.slipway.agent.container.ContainerSpec;
+import io.slipway.agent.container.ContainerUsage;
+import io.slipway.json.Json;
+import io.slipway.mesosapi.ContainerId;
+import io.slipway.mesosapi.ContainerInfo.PortMapping;
+import io.slipway.runtime.time.Clock;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Watches one container, with one thread for its end and one for its output. Its states are: running, engine away,
+ * ended, removed.
+ *
+ * <p>Running to engine away: a request gets no answer; back with the next answer. To ended: the engine says that it
+ * does not run or does not exist, or the engine has been away for {@link #ENGINE_GRACE} and the container's process is
+ * not to be seen. A request that breaks is never taken for the end. Ended to removed: the rest of the output is copied
+ * and the exit is on disk.
+ */
+final class DockerContainer implements Container {
+    private static final Logger LOG = LoggerFactory.getLogger(DockerContainer.class);
+    private static final Duration ENGINE_GRACE = Duration.ofMinutes(10);
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration OUTPUT_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration USAGE_TIMEOUT = Duration.ofSeconds(5);
+    private static final int SIGKILLED = 137;
+
+    private final Engine engine;
+    private final Clock clock;
+    private final ContainerSpec spec;
+    private final Started started;
+    private final ContainerOutput output;
+    private final String path;
+    private final CountDownLatch ended = new CountDownLatch(1);
+    private final CompletableFuture<ContainerExit> exited = new CompletableFuture<>();
+    private final CompletableFuture<String> warning = new CompletableFuture<>();
+    private volatile boolean stopping;
+
+    DockerContainer(Engine engine, Clock clock, ContainerSpec spec, Started started, ContainerOutput output) {
+        this.engine = engine;
+        this.clock = clock;
+        this.spec = spec;
+        this.started = started;
+        this.output = output;
+        this.path = "/containers/" + started.id();
+    }
+
+    /** Starts watching, until the container has ended or the engine's threads are closed. */
+    void watch() {
+        engine.run(() -> {
+            try {
+                Future<?> copying = engine.threads().submit(this::copyOutput);
+                ContainerExit exit = awaitEnd();
+                ended.countDown();
+                awaitOutput(copying);
+                remove(exit);
+                exited.complete(exit);
+            } catch (InterruptedException | RejectedExecutionException e) {
+                LOG.debug("no longer watching {}", spec, e);
+            }
+        });
+    }
+
+    private ContainerExit awaitEnd() throws InterruptedException {
+        long answeredNanos = clock.nanoTime();
+        boolean away = false;
+        for (boolean waited = false; ; waited = true) {
+            try {
+                JsonNode inspected = engine.get(path + "/json");
+                if (!inspected.at("/State/Running").asBoolean()) {
+                    return exit(inspected);
+                }
+                away = false;
+                if (waited) {
+                    pause();
+                }
+                JsonNode unused = engine.stream(Engine.Call.of("POST", path + "/wait"), Engine::json);
+            } catch (EngineException e) {
+                if (e.isNotFound()) {
+                    return new ContainerExit(null, null, "its container was removed from the engine by somebody else");
+                }
+                pause();
+                if (!away) {
+                    LOG.warn("{}: {}; the task is left alone", spec, e.getMessage());
+                    answeredNanos = clock.nanoTime();
+                    away = true;
+                }
+                if (clock.nanoTime() - answeredNanos > ENGINE_GRACE.toNanos()
+                        && started.process(started.pid()).isEmpty()) {
+                    return new ContainerExit(
+                            null, null, "lost for " + ENGINE_GRACE.toMinutes() + " minutes: " + e.getMessage());
+                }
+            }
+        }
+    }
+
+    /** Ends early when the container has ended. */
+    private void pause() throws InterruptedException {
+        boolean unused = ended.await(PAUSE.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private ContainerExit exit(JsonNode inspected) throws EngineException {
+        JsonNode state = inspected.path("State");
+        int code = state.path("ExitCode").asInt();
+        // A task that has survived the loss of a child, and then ends as it should, has not failed.
+        boolean outOfMemory =
+                code != 0 && (state.path("OOMKilled").asBoolean() || (code == SIGKILLED && !stopping && hadOomEvent()));
+        return new ContainerExit(
+                code,
+                outOfMemory
+                        ? ContainerRecords.outOfMemory(
+                                inspected.at("/HostConfig/Memory").asLong())
+                        : null,
+                state.path("Error").asText(""));
+    }
+
+    /** With cgroups of version 2 the engine may learn of the kill after the exit; then it only has an event. */
+    private boolean hadOomEvent() throws EngineException {
+        ObjectNode filters = Json.object();
+        filters.putArray("container").add(started.id());
+        filters.putArray("event").add("oom");
+        String query = "/events?since=" + started.at().minusSeconds(60).getEpochSecond() + "&until="
+                + clock.now().plusSeconds(1).getEpochSecond() + "&filters=" + Engine.encode(filters);
+        try {
+            return engine.within(USAGE_TIMEOUT, Engine.Call.of("GET", query), body -> body.read() == '{');
+        } catch (EngineException e) {
+            if (Thread.currentThread().isInterrupted()) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    private void copyOutput() {
+        try {
+            boolean last;
+            do {
+                last = ended.getCount() == 0;
+                String query = "/logs?stdout=1&stderr=1&timestamps=1&follow=" + !last + "&since=" + output.since();
+                try {
+                    long unused = engine.stream(Engine.Call.of("GET", path + query), this::copy);
+                } catch (EngineException e) {
+                    if (!e.isUnanswered() && !e.isNotFound() && !last) {
+                        warning.complete("its output is not copied to the sandbox: " + e.getMessage());
+                    }
+                }
+                pause();
+            } while (!last);
+        } catch (InterruptedException e) {
+            LOG.debug("no longer copying the output of {}", spec, e);
+        }
+    }
+
+    private long copy(InputStream body) throws IOException {
+        return output.copy(new Frames(body, started.terminal()));
+    }
+
+    private void awaitOutput(Future<?> copying) throws InterruptedException {
+        try {
+            Object unused = copying.get(OUTPUT_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            LOG.warn("{}: the end of its output may be missing: {}", spec, e.toString());
+            copying.cancel(true);
+        }
+    }
+
+    private void remove(ContainerExit exit) {
+        try {
+            new ContainerRecords(spec.records()).saveExit(exit);
+            engine.remove(started.id());
+        } catch (IOException e) {
+            LOG.warn("cannot remove {} now; retrying later: {}", spec, e.getMessage());
+        }
+    }
+
+    @Override
+    public void stop(Duration grace) {
+        stopping = true;
+        long deadline = clock.nanoTime() + grace.toNanos();
+        engine.run(() -> {
+            try {
+                while (ended.getCount() > 0) {
+                    requestStop(Duration.ofNanos(Math.max(0, deadline - clock.nanoTime())));
+                    pause();
+                }
+            } catch (InterruptedException e) {
+                LOG.debug("no longer stopping {}", spec, e);
+            }
+        });
+    }
+
+    /** The engine sends the signal that the image names, and counts in whole seconds. */
+    private void requestStop(Duration grace) {
+        Engine.Call stop = Engine.Call.of("POST", path + "/stop?t=" + (grace.toMillis() + 999) / 1000);
+        try {
+            JsonNode unused = engine.within(grace.plus(Engine.TIMEOUT), stop, Engine::json);
+        } catch (EngineException e) {
+            LOG.debug("cannot stop {}; retrying", spec, e);
+        }
+    }
+
+    @Override
+    public CompletableFuture<ContainerUsage> usage() {
+        CompletableFuture<ContainerUsage> usage = new CompletableFuture<>();
+        engine.run(() -> {
+            JsonNode stats = Json.object();
+            try {
+                Engine.Call call = Engine.Call.of("GET", path + "/stats?stream=false&one-shot=true");
+                stats = engine.within(USAGE_TIMEOUT, call, Engine::json);
+            } catch (EngineException e) {
+                LOG.debug("cannot measure {}", spec, e);
+            }
+            usage.complete(usage(stats));
+        });
+        return usage;
+    }
+
+    private ContainerUsage usage(JsonNode stats) {
+        JsonNode cpu = stats.at("/cpu_stats/cpu_usage");
+        JsonNode memory = stats.path("memory_stats");
+        long resident = memory.at("/stats/total_rss")
+                .asLong(memory.at("/stats/anon").asLong(memory.path("usage").asLong()));
+        return new ContainerUsage(
+                stats.at("/pids_stats/current").asInt(),
+                cpu.path("usage_in_usermode").asLong() / 1e9,
+                cpu.path("usage_in_kernelmode").asLong() / 1e9,
+                resident,
+                spec.limits().memoryBytes());
+    }
+
+    @Override
+    public CompletableFuture<CommandOutcome> execute(String command, Duration timeout) {
+        CompletableFuture<CommandOutcome> outcome = new CompletableFuture<>();
+        engine.run(() -> {
+            try {
+                outcome.complete(new ContainerExec(engine, started).run(command, timeout));
+            } catch (EngineException e) {
+                outcome.completeExceptionally(e); // a problem of the machine, not of the task
+            }
+        });
+        return outcome;
+    }
+
+    @Override
+    public Optional<InetSocketAddress> direct(int port) {
+        if (started.address().isEmpty()) {
+            return Optional.empty();
+        }
+        List<PortMapping> mappings =
+                spec.image() == null ? List.of() : spec.image().container().portMappings();
+        int inside = mappings.stream()
+                .filter(mapping -> mapping.hostPort() == port)
+                .map(PortMapping::containerPort)
+                .findFirst()
+                .orElse(port);
+        return Optional.of(InetSocketAddress.createUnresolved(started.address(), inside));
+    }
+
+    @Override
+    public ContainerId id() {
+        return spec.id();
+    }
+
+    @Override
+    public long pid() {
+        return started.pid();
+    }
+
+    @Override
+    public CompletableFuture<ContainerExit> exited() {
+        return exited;
+    }
+
+    @Override
+    public Instant started() {
+        return started.at();
+    }
+
+    @Override
+    public CompletableFuture<String> warning() {
+        return warning;
+    }
+}

@@ -1,0 +1,262 @@
+package io.slipway.agent.container.docker;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.agent.container.Container;
+import io.slipway.agent.container.ContainerExit;
+import io.slipway.agent.container.ContainerSpec;
+import io.slipway.agent.container.Containerizer;
+import io.slipway.agent.container.EndedContainer;
+import io.slipway.agent.container.ImageSource;
+import io.slipway.agent.container.ImageSpec;
+import io.slipway.agent.container.LaunchException;
+import io.slipway.agent.container.Owner;
+import io.slipway.artifacts.image.ImageName;
+import io.slipway.json.Json;
+import io.slipway.mesosapi.ContainerId;
+import io.slipway.runtime.loop.EventLoop;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Has a container engine run each task from its image. Thread-safe. */
+public final class DockerContainerizer implements Containerizer {
+    private static final Logger LOG = LoggerFactory.getLogger(DockerContainerizer.class);
+    private static final Duration CLEANUP_PERIOD = Duration.ofMinutes(1);
+
+    /** With more at a time an engine is no faster, and its requests time out. */
+    private static final int LAUNCHES_AT_ONCE = 4;
+
+    private final DockerSettings settings;
+    private final EventLoop loop;
+    private final Containerizer processes;
+    private final Engine engine;
+    private final Images images;
+    private final EngineCleanup cleanup;
+    private final Semaphore launches = new Semaphore(LAUNCHES_AT_ONCE, true);
+    private final Semaphore cleanups = new Semaphore(1);
+
+    /** From before the engine is asked for a container until it is removed. Others of this agent are orphans. */
+    private final Set<ContainerId> wanted = ConcurrentHashMap.newKeySet();
+
+    private volatile EventLoop.@Nullable Timer timer;
+
+    /**
+     * Blocks, but does not connect to the engine yet.
+     *
+     * @param loop for timers
+     * @param processes knows the users of this machine
+     */
+    public DockerContainerizer(DockerSettings settings, EventLoop loop, Containerizer processes) throws IOException {
+        this.settings = settings;
+        this.loop = loop;
+        this.processes = processes;
+        this.engine = new Engine(settings.socket());
+        ImageRecords records = new ImageRecords(settings.state().resolve("images.json"));
+        this.images = new Images(engine, settings, loop.clock(), records);
+        this.cleanup = new EngineCleanup(engine, settings, records);
+    }
+
+    private static ImageSpec image(ContainerSpec spec) {
+        return Objects.requireNonNull(spec.image(), "a container without an image");
+    }
+
+    @Override
+    public CompletableFuture<Void> provideImage(ContainerSpec spec, ImageSource source, Consumer<String> progress) {
+        try {
+            Parameters.apply(image(spec).container().parameters(), Json.object()); // before a long pull
+        } catch (IllegalArgumentException e) {
+            return CompletableFuture.failedFuture(new LaunchException(String.valueOf(e.getMessage()), e));
+        }
+        return images.provide(spec, image(spec), source, progress);
+    }
+
+    @Override
+    public CompletableFuture<Container> launch(ContainerSpec spec) {
+        CompletableFuture<Container> launched = new CompletableFuture<>();
+        wanted.add(spec.id());
+        engine.run(() -> {
+            launches.acquireUninterruptibly();
+            try {
+                launched.complete(launchNow(spec));
+            } catch (IOException | RuntimeException e) {
+                abandon(spec.id());
+                boolean forUsers = e instanceof EngineException || e instanceof IllegalArgumentException;
+                launched.completeExceptionally(
+                        new LaunchException("cannot start the container: " + (forUsers ? e.getMessage() : e), e));
+            } finally {
+                launches.release();
+            }
+        });
+        return launched;
+    }
+
+    private Container launchNow(ContainerSpec spec) throws IOException {
+        ImageSpec image = image(spec);
+        Images.Present present = images.find(ImageName.parse(image.name()))
+                .orElseThrow(
+                        () -> new EngineException(404, "the image " + image.name() + " was deleted meanwhile", null));
+        ObjectNode request =
+                new ContainerRequest(settings, spec, image, path -> inSandbox(spec, path)).json(present.inspected());
+        request.put("Image", present.name());
+        ContainerRecords records = new ContainerRecords(spec.records());
+        ContainerOutput output = new ContainerOutput(spec.sandbox(), settings.limits(), records);
+        output.create();
+        records.saveCreating();
+        String name = ContainerRequest.name(spec.id());
+        JsonNode created = engine.send(Engine.Call.post("/containers/create?name=" + Engine.encode(name), request));
+        String id = created.path("Id").asText();
+        String user = request.path("User")
+                .asText(present.inspected().at("/Config/User").asText(""));
+        Optional<Owner> owner = ContainerUsers.of(engine, id, user);
+        if (owner.isPresent()) {
+            give(spec, owner.get());
+        }
+        JsonNode unused = engine.send(Engine.Call.of("POST", "/containers/" + id + "/start"));
+        Started started = Started.of(
+                engine.get("/containers/" + id + "/json"), loop.clock().now());
+        records.saveStarted(started);
+        return watch(spec, started, output);
+    }
+
+    /** Follows links to volumes and secrets, and creates a missing folder. */
+    private static Path inSandbox(ContainerSpec spec, String path) {
+        try {
+            Path wanted = spec.sandbox().resolve(path);
+            return (Files.exists(wanted) ? wanted : Files.createDirectories(wanted)).toRealPath();
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot create the volume '" + path + "' in the sandbox", e);
+        }
+    }
+
+    private static void give(ContainerSpec spec, Owner owner) throws IOException {
+        try {
+            owner.give(spec.sandbox());
+            for (Path folder : spec.folders()) {
+                owner.giveUnlessOwned(folder);
+            }
+        } catch (FileSystemException e) {
+            LOG.warn("{} may not be able to write its folders: only root can give them to user {}", spec, owner.uid());
+        }
+    }
+
+    /** A failed launch leaves nothing; if the engine is away, the next cleanup sees to that. */
+    private void abandon(ContainerId id) {
+        if (Thread.currentThread().isInterrupted()) {
+            return; // the next agent process decides
+        }
+        wanted.remove(id);
+        try {
+            engine.remove(ContainerRequest.name(id));
+        } catch (EngineException e) {
+            LOG.debug("cannot remove container {} now", id, e);
+        }
+    }
+
+    private Container watch(ContainerSpec spec, Started started, ContainerOutput output) {
+        DockerContainer container = new DockerContainer(engine, loop.clock(), spec, started, output);
+        wanted.add(spec.id());
+        container.exited().thenRun(() -> wanted.remove(spec.id()));
+        container.watch();
+        return container;
+    }
+
+    @Override
+    public CompletableFuture<Optional<Container>> recover(ContainerSpec spec) {
+        CompletableFuture<Optional<Container>> recovered = new CompletableFuture<>();
+        engine.run(() -> {
+            try {
+                recovered.complete(recoverNow(spec));
+            } catch (IOException | RuntimeException e) {
+                recovered.completeExceptionally(e);
+            }
+        });
+        return recovered;
+    }
+
+    /** The engine is only asked about a launch that was cut off, so it need not run when the agent starts. */
+    private Optional<Container> recoverNow(ContainerSpec spec) throws IOException {
+        ContainerRecords records = new ContainerRecords(spec.records());
+        Optional<Started> started = records.started();
+        Optional<ContainerExit> exit = records.exit();
+        if (exit.isPresent()) {
+            return Optional.of(
+                    new EndedContainer(spec.id(), started.map(Started::at).orElse(Instant.EPOCH), exit.get()));
+        }
+        if (started.isEmpty() && records.isCreating()) {
+            String name = ContainerRequest.name(spec.id());
+            started = engine.find("/containers/" + name + "/json")
+                    .filter(found -> !found.at("/State/Status").asText().matches("created|configured|initialized"))
+                    .map(found -> Started.of(found, loop.clock().now()));
+            if (started.isEmpty()) {
+                engine.remove(name);
+            } else {
+                records.saveStarted(started.get());
+            }
+        }
+        return started.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        watch(spec, started.get(), new ContainerOutput(spec.sandbox(), settings.limits(), records)));
+    }
+
+    @Override
+    public void stopUnknown(ContainerId id, Path records) {
+        // It is an orphan now, and removeOrphans follows.
+    }
+
+    /** Also from now on every minute, because the engine may be away, and together with old images. */
+    @Override
+    public void removeOrphans(Set<ContainerId> known) {
+        engine.run(this::cleanUp);
+        timer = loop.every(CLEANUP_PERIOD, () -> engine.run(this::cleanUp));
+    }
+
+    private void cleanUp() {
+        if (!EngineSockets.wasUsed(settings.state()) || !cleanups.tryAcquire()) {
+            return;
+        }
+        try {
+            cleanup.removeOrphans(wanted::contains);
+            cleanup.deleteImages(loop.clock().now());
+        } catch (IOException e) {
+            LOG.info("cannot clean up containers and images; retrying: {}", e.getMessage());
+        } finally {
+            cleanups.release();
+        }
+    }
+
+    @Override
+    public List<String> asUser(@Nullable String user) {
+        return processes.asUser(user);
+    }
+
+    @Override
+    public String isolation() {
+        return "images run in the engine at " + settings.socket();
+    }
+
+    @Override
+    public void close() {
+        EventLoop.Timer running = timer;
+        if (running != null) {
+            running.cancel();
+        }
+        engine.close();
+    }
+}

@@ -1,0 +1,54 @@
+package io.slipway.agent.container.docker;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Finds the socket of the machine's container engine, without connecting to it. Blocks. */
+public final class EngineSockets {
+    private static final String UNIX = "unix://";
+    private static final String USED = "engine-socket";
+
+    private EngineSockets() {}
+
+    /**
+     * The socket in {@code DOCKER_HOST}; else the one that has this agent's containers, also while its engine is down;
+     * else the first usual one to which the agent has access.
+     *
+     * @param state see {@link DockerSettings#state}
+     */
+    public static Optional<Path> find(Map<String, String> environment, Path state) throws IOException {
+        String host = environment.getOrDefault("DOCKER_HOST", "");
+        if (host.startsWith(UNIX)) {
+            return Optional.of(Path.of(host.substring(UNIX.length())));
+        }
+        if (wasUsed(state)) {
+            return Optional.of(Path.of(Files.readString(state.resolve(USED)).strip()));
+        }
+        List<Path> usual =
+                new ArrayList<>(List.of(Path.of("/var/run/docker.sock"), Path.of("/run/podman/podman.sock")));
+        Optional.ofNullable(environment.get("HOME"))
+                .ifPresent(home -> usual.add(Path.of(home, ".docker/run/docker.sock")));
+        Optional.ofNullable(environment.get("XDG_RUNTIME_DIR"))
+                .ifPresent(
+                        run -> usual.addAll(List.of(Path.of(run, "docker.sock"), Path.of(run, "podman/podman.sock"))));
+        return usual.stream().filter(Files::isWritable).findFirst();
+    }
+
+    /** Whether this agent has ever asked an engine for something. If not, it has nothing to clean up there. */
+    static boolean wasUsed(Path state) {
+        return state.resolve(USED).toFile().length() > 0;
+    }
+
+    static synchronized void markUsed(DockerSettings settings) throws IOException {
+        Path file = settings.state().resolve(USED);
+        String socket = settings.socket() + "\n";
+        if (!wasUsed(settings.state()) || !Files.readString(file).equals(socket)) {
+            Files.writeString(file, socket);
+        }
+    }
+}

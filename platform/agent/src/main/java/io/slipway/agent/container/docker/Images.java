@@ -1,0 +1,181 @@
+package io.slipway.agent.container.docker;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.agent.container.ContainerSpec;
+import io.slipway.agent.container.ImageSource;
+import io.slipway.agent.container.ImageSpec;
+import io.slipway.agent.container.LaunchException;
+import io.slipway.artifacts.cache.Sha256;
+import io.slipway.artifacts.image.ImageName;
+import io.slipway.runtime.time.Clock;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Brings the images of tasks into the engine: from an imported bundle, or from their registry. Tasks share a pull, and
+ * the image that a login was needed for, only if they have the same login. Thread-safe.
+ */
+final class Images {
+    /** Engines report nothing while they receive an archive. */
+    private static final Duration LOAD_TIMEOUT = Duration.ofHours(1);
+
+    private final Engine engine;
+    private final DockerSettings settings;
+    private final Clock clock;
+    private final ImageRecords records;
+    private final SharedWork pulls;
+
+    /**
+     * What tasks must agree on to share the work.
+     *
+     * @param login the header for the registry; empty for none
+     * @param bundled the SHA-256 of its archive; empty for none
+     */
+    private record Wanted(ImageName name, String login, boolean force, String bundled) {
+        String origin() {
+            return login.isEmpty() ? ImageRecords.OPEN : Sha256.of(login);
+        }
+
+        @Override
+        public String toString() {
+            return name.toString();
+        }
+    }
+
+    /**
+     * An image that the engine has.
+     *
+     * @param name under which it has it
+     */
+    record Present(String name, JsonNode inspected) {}
+
+    Images(Engine engine, DockerSettings settings, Clock clock, ImageRecords records) {
+        this.engine = engine;
+        this.settings = settings;
+        this.clock = clock;
+        this.records = records;
+        this.pulls = new SharedWork(engine::run);
+    }
+
+    /** See {@link io.slipway.agent.container.Containerizer#provideImage}. */
+    CompletableFuture<Void> provide(
+            ContainerSpec spec, ImageSpec image, ImageSource source, Consumer<String> progress) {
+        CompletableFuture<Void> result = new CompletableFuture<>();
+        engine.run(() -> {
+            try {
+                EngineSockets.markUsed(settings);
+                ImageName name = ImageName.parse(image.name());
+                String login = Logins.find(name, source.pullConfig(), spec.sandbox(), settings.logins())
+                        .map(found -> Logins.header(found, name))
+                        .orElse("");
+                ImageSource.Bundled bundled = source.bundled();
+                Wanted wanted =
+                        new Wanted(name, login, image.container().forcePull(), bundled == null ? "" : bundled.sha256());
+                pulls.join(wanted, words -> provide(wanted, bundled, words), progress, result);
+            } catch (IOException | RuntimeException e) {
+                String why = e instanceof IllegalArgumentException ? e.getMessage() : e.toString();
+                result.completeExceptionally(new LaunchException("cannot pull " + image.name() + ": " + why, e));
+            }
+        });
+        return result;
+    }
+
+    private void provide(Wanted wanted, ImageSource.@Nullable Bundled bundled, Consumer<String> progress) {
+        try {
+            Optional<Present> present = find(wanted.name());
+            String name = present.map(Present::name).orElse("");
+            if (bundled != null && (records.has(name, wanted.bundled()) || load(wanted, bundled, progress))) {
+                return;
+            }
+            if (present.isEmpty() || wanted.force() || !records.mayUse(name, wanted.origin())) {
+                pull(wanted, progress);
+                records.add(wanted.name().toString(), List.of(wanted.origin()), present.isEmpty(), clock.now());
+            }
+        } catch (IOException e) {
+            String noBundle = bundled == null ? "" : "; the masters did not send it from an imported bundle either";
+            throw new LaunchException("cannot pull " + wanted + ": " + e.getMessage() + noBundle, e);
+        }
+    }
+
+    /** The engine's copy of an image. Blocks. */
+    Optional<Present> find(ImageName image) throws EngineException {
+        for (ImageName name : image.hasDigest() ? List.of(image, image.asLoaded()) : List.of(image)) {
+            Optional<JsonNode> inspected = engine.find("/images/" + name + "/json");
+            if (inspected.isPresent()) {
+                records.used(name.toString(), clock.now());
+                return Optional.of(new Present(name.toString(), inspected.get()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns false if the masters do not have the archive, or it has another image. */
+    private boolean load(Wanted wanted, ImageSource.Bundled bundled, Consumer<String> progress) throws IOException {
+        Optional<Path> archive = bundled.download().get(progress);
+        if (archive.isEmpty()) {
+            return false;
+        }
+        progress.accept("loading the image " + wanted);
+        boolean own = find(wanted.name()).isEmpty();
+        try (InputStream upload = Files.newInputStream(archive.get())) {
+            Engine.Call call = new Engine.Call(
+                    "POST", "/images/load?quiet=1", Map.of("Content-Type", "application/x-tar"), null, upload);
+            long unused = engine.within(LOAD_TIMEOUT, call, new PullProgress()::read);
+        }
+        Optional<Present> loaded = find(wanted.name());
+        loaded.ifPresent(
+                image -> records.add(image.name(), List.of(wanted.bundled(), ImageRecords.OPEN), own, clock.now()));
+        return loaded.isPresent();
+    }
+
+    private void pull(Wanted wanted, Consumer<String> words) throws EngineException {
+        ImageName name = wanted.name();
+        String path = "/images/create?fromImage=" + Engine.encode(name.registry() + "/" + name.repository()) + "&tag="
+                + Engine.encode(name.version());
+        Map<String, String> headers = wanted.login().isEmpty() ? Map.of() : Map.of("X-Registry-Auth", wanted.login());
+        PullProgress progress = new PullProgress();
+        Future<Long> pull = engine.start(new Engine.Call("POST", path, headers, null, null), progress::read);
+        try {
+            long steps = -1;
+            long stepNanos = 0;
+            do {
+                words.accept("pulling " + wanted + ": " + progress.words());
+                if (progress.steps() > steps) {
+                    steps = progress.steps();
+                    stepNanos = clock.nanoTime();
+                } else if (clock.nanoTime() - stepNanos > settings.pullStall().toNanos()) {
+                    throw new EngineException(
+                            0, "no progress for " + settings.pullStall().toSeconds() + " s, " + progress.words(), null);
+                }
+            } while (!endsSoon(pull));
+        } finally {
+            pull.cancel(true);
+        }
+    }
+
+    private boolean endsSoon(Future<Long> pull) throws EngineException {
+        try {
+            return pull.get(1, TimeUnit.SECONDS) != null;
+        } catch (TimeoutException e) {
+            return false;
+        } catch (ExecutionException e) {
+            throw engine.failure(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new EngineException(0, "the pull was cancelled", e);
+        }
+    }
+}

@@ -1,0 +1,289 @@
+package io.slipway.systemtests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.testing.DockerEngine;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Apps with images on a public agent with a real Docker engine and real registries, all on a host of their own. */
+@DisabledIfSystemProperty(named = "slipway.skip.images", matches = "true", disabledReason = "no engine or registry")
+class ContainersSystemTest {
+    private static final Duration SOON = Duration.ofMinutes(2);
+    private static final String NGINX = "'image':'nginx:1.9.14'";
+    private static final String PRIVATE = "127.0.0.1:5001";
+
+    @TempDir
+    static Path folder;
+
+    private static HostNetwork network;
+    private static DockerEngine engine;
+    private static RoleProcess master;
+    private static RoleProcess agent;
+    private static Slipway slipway;
+
+    @BeforeAll
+    static void up() throws IOException {
+        network = new HostNetwork(Files.createDirectory(folder.resolve("hosts")));
+        Host host = network.host("node");
+        TestImages.registry(host, folder, 5000, false);
+        TestImages.registry(host, folder, 5001, true);
+        engine = DockerEngine.inNetworkOf(host.pid(), "--live-restore", "--registry-mirror", "http://127.0.0.1:5000");
+        engine.start();
+        TestImages.build(engine);
+        TestImages.push(engine, "127.0.0.1:5000/library/nginx:1.9.14");
+        TestImages.push(engine, PRIVATE + "/team/web:1");
+        engine.docker("rmi", TestImages.NAME);
+
+        slipway = Slipway.at("http://" + network.address("node") + ":7070");
+        Map<String, String> settings =
+                new HashMap<>(Map.of("host", network.address("node"), "join-token", MasterFleet.TOKEN));
+        master = new RoleProcess("master", folder, "master", settings).on(Optional.of(host));
+        settings.put("masters", slipway.url());
+        settings.put("public", "true");
+        settings.put("resources", "cpus:4;mem:4096;disk:4096");
+        settings.put("docker", engine.socket().toString());
+        settings.put("pull-stall", "5s");
+        agent = new RoleProcess("agent", folder, "agent", settings).on(Optional.of(host));
+        master.start();
+        agent.start();
+    }
+
+    @AfterEach
+    void removeApps() {
+        slipway.send("PUT", "/v2/groups?force=true", "{\"id\":\"/\",\"apps\":[],\"groups\":[]}");
+        Slipway.await(
+                "all containers to be removed",
+                SOON,
+                () -> engine.docker("ps", "-aq").isBlank()
+                                && slipway.json("/v2/tasks").path("tasks").isEmpty()
+                        ? true
+                        : null);
+    }
+
+    @AfterAll
+    static void down() {
+        agent.close();
+        master.close();
+        engine.close();
+        network.close();
+    }
+
+    private static void post(String json) {
+        HttpResponse<String> response = slipway.send("POST", "/v2/apps", json.replace('\'', '"'));
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(201);
+    }
+
+    /** @param fields in JSON with single quotes */
+    private static void add(String id, String fields) {
+        post("{'id':'" + id + "','cpus':0.1,'mem':32,'backoffSeconds':600,'taskKillGracePeriodSeconds':1,"
+                + "'role':'slave_public','acceptedResourceRoles':['slave_public']," + fields + "}");
+    }
+
+    private static String cli(String... arguments) {
+        Slipway.Outcome outcome = slipway.cli(arguments);
+        assertThat(outcome.exitCode()).as(outcome.out() + outcome.err()).isZero();
+        return outcome.out();
+    }
+
+    private static String awaitOutput(String id, String text) {
+        return Slipway.await("'" + text + "' in the output of " + id, SOON, () -> {
+            String output = slipway.cli("app", "log", id, "--lines", "1000").out();
+            return output.contains(text) ? output : null;
+        });
+    }
+
+    private static String awaitFailure(String id) {
+        return Slipway.await(
+                "a failure of " + id,
+                SOON,
+                () -> slipway.json("/v2/apps/" + id + "?embed=app.lastTaskFailure")
+                        .at("/app/lastTaskFailure/message")
+                        .textValue());
+    }
+
+    private static void awaitHealthy(String id) {
+        Slipway.await(
+                id + " to be healthy",
+                SOON,
+                () -> slipway.json("/v2/apps/" + id).at("/app/tasksHealthy").asInt() == 1 ? true : null);
+    }
+
+    private static String page(JsonNode task) {
+        return Slipway.await("the page of " + task, SOON, () -> {
+            try {
+                return slipway.get("http://" + task.path("host").asText() + ":" + task.at("/ports/0"))
+                        .body();
+            } catch (java.io.UncheckedIOException e) {
+                return null;
+            }
+        });
+    }
+
+    @Test
+    void theWebServerOfDcosRunsAsWritten() {
+        post("{'id':'/webserver','instances':5,'cpus':0.1,'mem':128,'container':{'type':'DOCKER','docker':{'image':"
+                + "'nginx:1.9.14','network':'BRIDGE','portMappings':[{'containerPort':80,'hostPort':0}]}},"
+                + "'upgradeStrategy':{'minimumHealthCapacity':0.9},'acceptedResourceRoles':['slave_public']}");
+        List<JsonNode> tasks = slipway.awaitRunning("webserver", 5, SOON);
+        assertThat(tasks).allSatisfy(task -> assertThat(page(task)).isEqualTo("in the image\n"));
+        JsonNode usage = slipway.json("/agent/" + tasks.get(0).path("slaveId").asText() + "/containers");
+        assertThat(usage).hasSize(5);
+        assertThat(usage.at("/0/statistics/mem_rss_bytes").asLong()).isBetween(1L, 128L << 20);
+    }
+
+    @Test
+    void aUserOfTheImageGetsItsVolumesSecretsAndVariables() throws IOException {
+        cli("secret", "create", "db/password", "--value-file", write("password", "hunter2"));
+        write("of-the-host", "host file");
+        add("db", """
+            'cmd':'echo x >>/var/db/starts; touch $MESOS_SANDBOX/own; touch /host/new; cat /host/of-the-host /etc/key; \
+            echo; echo $(id -u) $A $B $PASSWORD $JAVA_HOME starts $(wc -l <data/starts); cd /; sleep 1000',
+            'env':{'A':'a','PASSWORD':{'secret':'p'}},'secrets':{'p':{'source':'db/password'}},'user':'web',
+            'container':{'type':'MESOS','docker':{%s},'volumes':[
+              {'containerPath':'data','mode':'RW','persistent':{'size':10}},
+              {'containerPath':'/var/db','hostPath':'data','mode':'RW'},
+              {'containerPath':'/host','hostPath':'%s','mode':'RO'},
+              {'containerPath':'/etc/key','secret':'p'}]}""".formatted(NGINX, folder.resolve("files")));
+        assertThat(awaitOutput("db", "starts 1")).contains("host filehunter2\n101 a hunter2 starts 1");
+        assertThat(cli("app", "log", "db", "--stderr"))
+                .contains("/host/new: Read-only")
+                .doesNotContain("own");
+        cli("app", "restart", "db", "--wait");
+        awaitOutput("db", "starts 2");
+    }
+
+    private static String write(String name, String text) throws IOException {
+        return Files.writeString(
+                        Files.createDirectories(folder.resolve("files")).resolve(name), text)
+                .toString();
+    }
+
+    @Test
+    void checksReachAContainerWithoutHostPortsAndRunInsideIt() {
+        engine.docker("network", "create", "--subnet", "172.29.7.0/24", "shop");
+        add("inner", """
+            'networks':[{'mode':'container','name':'shop'}],
+            'container':{'docker':{%s,'parameters':[{'key':'hostname','value':'inner'}]},
+              'portMappings':[{'containerPort':80}],
+              'volumes':[{'containerPath':'/data','mode':'RW',
+                'external':{'provider':'dvdi','name':'named','options':{'dvdi/driver':'local'}}}]},
+            'healthChecks':[{'protocol':'HTTP','portIndex':0,'intervalSeconds':2,'timeoutSeconds':1},
+              {'protocol':'COMMAND','delaySeconds':0,'intervalSeconds':2,
+               'command':{'value':'test $(hostname) = inner && test -d /data'}}]""".formatted(NGINX));
+        awaitHealthy("inner");
+        assertThat(engine.docker("volume", "ls", "-q")).contains("named");
+    }
+
+    @Test
+    void aPortThatOnlyTheEngineListensOnIsNotHealthy() {
+        String check = "'gracePeriodSeconds':0,'delaySeconds':0,'intervalSeconds':2,'maxConsecutiveFailures':1";
+        add("deaf", """
+            'cmd':'sleep 1000','networks':[{'mode':'container/bridge'}],
+            'container':{'docker':{%s},'portMappings':[{'containerPort':80}]},
+            'healthChecks':[{'protocol':'MESOS_TCP','portIndex':0,%s}]""".formatted(NGINX, check));
+        add("slow", """
+            'cmd':'sleep 1000','container':{'docker':{%s}},
+            'healthChecks':[{'protocol':'COMMAND','command':{'value':'sleep 100'},'timeoutSeconds':1,%s}]""".formatted(NGINX, check));
+        assertThat(awaitFailure("deaf")).contains("the health check failed");
+        assertThat(awaitFailure("slow")).contains("did not end within 1000 ms");
+    }
+
+    @Test
+    void failuresNameTheirCause() {
+        add("code", "'args':['sh','-c','exit 3'],'container':{'docker':{" + NGINX + "}}");
+        add("memory", "'args':['tail','/dev/zero'],'container':{'docker':{" + NGINX + "}}");
+        add("program", "'args':['nothing'],'container':{'docker':{" + NGINX + "}}");
+        add("missing", "'container':{'docker':{'image':'127.0.0.1:5000/library/nginx:0'}}");
+        add("option", "'container':{'docker':{" + NGINX + ",'parameters':[{'key':'restart','value':'always'}]}}");
+        assertThat(awaitFailure("code")).contains("exited with 3");
+        assertThat(awaitFailure("memory")).contains("out of memory", "limit of 32 MiB");
+        assertThat(awaitFailure("program")).contains("cannot start the container", "nothing", "not found");
+        assertThat(awaitFailure("missing")).contains("cannot pull 127.0.0.1:5000/library/nginx:0", "manifest unknown");
+        assertThat(awaitFailure("option")).contains("docker parameter 'restart' is not supported");
+    }
+
+    @Test
+    void aPullThatMakesNoProgressShowsThatAndFails() throws IOException {
+        try (ServerSocket silent = new ServerSocket(0, 5, InetAddress.getByName(network.ownAddress()))) {
+            add(
+                    "stalled",
+                    "'container':{'docker':{'image':'" + network.ownAddress() + ":" + silent.getLocalPort() + "/a'}}");
+            assertThat(awaitFailure("stalled")).contains("no progress for 5 s, waiting for the registry");
+        }
+    }
+
+    @Test
+    void aPrivateImageNeedsALoginAlsoWhenTheEngineHasIt() throws IOException {
+        String image = "'image':'" + PRIVATE + "/team/web:1'";
+        cli("secret", "create", "team/login", "--value-file", write("login", TestImages.LOGIN.formatted(PRIVATE)));
+        add("team/with", """
+            'cmd':'env; sleep 1000','secrets':{'login':{'source':'team/login'}},
+            'container':{'type':'MESOS','docker':{%s,'pullConfig':{'secret':'login'}}}""".formatted(image));
+        assertThat(awaitOutput("team/with", "MESOS_TASK_ID")).doesNotContain("open-sesame");
+        add("without", "'container':{'docker':{" + image + "}}");
+        assertThat(awaitFailure("without")).contains("no basic auth credentials");
+    }
+
+    @Test
+    void containersAndTheirOutputSurviveAgentAndEngine() throws IOException {
+        String until = "i=0; until [ -e /host/%s ]; do i=$((i+1)); echo line $i; sleep 0.2; done; echo done; exit 7";
+        String container = "'container':{'docker':{" + NGINX + "},'volumes':[{'containerPath':'/host','hostPath':'"
+                + Path.of(write("any", "")).getParent() + "','mode':'RO'}]}";
+        add("stays", "'cmd':'" + until.formatted("never") + "'," + container);
+        add("ends", "'cmd':'" + until.formatted("end") + "'," + container);
+        awaitOutput("stays", "line 2");
+        JsonNode task = slipway.awaitRunning("stays", 1, SOON).get(0);
+        slipway.awaitRunning("ends", 1, SOON);
+        String label = engine.docker("ps", "--format", "{{.Label \"slipway.agent\"}}")
+                .lines()
+                .findFirst()
+                .orElseThrow();
+
+        agent.kill();
+        write("end", "");
+        for (String owner : List.of(label, "another")) {
+            engine.docker(("create --name of-" + owner + " --label slipway.container=x --label slipway.agent=" + owner
+                            + " nginx:1.9.14")
+                    .split(" "));
+        }
+        agent.start();
+        assertThat(awaitFailure("ends")).contains("exited with 7");
+        Slipway.await(
+                "the orphan to be removed",
+                SOON,
+                () -> engine.attempt("inspect", "of-" + label).exitCode() == 0 ? null : true);
+        engine.docker("rm", "of-another");
+
+        engine.stopDaemon();
+        agent.kill();
+        agent.start();
+        engine.startDaemon();
+        long before =
+                engine.docker("logs", engine.docker("ps", "-q").strip()).lines().count();
+        List<String> lines =
+                awaitOutput("stays", "line " + (before + 5) + "\n").lines().toList();
+        assertThat(lines)
+                .isEqualTo(IntStream.rangeClosed(1, lines.size())
+                        .mapToObj(i -> "line " + i)
+                        .toList());
+        assertThat(slipway.running("stays")).extracting(one -> one.path("id")).containsExactly(task.path("id"));
+    }
+}

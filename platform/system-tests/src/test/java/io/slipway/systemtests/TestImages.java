@@ -1,0 +1,82 @@
+package io.slipway.systemtests;
+
+import io.slipway.testing.Commands;
+import io.slipway.testing.DockerEngine;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/** A small web server as a container image, made of this machine's BusyBox, and real registries for it. */
+final class TestImages {
+    /** The name under which {@link #build} leaves the image. It serves "in the image" at port 80. */
+    static final String NAME = "test-web";
+
+    /** A Docker configuration with the login of {@link #registry}. */
+    static final String LOGIN = "{\"auths\":{\"%s\":{\"username\":\"alice\",\"password\":\"open-sesame\"}}}";
+
+    private static final String HTPASSWD = "alice:$2b$04$GSxPbcKjw1exjQzwe./70unC9SIhsoJEX.Wzj5nibkz/FvET5Hkq2";
+
+    private static final String PACK = """
+            set -eu
+            mkdir -p "$1/root/bin" "$1/root/etc" "$1/root/www" "$1/root/tmp"
+            cd "$1/root"
+            cp "$(command -v busybox)" bin/busybox
+            for library in $(ldd bin/busybox 2>/dev/null | grep -o '/[^ )]*'); do cp --parents "$library" .; done
+            for program in $(bin/busybox --list); do [ -e "bin/$program" ] || ln -s busybox "bin/$program"; done
+            printf 'root:x:0:0::/:/bin/sh\\nweb:x:101:102::/:/bin/sh\\n' >etc/passwd
+            echo 'in the image' >www/index.html
+            tar --create --file ../image.tar .
+            """;
+
+    private TestImages() {}
+
+    static void build(DockerEngine engine) {
+        Path folder = engine.folder().resolve("image");
+        Commands.run("sh", "-c", PACK, "pack", folder.toString());
+        engine.docker(
+                "import",
+                "--change",
+                "CMD [\"httpd\", \"-f\", \"-v\", \"-p\", \"80\", \"-h\", \"/www\"]",
+                folder.resolve("image.tar").toString(),
+                NAME);
+    }
+
+    /**
+     * Starts a registry on the loopback address of a host; it ends with the host.
+     *
+     * @param login whether it needs {@link #LOGIN}
+     */
+    static void registry(Host host, Path folder, int port, boolean login) throws IOException {
+        Path home = Files.createDirectories(folder.resolve("registry-" + port));
+        String auth = "auth: {htpasswd: {realm: test, path: %s}}\n"
+                .formatted(Files.writeString(home.resolve("users"), HTPASSWD + "\n"));
+        Path config = Files.writeString(
+                home.resolve("config.yml"),
+                "version: 0.1\nstorage: {filesystem: {rootdirectory: %s}}\nhttp: {addr: '127.0.0.1:%d'}\n%s"
+                        .formatted(home.resolve("data"), port, login ? auth : ""));
+        Path log = home.resolve("log");
+        new ProcessBuilder(host.inside(List.of("docker-registry", "serve", config.toString())))
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        Slipway.await(
+                "the registry to listen",
+                Duration.ofMinutes(1),
+                () -> Commands.run("cat", log.toString()).contains("listening on") ? true : null);
+    }
+
+    /** Pushes the image under a name, which the engine does not have afterwards. Returns its digest. */
+    static String push(DockerEngine engine, String name) throws IOException {
+        Path config = Files.createDirectories(engine.folder().resolve("client"));
+        Files.writeString(config.resolve("config.json"), LOGIN.formatted(name.substring(0, name.indexOf('/'))));
+        engine.docker("tag", NAME, name);
+
+        String said = Commands.attempt(engine.command("push", name), "", Map.of("DOCKER_CONFIG", config.toString()))
+                .orFail();
+        engine.docker("rmi", name);
+        return said.replaceFirst("(?s).*digest: (sha256:[0-9a-f]+).*", "$1");
+    }
+}
