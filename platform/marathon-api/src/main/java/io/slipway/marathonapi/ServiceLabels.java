@@ -45,6 +45,9 @@ public record ServiceLabels(
     /** The label with the plans of a stateful service. An extension of Slipway. */
     public static final String PLANS = "SLIPWAY_SERVICE_PLANS";
 
+    /** With {@code true} this label gives the data of each instance a host of its own. An extension of Slipway. */
+    public static final String UNIQUE_HOSTS = "SLIPWAY_UNIQUE_HOSTS";
+
     /** If several apps have the same name, the first in this order gets it: the one that has had it longest. */
     public static final Comparator<AppDefinition> FIRST = Comparator.comparing((AppDefinition app) ->
                     Objects.requireNonNullElse(app.versionInfo().serviceNameSince(), Instant.MIN))

@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * @see <a href="https://mesosphere.github.io/marathon/docs/constraints.html">Marathon: constraints</a>
  */
 public final class Constraints {
+    /** Like {@code hostname UNIQUE}, but it never keeps an instance from returning to its data. Not part of the API. */
+    public static final Constraint OWN_HOST = new Constraint("hostname", Constraint.Operator.UNIQUE, "for new data");
+
     private Constraints() {}
 
     /**

@@ -4,6 +4,7 @@ import io.slipway.marathonapi.Constraint;
 import io.slipway.marathonapi.JdkRange;
 import io.slipway.marathonapi.PortRequest;
 import io.slipway.marathonapi.QueueItem.RejectReason;
+import io.slipway.marathonapi.ServiceLabels;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.resources.Resource;
 import io.slipway.resources.Resources;
@@ -25,6 +26,8 @@ final class Matcher {
             new Scalar(Resources.MEM, RejectReason.InsufficientMemory, " MiB of memory"),
             new Scalar(Resources.DISK, RejectReason.InsufficientDisk, " MiB of disk"),
             new Scalar(Resources.GPUS, RejectReason.InsufficientGpus, " GPUs"));
+
+    private static final Value ENGINE = new Value.Text("docker");
 
     private final Requirements requirements;
     private final @Nullable DataLocation dataLocation;
@@ -108,16 +111,17 @@ final class Matcher {
 
     private void checkImage() {
         String image = requirements.image();
-        if (image != null) {
+        if (image != null && !ENGINE.equals(node.attributes().values().get(TaskInfo.ENGINE_ATTRIBUTE))) {
             reject(
                     RejectReason.UnfulfilledConstraint,
                     () -> rejection(
                             RejectReason.UnfulfilledConstraint,
-                            "container",
-                            image,
-                            "processes",
+                            TaskInfo.ENGINE_ATTRIBUTE,
+                            "docker",
+                            "none",
                             0,
-                            "does not support container images, and the app needs the image " + image));
+                            "has no container engine for the image " + image
+                                    + "; install Docker or Podman there, and restart the agent"));
         }
     }
 
@@ -156,7 +160,9 @@ final class Matcher {
             String here = Constraints.value(constraint.field(), node).orElse(null);
             ValueCounts others = Objects.requireNonNull(valueCounts.get(constraint.field()));
             Optional<String> broken = Constraints.broken(constraint, here, others, requirements.instances());
-            if (broken.isPresent()) {
+            if (broken.isPresent() && constraint.equals(Constraints.OWN_HOST)) {
+                rejectSharedHost();
+            } else if (broken.isPresent()) {
                 String text = constraint.field() + " " + constraint.operator()
                         + (constraint.value() == null ? "" : " " + constraint.value());
                 reject(
@@ -169,6 +175,22 @@ final class Matcher {
                                 0,
                                 "violates the constraint [" + text + "]: " + broken.get()));
             }
+        }
+    }
+
+    private void rejectSharedHost() {
+        if (dataLocation == null) {
+            reject(
+                    RejectReason.UnfulfilledConstraint,
+                    () -> rejection(
+                            RejectReason.UnfulfilledConstraint,
+                            "hostname",
+                            "hostname UNIQUE",
+                            node.hostname(),
+                            0,
+                            "already has a node of this service; add an agent, or let nodes share hosts with the"
+                                    + " package's option node.unique-hosts=false (label " + ServiceLabels.UNIQUE_HOSTS
+                                    + ")"));
         }
     }
 

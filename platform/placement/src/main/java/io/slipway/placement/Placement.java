@@ -225,7 +225,9 @@ public final class Placement {
     /** The same as {@link Matcher#firstRule}, but uses the index where possible. */
     private @Nullable RejectReason firstRule(App app, PendingInstance pending, List<Bits> allowed, int offer) {
         Requirements requirements = app.requirements;
-        if (requirements.image() != null || requirements.jdkLabel() != null) {
+        if (requirements.image() != null
+                || requirements.jdkLabel() != null
+                || requirements.constraints().contains(Constraints.OWN_HOST)) {
             return matcher(app, pending, offer).firstRule();
         }
         if (app.index.isBare(offer)) {

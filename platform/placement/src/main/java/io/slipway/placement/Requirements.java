@@ -8,6 +8,7 @@ import io.slipway.marathonapi.RunSpec;
 import io.slipway.resources.Resources;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +38,13 @@ public record Requirements(
     public Requirements {
         ports = List.copyOf(ports);
         constraints = List.copyOf(constraints);
+    }
+
+    /** A copy with one more constraint. */
+    public Requirements with(Constraint constraint) {
+        List<Constraint> all =
+                Stream.concat(constraints.stream(), Stream.of(constraint)).toList();
+        return new Requirements(app, instances, scalars, ports, roles, all, jdkLabel, image, keepsData);
     }
 
     /** The requirements of {@code app}; without {@code acceptedResourceRoles} it accepts {@code defaultRoles}. */

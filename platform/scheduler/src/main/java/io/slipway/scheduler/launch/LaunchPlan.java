@@ -12,6 +12,7 @@ import io.slipway.mesosapi.Offer;
 import io.slipway.mesosapi.OfferId;
 import io.slipway.mesosapi.PersistentVolume;
 import io.slipway.mesosapi.TaskInfo;
+import io.slipway.placement.Constraints;
 import io.slipway.placement.DataLocation;
 import io.slipway.placement.Match;
 import io.slipway.placement.Node;
@@ -140,8 +141,14 @@ public final class LaunchPlan {
         for (PathId id : core.instances().waitingApps()) {
             RunSpec app = core.runSpec(id).orElse(null);
             if (app != null && !context.delayed().test(app)) {
-                waiting.put(id, new Waiting(app, Requirements.of(app, context.defaultAcceptedRoles())));
-                placed.put(id, currentNodes(app));
+                Requirements requirements = Requirements.of(app, context.defaultAcceptedRoles());
+                if (app.isResident() && UniqueHosts.applies(app, core.volumes(id), offers)) {
+                    waiting.put(id, new Waiting(app, requirements.with(Constraints.OWN_HOST)));
+                    placed.put(id, UniqueHosts.taken(app, core.volumes(id), currentNodes(app)));
+                } else {
+                    waiting.put(id, new Waiting(app, requirements));
+                    placed.put(id, currentNodes(app));
+                }
             }
         }
         if (waiting.isEmpty()) {

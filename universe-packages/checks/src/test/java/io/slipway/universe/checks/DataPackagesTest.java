@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.AppRequests;
 import io.slipway.marathonapi.AppSpecs;
-import io.slipway.marathonapi.Constraint;
 import io.slipway.scheduler.deployment.ReplaceRules;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
@@ -66,9 +65,9 @@ class DataPackagesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"kafka", "cassandra"})
-    void nodesShareHostsByDefault(String name) throws IOException {
-        assertThat(app(name, null).constraints()).isEmpty();
-        assertThat(app(name, "{'node':{'count':3,'unique-hosts':true}}").constraints())
-                .containsExactly(new Constraint("hostname", Constraint.Operator.UNIQUE, null));
+    void nodesGetHostsOfTheirOwnByDefault(String name) throws IOException {
+        assertThat(app(name, null).labels()).containsEntry("SLIPWAY_UNIQUE_HOSTS", "true");
+        assertThat(app(name, "{'node':{'unique-hosts':false}}").labels())
+                .containsEntry("SLIPWAY_UNIQUE_HOSTS", "false");
     }
 }
