@@ -119,6 +119,7 @@ final class SparkSubmit extends ServiceCommand {
                 .map(Upload::local)
                 .toList();
         pythonArchives.stream().filter(one -> !Upload.isAddress(one)).forEach(Upload::local);
+        PySpark.version(pythonArchives).ifPresent(version -> properties.put(PySpark.VERSION_PROPERTY, version));
         boolean complete = local.size() == own.size() && packages == null;
         String main = python ? PySpark.RUNNER : MainClass.of(mainClass, local, complete);
 

@@ -19,6 +19,7 @@ public final class SlipwayClusterManager implements ExternalClusterManager {
     @Override
     public TaskScheduler createTaskScheduler(SparkContext context, String master) {
         Defaults.apply(context.conf());
+        PySparkFiles.send(context);
         return new TaskSchedulerImpl(context);
     }
 

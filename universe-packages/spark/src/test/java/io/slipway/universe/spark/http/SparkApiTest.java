@@ -91,6 +91,22 @@ class SparkApiTest {
     }
 
     @Test
+    void refusesThePySparkOfAnotherRelease() {
+        String body = SUBMISSION
+                .replace("\"sparkProperties\"", "\"others\"")
+                .replaceFirst("\\{", "{\"sparkProperties\":{\"spark.slipway.pysparkVersion\":\"VERSION\"},");
+
+        HttpResponse refused =
+                send(HttpRequest.json("POST", "/v1/submissions/create", body.replace("VERSION", "4.1.2")));
+
+        assertThat(json(refused).path("message").asText()).contains("has PySpark 4.1.2", "a Spark or PySpark 4.2");
+        assertThat(spark.drivers.all()).isEmpty();
+        assertThat(send(HttpRequest.json("POST", "/v1/submissions/create", body.replace("VERSION", "4.2.1")))
+                        .status())
+                .isEqualTo(200);
+    }
+
+    @Test
     void describesAnApplicationWithoutItsSecrets() {
         HttpResponse.Full answer =
                 (HttpResponse.Full) send(HttpRequest.json("PUT", "/v1/applications/app-1", APPLICATION));
