@@ -46,21 +46,21 @@ class CliTest {
                         "GET /v2/queue",
                         200,
                         "{\"queue\":[{\"app\":{\"id\":\"/shop/cart\"},\"count\":1,\"delay\":{\"timeLeftSeconds\":12},\"reasonsInWords\":[\"agent"
-                            + " 127.0.0.1 has 512 MiB memory free, 2048 MiB are needed\"]}]}")
+                                + " 127.0.0.1 has 512 MiB memory free, 2048 MiB are needed\"]}]}")
                 .on(
                         "GET /v2/deployments",
                         200,
                         "[{\"id\":\"dep-1\",\"version\":\"2025-12-31T23:59:30.000Z\",\"affectedApps\":[\"/shop/cart\"],"
-                            + "\"currentStep\":1,\"totalSteps\":2,\"currentActions\":[{\"action\":\"ScaleApplication\","
-                            + "\"app\":\"/shop/cart\"}],\"steps\":[{\"actions\":[{\"action\":\"ScaleApplication\","
-                            + "\"app\":\"/shop/cart\"}]},{\"actions\":[{\"action\":\"StartApplication\","
-                            + "\"app\":\"/shop/pay\"}]}]}]")
+                                + "\"currentStep\":1,\"totalSteps\":2,\"currentActions\":[{\"action\":\"ScaleApplication\","
+                                + "\"app\":\"/shop/cart\"}],\"steps\":[{\"actions\":[{\"action\":\"ScaleApplication\","
+                                + "\"app\":\"/shop/cart\"}]},{\"actions\":[{\"action\":\"StartApplication\","
+                                + "\"app\":\"/shop/pay\"}]}]}]")
                 .on(
                         "GET /agent/agent-1/state",
                         200,
                         "{\"frameworks\":[{\"executors\":[{\"id\":\"shop_cart.instance-1._app.1\",\"directory\":\"/box/1\"}],"
-                            + "\"completed_executors\":[{\"id\":\"shop_cart.instance-0._app.1\","
-                            + "\"directory\":\"/box/0\"}]}]}")
+                                + "\"completed_executors\":[{\"id\":\"shop_cart.instance-0._app.1\","
+                                + "\"directory\":\"/box/0\"}]}]}")
                 .on("GET /agent/agent-1/files/read", http -> {
                     if (http.query().first("path").orElse("").matches(".*[.][0-9]")) {
                         return HttpResponse.json(404, "{\"message\":\"no such file\"}");
@@ -374,8 +374,8 @@ class CliTest {
                         "GET /mesos/slaves",
                         200,
                         "{\"slaves\":[{\"id\":\"a\",\"hostname\":\"127.0.0.1\",\"active\":true,"
-                            + "\"resources\":{\"cpus\":4,\"mem\":8192,\"disk\":1000},\"used_resources\":{\"cpus\":0.5,\"mem\":512},"
-                            + "\"attributes\":{\"jdk\":\"{17}\"}}]}");
+                                + "\"resources\":{\"cpus\":4,\"mem\":8192,\"disk\":1000},\"used_resources\":{\"cpus\":0.5,\"mem\":512},"
+                                + "\"attributes\":{\"jdk\":\"{17}\"}}]}");
         CommandRun quick = CommandRun.of(door, "status");
         CommandRun tree = CommandRun.of(door, "status", "--url=" + door.url());
         assertThat(quick.out()).isEqualTo("Slipway 0.1.0 at " + door.url() + "\n" + """

@@ -107,8 +107,8 @@ class PackageTest {
                 "POST /package/install",
                 400,
                 "{\"type\":\"JsonSchemaMismatch\",\"message\":\"Options JSON failed"
-                    + " validation\",\"data\":{\"errors\":[{\"instance\":{\"pointer\":\"/brokers\"},\"message\":\"unknown"
-                    + " option 'brokers.cuont'\"}]}}");
+                        + " validation\",\"data\":{\"errors\":[{\"instance\":{\"pointer\":\"/brokers\"},\"message\":\"unknown"
+                        + " option 'brokers.cuont'\"}]}}");
         CommandRun run = CommandRun.of(door, "package", "install", "kafka", "--set", "brokers.cuont=3");
         assertThat(run.exitCode()).isEqualTo(1);
         assertThat(run.err())

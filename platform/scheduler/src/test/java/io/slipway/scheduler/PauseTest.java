@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 class PauseTest {
     private static final String BIG = "cpus:16;mem:16384;disk:10000;ports:[31000-31999]";
     private static final String DB = "{'cmd':'run-db','cpus':0.1,'mem':32,'instances':2,'portDefinitions':[{'port':0}],"
-        + "'healthChecks':[{'protocol':'MESOS_TCP','portIndex':0}],"
-        + "'container':{'type':'MESOS','volumes':[{'containerPath':'data','mode':'RW','persistent':{'size':100}}]}}";
+            + "'healthChecks':[{'protocol':'MESOS_TCP','portIndex':0}],"
+            + "'container':{'type':'MESOS','volumes':[{'containerPath':'data','mode':'RW','persistent':{'size':100}}]}}";
 
     private final TestCluster cluster = TestCluster.with(BIG, BIG);
 

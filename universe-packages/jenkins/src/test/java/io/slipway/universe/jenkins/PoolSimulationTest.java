@@ -142,7 +142,7 @@ class PoolSimulationTest {
                             ? HttpResponse.json(
                                     200,
                                     "{\"slaves\":[{\"resources\":{\"cpus\":8,\"mem\":16384,\"disk\":100000},\"attributes\":{\"jdk\":\"{17,"
-                                        + " 21}\"}}]}")
+                                            + " 21}\"}}]}")
                             : HttpResponse.json(200, "{\"data\":\"Connection refused\",\"offset\":18}"));
         }
 
