@@ -87,7 +87,7 @@ final class DcosKeys {
                     "preflight and postflight have their own checks, including clocks",
                     List.of("check_time", "custom_checks", "custom_check_bins_dir")),
             new Idle(
-                    "tasks are not Docker containers",
+                    "agents remove containers and images themselves, and take logins from docker-config",
                     List.of(
                             "docker_remove_delay",
                             "docker_stop_timeout",

@@ -82,7 +82,7 @@ final class RunReader {
         if (fields.get("docker") != null || fields.get("ucr") != null) {
             fields.wrong(
                     fields.get("docker") != null ? "docker" : "ucr",
-                    "this cluster cannot run container images; remove it, and fetch the program with artifacts");
+                    "jobs cannot have container images yet; remove it, and fetch the program with artifacts");
         }
         for (JsonNode network : run.path("networks")) {
             if (!network.path("mode").asText("container").equals("host")) {
