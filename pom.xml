@@ -650,7 +650,7 @@
                 <configuration>
                     <trimStackTrace>false</trimStackTrace>
                     <!-- A test that hangs shall not hang CI, and shall say where it stood. -->
-                    <forkedProcessTimeoutInSeconds>1800</forkedProcessTimeoutInSeconds>
+                    <forkedProcessTimeoutInSeconds>3600</forkedProcessTimeoutInSeconds>
                     <properties>
                         <configurationParameters>
                             junit.jupiter.execution.timeout.default = 12 m

@@ -103,6 +103,10 @@
                         <slipway.skip.containers>${slipway.skip.containers}</slipway.skip.containers>
                         <slipway.skip.images>${slipway.skip.images}</slipway.skip.images>
                     </systemPropertyVariables>
+                    <environmentVariables>
+                        <!-- Masters and agents of tests end before the optimising compiler pays off. -->
+                        <SLIPWAY_JAVA_OPTS>-XX:TieredStopAtLevel=1</SLIPWAY_JAVA_OPTS>
+                    </environmentVariables>
                 </configuration>
                 <executions>
                     <execution>
@@ -142,7 +146,6 @@
                         </goals>
                         <configuration>
                             <skipTests>${slipway.skip.services}</skipTests>
-                            <forkedProcessTimeoutInSeconds>3600</forkedProcessTimeoutInSeconds>
                             <includes>
                                 <include>**/PipelineSystemTest.java</include>
                                 <include>**/CassandraLoadSystemTest.java</include>

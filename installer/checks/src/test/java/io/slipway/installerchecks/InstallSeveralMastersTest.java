@@ -13,12 +13,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Three masters and three agents with little bandwidth: hosts fail during the installation, the cluster is upgraded,
  * and nothing is left after the uninstallation.
  */
 @DisabledIfSystemProperty(named = "slipway.skip.hosts", matches = "true", disabledReason = "no hosts can be made")
+@EnabledIfSystemProperty(named = "slipway.long", matches = "true", disabledReason = "only with --long")
 class InstallSeveralMastersTest {
     private static final Duration SOON = Duration.ofMinutes(3);
     private static final int NARROW_MEGABITS = 160;

@@ -11,13 +11,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Cassandra keeps every row, and serves all requests, while its nodes are changed under load. */
+@EnabledIfSystemProperty(named = "slipway.long", matches = "true", disabledReason = "only with --long")
 class CassandraLoadSystemTest {
-    private static final boolean LONG = Integer.getInteger("slipway.kills", 0) > 4;
     private static final Duration LIMIT = Duration.ofMinutes(15);
 
     @TempDir
@@ -95,7 +95,6 @@ class CassandraLoadSystemTest {
     /** Takes a quarter of an hour on two busy cores. */
     @Test
     void noRowIsLostWhileNodesAreRestartedKilledReplacedAddedAndRemoved() throws Exception {
-        Assumptions.assumeTrue(LONG, "only with ./slipway test --long");
         install();
         try (QuorumClient client = client()) {
             client.start();

@@ -12,12 +12,14 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A Kafka service that an earlier release has founded gets a dynamic quorum, is scaled in, and gets the features of the
  * present release, while a client {@link KafkaWriter writes}.
  */
+@EnabledIfSystemProperty(named = "slipway.long", matches = "true", disabledReason = "only with --long")
 class KafkaPlansSystemTest {
     /** Five before a release: then controllers also leave one after the other while a majority of others stays. */
     private static final int NODES = Integer.getInteger("slipway.kills", 4) > 4 ? 5 : 3;

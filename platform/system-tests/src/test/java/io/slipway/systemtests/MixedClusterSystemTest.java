@@ -24,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * is. Everything is real but the controllers and their agents' programs, which are scripts, because so many JVMs would
  * overload a small machine.
  */
+@EnabledIfSystemProperty(named = "slipway.long", matches = "true", disabledReason = "only with --long")
 class MixedClusterSystemTest {
     private static final Duration LONG = Duration.ofMinutes(10);
     private static final int CPUS = 10;

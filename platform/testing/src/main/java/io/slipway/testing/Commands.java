@@ -78,10 +78,11 @@ public final class Commands {
         return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
     }
 
-    /** Waits for a value that is not null. */
+    /** Waits for a value that is not null. A probe that starts a program gets at most half of the time. */
     public static <T> T await(String what, Duration limit, Supplier<T> probe) {
         long end = System.nanoTime() + limit.toNanos();
         while (true) {
+            long start = System.nanoTime();
             T value = probe.get();
             if (value != null) {
                 return value;
@@ -89,7 +90,7 @@ public final class Commands {
             if (System.nanoTime() > end) {
                 throw new AssertionError("waited " + limit + " for " + what);
             }
-            LockSupport.parkNanos(20_000_000);
+            LockSupport.parkNanos(Math.max(20_000_000, Math.min(1_000_000_000, System.nanoTime() - start)));
         }
     }
 }
