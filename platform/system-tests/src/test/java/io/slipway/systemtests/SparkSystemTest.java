@@ -21,6 +21,7 @@ import java.util.jar.JarOutputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real Spark programs on a cluster whose Spark service has a token. */
@@ -144,6 +145,7 @@ class SparkSystemTest {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "slipway.long", matches = "true", disabledReason = "only with --long")
     void aSupervisedDriverStartsAgainAfterItWasKilled() throws IOException {
         Path signal = folder.resolve("again");
         String id = submit(signal, "--supervise");
@@ -163,6 +165,7 @@ class SparkSystemTest {
 
     /** The driver's UI while it runs, and the history server's afterwards. */
     @Test
+    @EnabledIfSystemProperty(named = "slipway.long", matches = "true", disabledReason = "only with --long")
     void theFrontDoorShowsSparksOwnPages() throws IOException {
         Path events = Files.createDirectories(folder.resolve("events"));
         done(slipway.cli("package", "update", "spark", "--set", "history.folder=" + events.toUri(), "--wait"));
