@@ -45,7 +45,7 @@ class SparkSystemTest {
             return reply[3:]
         def call(target, method, *arguments):
             return send("c", target, method, *arguments, "e")
-        send("A", os.environ["PYSPARK_GATEWAY_SECRET"], "e")
+        send("A", os.environ["PYSPARK_GATEWAY_SECRET"])
         """;
 
     private static Slipway slipway;
