@@ -442,8 +442,11 @@ class DemoTest {
                 .on(
                         "GET /mesos/slaves",
                         200,
-                        "{\"slaves\":[{\"active\":true,\"resources\":{\"cpus\":" + cpus
-                                + "},\"used_resources\":{\"cpus\":1}}]}")
+                        "{\"slaves\":[{\"id\":\"a1\",\"active\":true,\"resources\":{\"cpus\":" + cpus
+                                + "},\"used_resources\":{\"cpus\":" + cpus + "}}]}")
+                // An app has one CPU, and builds have the rest.
+                .on("GET /v2/apps", 200, "{\"apps\":[{\"id\":\"/shop\",\"cpus\":1}]}")
+                .on("GET /v2/tasks", 200, "{\"tasks\":[{\"appId\":\"/shop\",\"slaveId\":\"a1\"}]}")
                 .on("POST /v0/scheduled-jobs", http -> HttpResponse.json(201, http.text()))
                 .on("POST /v1/jobs/demo-batch/runs", 201, "{\"id\":\"r1\",\"status\":\"INITIAL\"}")
                 .on(
@@ -494,7 +497,7 @@ class DemoTest {
         assertThat(run.exitCode()).isEqualTo(1);
         assertThat(run.err())
                 .contains("needs 1.25 free CPUs")
-                .contains("has 1.00 free")
+                .contains("apps leave 1.00")
                 .contains("slipway up --resources");
         assertThat(done).as("nothing was sent").doesNotContain("create /demo-source");
     }

@@ -9,10 +9,13 @@ import io.slipway.client.Job;
 import io.slipway.client.JobRun;
 import io.slipway.client.Node;
 import io.slipway.client.SlipwayClient;
+import io.slipway.client.Task;
 import io.slipway.client.json.Json;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The batch half of the demo: a scheduled job that counts the stored points with Spark. */
 final class BatchDemo {
@@ -42,8 +45,8 @@ final class BatchDemo {
     /**
      * Checks what {@link #run} needs.
      *
-     * @throws CommandException if the pipeline is too old, a job of someone else has the name, or there are too few
-     *     free CPUs
+     * @throws CommandException if the pipeline is too old, a job of someone else has the name, or apps leave too few
+     *     CPUs
      */
     void check(Endpoint query) {
         if (query.get(RESULT + "crimes").isEmpty() || program().isEmpty()) {
@@ -54,18 +57,26 @@ final class BatchDemo {
             throw new CommandException("there is already a job " + BatchJob.ID + " that no demo has created, and the"
                     + " demo needs this name. 'slipway job show " + BatchJob.ID + "' shows the job.");
         }
-        List<Double> free = client.nodes().list().stream()
-                .filter(Node::active)
-                .map(node -> node.total("cpus") - node.used("cpus"))
-                .toList();
+        List<Double> free = leftByApps();
         double sum = free.stream().mapToDouble(Double::doubleValue).sum();
         if (sum < ALL || free.stream().noneMatch(cpus -> cpus >= EXECUTOR)) {
             throw new CommandException(String.format(
-                    "the batch job needs %.2f free CPUs, one of them for its executor, but the cluster has %.2f free."
+                    "the batch job needs %.2f free CPUs, one of them for its executor, but apps leave %.2f."
                             + " Add a node, or start the cluster with more, such as"
                             + " 'slipway up --resources \"cpus:4;mem:8192;disk:20000\"'.",
                     ALL, sum));
         }
+    }
+
+    /** The CPUs of each node that no app holds. Builds and Spark programs end, so the job waits for its share. */
+    private List<Double> leftByApps() {
+        Map<String, Double> cpus = client.apps().list().stream().collect(Collectors.toMap(App::id, App::cpus));
+        Map<String, Double> held = client.apps().tasks().stream()
+                .collect(Collectors.toMap(Task::agentId, task -> cpus.getOrDefault(task.appId(), 0.0), Double::sum));
+        return client.nodes().list().stream()
+                .filter(Node::active)
+                .map(node -> node.total("cpus") - held.getOrDefault(node.id(), 0.0))
+                .toList();
     }
 
     /** The address of the Spark program in the repository of packages; empty if there is none. */
