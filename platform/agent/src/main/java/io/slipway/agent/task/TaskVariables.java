@@ -43,6 +43,10 @@ final class TaskVariables {
                 variables.put(name, value);
             }
         }
+        @Nullable String javaOptions = agentEnvironment.get("SLIPWAY_TASK_JAVA_OPTS");
+        if (javaOptions != null) {
+            variables.put("JAVA_TOOL_OPTIONS", javaOptions);
+        }
         variables.put("HOME", record.sandbox().toString());
         if (user != null && !user.isEmpty()) {
             variables.put("USER", user);

@@ -39,7 +39,15 @@ class TaskVariablesTest {
                 Map.of(),
                 RecordingMaster.AGENT,
                 JDK,
-                Map.of("PATH", "/bin", "AWS_SECRET_ACCESS_KEY", "s3cret", "TZ", "UTC"),
+                Map.of(
+                        "PATH",
+                        "/bin",
+                        "AWS_SECRET_ACCESS_KEY",
+                        "s3cret",
+                        "TZ",
+                        "UTC",
+                        "SLIPWAY_TASK_JAVA_OPTS",
+                        "-Da=b"),
                 "alice");
     }
 
@@ -50,6 +58,7 @@ class TaskVariablesTest {
                         Map.entry("PATH", "/jdk/bin:/bin"),
                         Map.entry("LANG", "C.UTF-8"),
                         Map.entry("TZ", "UTC"),
+                        Map.entry("JAVA_TOOL_OPTIONS", "-Da=b"),
                         Map.entry("HOME", "/sandbox"),
                         Map.entry("USER", "alice"),
                         Map.entry("LOGNAME", "alice"),
