@@ -104,8 +104,9 @@
                         <slipway.skip.images>${slipway.skip.images}</slipway.skip.images>
                     </systemPropertyVariables>
                     <environmentVariables>
-                        <!-- Masters and agents of tests end before the optimising compiler pays off. -->
+                        <!-- Masters, agents and tasks of tests end before the optimising compiler pays off. -->
                         <SLIPWAY_JAVA_OPTS>-XX:TieredStopAtLevel=1</SLIPWAY_JAVA_OPTS>
+                        <SLIPWAY_TASK_JAVA_OPTS>-XX:TieredStopAtLevel=1</SLIPWAY_TASK_JAVA_OPTS>
                     </environmentVariables>
                 </configuration>
                 <executions>

@@ -30,6 +30,17 @@ final class Slipway implements AutoCloseable {
     private static final HttpClient HTTP =
             HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(5)).build();
 
+    static {
+        // As in an installation, commands and daemons start from class data. That of an earlier build is replaced.
+        String script = "cd \"$0\"/.. && if [ -d cds ] && [ -n \"$(find lib -newer cds)\" ]; then rm -r cds; fi"
+                + " && bin/slipway class-data";
+        Commands.attempt(
+                        List.of("sh", "-c", script, LAUNCHER.getParent().toString()),
+                        "",
+                        Map.of("JAVA_HOME", System.getProperty("java.home")))
+                .orFail();
+    }
+
     private final Path home;
     private final List<String> options;
     private Process process;

@@ -140,6 +140,8 @@ final class PackagedNode implements AutoCloseable {
         ProcessBuilder builder =
                 new ProcessBuilder("/bin/sh", "-c", app.path("cmd").asText());
         Map<String, String> environment = builder.environment();
+        // Tests end before the optimising compiler pays off.
+        environment.put("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1");
         app.path("env")
                 .properties()
                 .forEach(each -> environment.put(

@@ -3,6 +3,7 @@ package io.slipway.pipeline.timeseries.testing;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,6 +27,10 @@ public final class ChildProcess implements AutoCloseable {
     public static ChildProcess java(Path folder, Path log, Map<String, String> environment, List<String> arguments) {
         var command = new ArrayList<String>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        // Tests end before the optimising compiler pays off, and run without it. Benchmarks run with it.
+        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                .filter(option -> option.startsWith("-XX:TieredStopAtLevel"))
+                .forEach(command::add);
         command.addAll(arguments);
         return start(folder, log, environment, command);
     }
