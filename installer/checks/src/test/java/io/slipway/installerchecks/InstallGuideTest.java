@@ -9,14 +9,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
 /**
@@ -25,7 +24,6 @@ import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
  * {@code cluster.yaml}, provides the archive, and types the cluster's name. {@link ClusterLife} has the checks in
  * between. The private key is only in an SSH agent.
  */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @DisabledIfSystemProperty(named = "slipway.skip.hosts", matches = "true", disabledReason = "no hosts can be made")
 class InstallGuideTest {
     private static final Path PAGE = Path.of("../../docs/operate/install.md");
@@ -43,7 +41,7 @@ class InstallGuideTest {
     private Process agent;
     private ClusterLife life;
 
-    @BeforeAll
+    @BeforeEach
     void prepare() throws IOException {
         site = HostSite.shared();
         site.boot("m1", "a1", "a2", "p1", "a3");
@@ -60,7 +58,7 @@ class InstallGuideTest {
         life = new ClusterLife(site, new Installer(release, folder, "slipway", environment()));
     }
 
-    @AfterAll
+    @AfterEach
     void endAgent() {
         if (agent != null) {
             agent.destroyForcibly().onExit().join();
@@ -77,20 +75,22 @@ class InstallGuideTest {
                 release.resolve("bin") + ":" + System.getenv("PATH"));
     }
 
-    @TestFactory
-    Stream<DynamicTest> everyCommandWorksAsItStands() throws IOException {
+    /** One test for all blocks: none of them can be repeated without those before it. */
+    @Test
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
+    void everyCommandWorksAsItStands() throws IOException {
         List<String> blocks = blocks(Files.readString(PAGE));
         assertThat(phases(String.join("", blocks)))
                 .as("phases on the page, in this order")
                 .containsSubsequence("init", "validate", "preflight", "plan", "add-node", "remove-node", "upgrade")
                 .endsWith("rollback", "uninstall")
                 .contains("status", "postflight");
-        return blocks.stream()
-                .map(block -> DynamicTest.dynamicTest(block.strip(), () -> {
-                    before(phase(block));
-                    run(block);
-                    after(phase(block));
-                }));
+        for (String block : blocks) {
+            System.out.println("install guide: " + block.strip());
+            before(phase(block));
+            run(block);
+            after(phase(block));
+        }
     }
 
     /** The last phase in a block of commands; for blocks without a phase, their purpose. */

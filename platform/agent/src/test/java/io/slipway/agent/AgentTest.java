@@ -167,8 +167,8 @@ class AgentTest {
         master.report(task, TaskState.TASK_RUNNING);
         kill(task);
         assertThat(master.report(task, TaskState.TASK_KILLED).message()).startsWith("killed: ended by SIGTERM");
-        assertThat(master.reports(task))
-                .extracting(TaskStatus::state)
+        // A report is repeated until it is acknowledged.
+        assertThat(master.reports(task).stream().map(TaskStatus::state).distinct())
                 .containsExactly(TaskState.TASK_RUNNING, TaskState.TASK_KILLING, TaskState.TASK_KILLED);
     }
 
