@@ -192,11 +192,9 @@ final class ClusterLife {
         assertThat(door().stranger().ask("GET", "/v2/apps", "").statusCode()).isEqualTo(401);
         Closed.everyPortRefusesStrangers(hosts, site.host("m1"));
         Closed.secretsAreKept(installer, hosts);
-        installer.killedOnce(
-                () -> !site.host("m1")
-                        .root("ls -d /tmp/slipway-probe.* 2>/dev/null || true")
-                        .isBlank(),
-                "preflight");
+        // The probe is only there for a moment, which a look from outside can miss on a busy machine.
+        String probe = "timeout 60 sh -c 'until ls -d /tmp/slipway-probe.* 2>/dev/null; do sleep 0.05; done' || true";
+        installer.killedOnce(() -> !site.host("m1").root(probe).isBlank(), "preflight");
     }
 
     void afterUninstall() {
