@@ -28,7 +28,8 @@ public final class StoredPointReader {
     private final TagText detail = new TagText();
     private byte[] metricBytes = {};
     private String metric = "";
-    private Layout layout = Layout.of("");
+    private TagName beforeTags = TagName.start(Layout.of(""));
+    private Bucket bucket = Bucket.of(0);
     private byte[] message = {};
     private int at;
     private int digits;
@@ -51,10 +52,17 @@ public final class StoredPointReader {
             return null;
         }
         BigDecimal value = number();
-        if (value == null || !skip(TAGS) || !readTags() || at != message.length) {
+        if (value == null || !skip(TAGS)) {
             return null;
         }
-        return new StoredPoint(metric, series.close(), Bucket.of(atMs), atMs, detail.text(), detail.names(), value);
+        TagName last = readTags();
+        if (last == null || at != message.length) {
+            return null;
+        }
+        if (atMs < bucket.startMs() || atMs >= bucket.startMs() + Bucket.LENGTH_MS) {
+            bucket = Bucket.of(atMs);
+        }
+        return new StoredPoint(metric, series.close(), bucket, atMs, detail.text(), last.detailNames(), value);
     }
 
     private boolean skip(byte[] text) {
@@ -76,7 +84,7 @@ public final class StoredPointReader {
         if (!Arrays.equals(message, from, at, metricBytes, 0, metricBytes.length)) {
             metricBytes = Arrays.copyOfRange(message, from, at);
             metric = new String(metricBytes, StandardCharsets.US_ASCII);
-            layout = Layout.of(metric);
+            beforeTags = TagName.start(Layout.of(metric));
         }
         return true;
     }
@@ -128,43 +136,28 @@ public final class StoredPointReader {
         return BigDecimal.valueOf(negative ? -unscaled : unscaled, scale);
     }
 
-    private boolean readTags() {
-        series.open(metric);
+    /** Returns the name of the last tag, or null if the tags do not have the usual form. */
+    private @Nullable TagName readTags() {
+        series.open(metricBytes);
         detail.clear();
         int length = 0;
-        int lastFrom = 0;
-        int lastTo = 0;
-        while (at < message.length && message[at++] == '"') {
-            int from = at;
-            int to = TagText.plainEnd(message, from);
-            // This also rejects an empty name.
-            if (Arrays.compare(message, from, to, message, lastFrom, lastTo) <= 0 || !opensText(to)) {
-                return false;
-            }
-            int valueFrom = to + 3;
-            TagText text = layout.isSeriesTag(message, from, to) ? series : detail;
-            at = text.append(message, from, valueFrom);
+        for (TagName name = beforeTags.following(message, at); name != null; name = name.following(message, at)) {
+            int valueFrom = at + name.jsonLength();
+            at = (name.inSeries() ? series : detail).append(name.text(), message, valueFrom);
             if (at == valueFrom || at + 1 >= message.length || message[at] != '"') {
-                return false;
+                return null;
             }
-            length += to - from + at - valueFrom;
-            lastFrom = from;
-            lastTo = to;
+            length += name.length() + at - valueFrom;
             at++;
             if (message[at] == '}') {
                 at++;
-                return length <= Point.MAX_TAGS && at < message.length && message[at++] == '}';
+                return length <= Point.MAX_TAGS && at < message.length && message[at++] == '}' ? name : null;
             }
             if (message[at++] != ',') {
-                return false;
+                return null;
             }
         }
-        return false;
-    }
-
-    /** Whether {@code ":"} follows. */
-    private boolean opensText(int end) {
-        return end + 2 < message.length && message[end] == '"' && message[end + 1] == ':' && message[end + 2] == '"';
+        return null;
     }
 
     private static byte[] ascii(String text) {

@@ -2,6 +2,8 @@ package io.slipway.pipeline.timeseries.core;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Builds the text of {@link Tags#text} and {@link Series#text} from sorted tags in plain ASCII. Reusable, not
@@ -14,10 +16,27 @@ final class TagText {
     /** The kind of each byte of a JSON text; 0 for plain characters. */
     private static final byte[] KINDS = kinds();
 
-    private byte[] bytes = new byte[512];
+    /** How many series are remembered, and up to which length: at most 5 MiB. */
+    private static final int KNOWN = 8192;
+
+    private static final int MAX_KNOWN_LENGTH = 256;
+
+    private final CRC32C checksum = new CRC32C();
+    private byte[] bytes = new byte[64];
     private int length;
     private int start;
-    private long names;
+    /** Texts of recent series by their hash, so that the rows of a series share one string. */
+    private @Nullable Known[] known = {};
+
+    private static final class Known {
+        final byte[] bytes;
+        final String text;
+
+        Known(byte[] bytes) {
+            this.bytes = bytes;
+            text = new String(bytes, StandardCharsets.ISO_8859_1);
+        }
+    }
 
     private static byte[] kinds() {
         var kinds = new byte[256];
@@ -46,14 +65,12 @@ final class TagText {
     void clear() {
         length = 0;
         start = 0;
-        names = 0;
     }
 
     /** Starts the text of a series. */
-    void open(String metric) {
+    void open(byte[] metric) {
         clear();
-        byte[] plain = metric.getBytes(StandardCharsets.US_ASCII);
-        append(plain, 0);
+        append(metric, 0);
         put('{');
         start = length;
     }
@@ -61,30 +78,46 @@ final class TagText {
     /** Ends the text of a series and returns it. */
     String close() {
         put('}');
-        return text();
+        if (length > MAX_KNOWN_LENGTH) {
+            return text();
+        }
+        if (known.length == 0) {
+            known = new Known[KNOWN];
+        }
+        checksum.reset();
+        checksum.update(bytes, 0, length);
+        int slot = (int) checksum.getValue() & (KNOWN - 1);
+        Known series = known[slot];
+        if (series == null || !Arrays.equals(bytes, 0, length, series.bytes, 0, series.bytes.length)) {
+            series = new Known(Arrays.copyOf(bytes, length));
+            known[slot] = series;
+        }
+        return series.text;
     }
 
     String text() {
         return new String(bytes, 0, length, StandardCharsets.ISO_8859_1);
     }
 
-    /** {@link Tags#hashOfNames} of the text. */
-    long names() {
-        return names;
+    /** The plain name that starts at {@code from}, escaped and with its {@code =}. */
+    static byte[] name(byte[] json, int from) {
+        var name = new TagText();
+        name.append(json, from);
+        name.put('=');
+        return Arrays.copyOf(name.bytes, name.length);
     }
 
     /**
-     * Appends a tag, whose name must be greater than the last one. Returns the end of the value, like
+     * Appends a tag, whose {@link #name} must be greater than the last one. Returns the end of the value, like
      * {@link #plainEnd}.
      */
-    int append(byte[] json, int nameFrom, int valueFrom) {
+    int append(byte[] name, byte[] json, int valueFrom) {
+        ensure(1 + name.length);
         if (length > start) {
-            put(',');
+            bytes[length++] = ',';
         }
-        int from = length;
-        append(json, nameFrom);
-        put('=');
-        names = Tags.hashOfNames(names, bytes, from, length);
+        System.arraycopy(name, 0, bytes, length, name.length);
+        length += name.length;
         return append(json, valueFrom);
     }
 

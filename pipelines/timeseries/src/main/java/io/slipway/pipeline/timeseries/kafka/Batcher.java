@@ -8,7 +8,6 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,11 +22,9 @@ final class Batcher {
     private static final int OVERHEAD = 400;
 
     /** A row with its message. */
-    record Pending(StoredPoint point, ConsumerRecord<byte[], byte[]> message, OffsetTracker.Chunk chunk) {
+    record Pending(StoredPoint point, Received message, OffsetTracker.Chunk chunk) {
         int memoryBytes() {
-            return OVERHEAD
-                    + Math.max(0, message.serializedValueSize())
-                    + 2 * point.detail().length();
+            return OVERHEAD + message.sizeBytes() + 2 * point.detail().length();
         }
     }
 

@@ -10,7 +10,6 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the pipeline's producers, versions of messages, and dead letters. */
@@ -26,7 +25,7 @@ final class KafkaMessages {
     private KafkaMessages() {}
 
     /** Creates a producer that keeps the order, waits for all in-sync replicas, and retries forever. */
-    static KafkaProducer<String, byte[]> producer(TopicAddress address) {
+    static KafkaProducer<byte[], byte[]> producer(TopicAddress address) {
         Map<String, Object> config = address.clientSettings();
         config.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true);
         config.put(ProducerConfig.ACKS_CONFIG, "all");
@@ -35,7 +34,7 @@ final class KafkaMessages {
         config.put(ProducerConfig.LINGER_MS_CONFIG, 50);
         config.put(ProducerConfig.BATCH_SIZE_CONFIG, 128 * 1024);
         config.put(ProducerConfig.COMPRESSION_TYPE_CONFIG, "lz4");
-        return new KafkaProducer<>(config, new StringSerializer(), new ByteArraySerializer());
+        return new KafkaProducer<>(config, new ByteArraySerializer(), new ByteArraySerializer());
     }
 
     /**
@@ -59,9 +58,10 @@ final class KafkaMessages {
      *
      * @param origin where the bytes were found; also the key, so that duplicates can be recognised
      */
-    static ProducerRecord<String, byte[]> deadLetter(
+    static ProducerRecord<byte[], byte[]> deadLetter(
             TopicAddress address, String program, String origin, String reason, byte @Nullable [] bytes) {
-        var letter = new ProducerRecord<String, byte[]>(address.deadLetters(), origin, bytes);
+        var letter = new ProducerRecord<byte[], byte[]>(
+                address.deadLetters(), origin.getBytes(StandardCharsets.UTF_8), bytes);
         Map.of(
                         "reason", reason.length() > MAX_REASON ? reason.substring(0, MAX_REASON) : reason,
                         "origin", origin,

@@ -96,7 +96,7 @@ public final class Sink {
             @Nullable PendingLetter letter,
             @Nullable Throwable error) {}
 
-    private record PendingLetter(ConsumerRecord<byte[], byte[]> message, OffsetTracker.Chunk chunk) {}
+    private record PendingLetter(Received message, OffsetTracker.Chunk chunk) {}
 
     private record Retry(Batcher.Batch batch, long atMs) {}
 
@@ -105,7 +105,7 @@ public final class Sink {
     private final InstantSource clock;
     private final ProgramStatus status;
     private final KafkaConsumer<byte[], byte[]> consumer;
-    private final KafkaProducer<String, byte[]> letters;
+    private final KafkaProducer<byte[], byte[]> letters;
     private final StoredPointReader reader = new StoredPointReader();
     private final Batcher batcher;
     private final Backpressure backpressure;
@@ -217,7 +217,7 @@ public final class Sink {
         if (parsed instanceof Parsed.Valid usable) {
             buffer(StoredPoint.of(usable.point()), message, chunk, now);
         } else if (parsed instanceof Parsed.Invalid unusable) {
-            sendDeadLetter(message, chunk, unusable.reason());
+            sendDeadLetter(Received.of(message), chunk, unusable.reason());
         }
     }
 
@@ -227,7 +227,7 @@ public final class Sink {
         try {
             points = mapper.points(message.value());
         } catch (IllegalArgumentException e) {
-            sendDeadLetter(message, chunk, String.valueOf(e.getMessage()));
+            sendDeadLetter(Received.of(message), chunk, String.valueOf(e.getMessage()));
             return;
         }
         chunk.addParts(points.size());
@@ -240,7 +240,7 @@ public final class Sink {
         StoredPoint row = Corrections.canCorrect(placed.metric())
                 ? placed.withVersion(KafkaMessages.version(message, now))
                 : placed;
-        batcher.add(new Batcher.Pending(row, message, chunk), now);
+        batcher.add(new Batcher.Pending(row, Received.of(message), chunk), now);
     }
 
     /** Handles completed writes, starts new ones, and pauses or resumes the partitions. */
@@ -336,9 +336,9 @@ public final class Sink {
         }
     }
 
-    private void sendDeadLetter(ConsumerRecord<byte[], byte[]> message, OffsetTracker.Chunk chunk, String reason) {
+    private void sendDeadLetter(Received message, OffsetTracker.Chunk chunk, String reason) {
         inFlightLetters++;
-        String origin = message.topic() + "-" + message.partition() + "@" + message.offset();
+        String origin = message.origin();
         long count = deadLettered.sum();
         if (count < LOGGED_LETTERS || count % LOGGED_LETTERS == 0) {
             LOG.info("dead letter {}: {}", origin, reason);
@@ -370,13 +370,7 @@ public final class Sink {
                 letter.message().partition(),
                 letter.message().offset(),
                 error.getMessage());
-        var bare = new ConsumerRecord<byte[], byte[]>(
-                letter.message().topic(),
-                letter.message().partition(),
-                letter.message().offset(),
-                null,
-                null);
-        sendDeadLetter(bare, letter.chunk(), "content omitted: " + error.getMessage());
+        sendDeadLetter(letter.message().withoutValue(), letter.chunk(), "content omitted: " + error.getMessage());
     }
 
     private void pauseOrResume() {

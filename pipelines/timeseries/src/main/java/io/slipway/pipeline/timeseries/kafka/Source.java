@@ -8,6 +8,7 @@ import io.slipway.pipeline.timeseries.rows.EventSorter;
 import io.slipway.pipeline.timeseries.rows.Row;
 import io.slipway.pipeline.timeseries.rows.RowReader;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class Source implements AutoCloseable {
     private final Plan plan;
     private final InstantSource clock;
-    private final KafkaProducer<String, byte[]> producer;
+    private final KafkaProducer<byte[], byte[]> producer;
     private final LongAdder rowsRead = new LongAdder();
     private final LongAdder rowsSent = new LongAdder();
     private final LongAdder deadLettered = new LongAdder();
@@ -108,8 +109,8 @@ public final class Source implements AutoCloseable {
             rowsRead.increment();
             if (row.parsed() instanceof Parsed.Valid usable) {
                 Point point = usable.point();
-                order.add(new EventSorter.Message(
-                        point.atMs(), count, Series.of(point).text(), PointJson.encode(point)));
+                byte[] key = Series.of(point).text().getBytes(StandardCharsets.UTF_8);
+                order.add(new EventSorter.Message(point.atMs(), count, key, PointJson.encode(point)));
             } else if (row.parsed() instanceof Parsed.Invalid unusable) {
                 String origin = plan.name() + ":" + row.number();
                 lastDeadLetter = origin + ": " + unusable.reason();
@@ -136,7 +137,7 @@ public final class Source implements AutoCloseable {
         }
     }
 
-    private void transmit(ProducerRecord<String, byte[]> message, LongAdder counter) {
+    private void transmit(ProducerRecord<byte[], byte[]> message, LongAdder counter) {
         producer.send(message, (metadata, error) -> {
             if (error == null) {
                 counter.increment();

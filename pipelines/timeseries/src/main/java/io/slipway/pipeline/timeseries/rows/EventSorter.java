@@ -7,6 +7,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,12 +28,12 @@ public final class EventSorter implements Closeable {
      * @param number its position in the input
      * @param key the key of the message in Kafka
      */
-    public record Message(long atMs, long number, String key, byte[] bytes) {
+    public record Message(long atMs, long number, byte[] key, byte[] bytes) {
         /** The approximate memory of a message in addition to its texts, in bytes. */
         static final long OVERHEAD = 128;
 
         long memoryBytes() {
-            return OVERHEAD + key.length() + bytes.length;
+            return OVERHEAD + key.length + bytes.length;
         }
     }
 
@@ -107,8 +108,9 @@ public final class EventSorter implements Closeable {
             for (Message message : memory) {
                 out.writeLong(message.atMs());
                 out.writeLong(message.number());
-                out.writeUTF(message.key());
+                out.writeInt(message.key().length);
                 out.writeInt(message.bytes().length);
+                out.write(message.key());
                 out.write(message.bytes());
             }
         }
@@ -176,6 +178,8 @@ public final class EventSorter implements Closeable {
 
     private static final class FileMessages implements Sorted {
         private final DataInputStream in;
+        /** Time, number and the two lengths, read at once. */
+        private final ByteBuffer head = ByteBuffer.allocate(2 * Long.BYTES + 2 * Integer.BYTES);
 
         FileMessages(Path file) throws IOException {
             in = new DataInputStream(new BufferedInputStream(Files.newInputStream(file), 1 << 16));
@@ -183,15 +187,16 @@ public final class EventSorter implements Closeable {
 
         @Override
         public @Nullable Message next() throws IOException {
-            long atMs;
             try {
-                atMs = in.readLong();
+                in.readFully(head.clear().array());
             } catch (EOFException e) {
                 return null;
             }
-            long number = in.readLong();
-            String key = in.readUTF();
-            byte[] bytes = new byte[in.readInt()];
+            long atMs = head.getLong();
+            long number = head.getLong();
+            byte[] key = new byte[head.getInt()];
+            byte[] bytes = new byte[head.getInt()];
+            in.readFully(key);
             in.readFully(bytes);
             return new Message(atMs, number, key, bytes);
         }

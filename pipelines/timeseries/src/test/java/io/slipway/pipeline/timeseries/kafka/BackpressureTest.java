@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slipway.pipeline.timeseries.core.Bucket;
 import io.slipway.pipeline.timeseries.core.StoredPoint;
 import java.math.BigDecimal;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.Test;
 
 class BackpressureTest {
@@ -59,7 +58,7 @@ class BackpressureTest {
 
     private void add() {
         StoredPoint placed = new StoredPoint("m", "s" + rows++, new Bucket(0), 5, "", 0, BigDecimal.ONE);
-        var message = new ConsumerRecord<byte[], byte[]>("t", 0, 0, new byte[0], new byte[0]);
+        var message = new Received("t", 0, 0, 0, new byte[0]);
         batcher.add(new Batcher.Pending(placed, message, new OffsetTracker().add(1, 1)), 0);
     }
 }

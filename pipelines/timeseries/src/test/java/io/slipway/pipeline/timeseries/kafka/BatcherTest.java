@@ -7,7 +7,6 @@ import io.slipway.pipeline.timeseries.core.StoredPoint;
 import java.math.BigDecimal;
 import java.util.HashSet;
 import java.util.SplittableRandom;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.Test;
 
 class BatcherTest {
@@ -117,7 +116,7 @@ class BatcherTest {
         batcher.add(new Batcher.Pending(placed, message(), chunk), now);
     }
 
-    private static ConsumerRecord<byte[], byte[]> message() {
-        return new ConsumerRecord<>("t", 0, 0, new byte[0], new byte[0]);
+    private static Received message() {
+        return new Received("t", 0, 0, 0, new byte[0]);
     }
 }
