@@ -1,5 +1,7 @@
 package io.slipway.pipeline.timeseries.benchmark;
 
+import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.slipway.pipeline.timeseries.cassandra.PointStore;
 import io.slipway.pipeline.timeseries.cassandra.StoreAddress;
 import io.slipway.pipeline.timeseries.core.Parsed;
@@ -14,6 +16,7 @@ import io.slipway.pipeline.timeseries.serving.ProgramStatus;
 import io.slipway.pipeline.timeseries.testing.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -100,7 +103,7 @@ record Round(
         double produced = produce();
         Quiet.await();
         double consumed = consume();
-        Quiet.await();
+        empty(alone);
         double stored = write();
         return new Result(
                 produced, consumed, stored, togetherFirst ? before : pipeline(0).rowsPerSecond());
@@ -117,6 +120,19 @@ record Round(
                 return true;
             }
         });
+    }
+
+    /** Otherwise Cassandra would merge the rows of earlier rounds meanwhile, more in one keyspace than the other. */
+    private static void empty(StoreAddress store) {
+        InetSocketAddress node = store.contactPoints().get(0);
+        try (CqlSession session = CqlSession.builder()
+                .addContactPoint(new InetSocketAddress(node.getHostString(), node.getPort()))
+                .withLocalDatacenter(store.datacenter())
+                .build()) {
+            session.execute(SimpleStatement.newInstance("TRUNCATE " + store.keyspace() + ".points")
+                    .setTimeout(PATIENCE));
+        }
+        Quiet.await();
     }
 
     private double produce() {
@@ -200,7 +216,7 @@ record Round(
      */
     Pipeline pipeline(int perSecond, BooleanSupplier again) throws Exception {
         create("together");
-        Quiet.await();
+        empty(together);
         TopicAddress topics = address("together");
         var vitals = new ProgramStatus("sink", InstantSource.system());
         try (PointStore points = PointStore.open(together);

@@ -30,9 +30,6 @@ record Rows(List<Point> points, List<Message> messages, List<List<StoredPoint>> 
     private static final int A_DAY = 700;
     private static final int BATCH = 100;
     private static final int HOSTS = 300;
-    /** Points that can be corrected are stored with a version. */
-    private static final long VERSION_US = 1_700_000_000_000_000L;
-
     private static final long BEGIN_MS = 1_600_000_000_000L;
 
     /** The kind of rows. */
@@ -94,10 +91,12 @@ record Rows(List<Point> points, List<Message> messages, List<List<StoredPoint>> 
     private static List<List<StoredPoint>> batched(List<Point> points) {
         Map<String, List<StoredPoint>> open = new LinkedHashMap<>();
         var batches = new ArrayList<List<StoredPoint>>();
+        // As the source sets them: Cassandra groups its files by these times, and stores their differences.
+        long versionUs = System.currentTimeMillis() * 1000;
         for (Point point : points) {
             StoredPoint placed = StoredPoint.of(point);
             if (Layout.of(point.metric()).identity() != null) {
-                placed = placed.withVersion(VERSION_US);
+                placed = placed.withVersion(versionUs++);
             }
             String key = placed.series() + placed.bucket().startMs();
             List<StoredPoint> batch = open.computeIfAbsent(key, k -> new ArrayList<>(BATCH));
