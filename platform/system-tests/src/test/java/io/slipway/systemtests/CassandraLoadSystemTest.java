@@ -80,20 +80,6 @@ class CassandraLoadSystemTest {
     }
 
     @Test
-    void aReplacedNodeTakesThePlaceOfTheLostOne() throws Exception {
-        install();
-        try (QuorumClient client = client()) {
-            client.start();
-            run("service", "cassandra", "replace", "cassandra-1", "--yes", "--wait");
-            String log = slipway.cli("app", "log", "cassandra", "--task", tasks().get(1))
-                    .out();
-            assertThat(log).contains("this node takes its place");
-            assertNothingIsLost(client);
-        }
-    }
-
-    /** Takes a quarter of an hour on two busy cores. */
-    @Test
     void noRowIsLostWhileNodesAreRestartedKilledReplacedAddedAndRemoved() throws Exception {
         install();
         try (QuorumClient client = client()) {
@@ -101,10 +87,13 @@ class CassandraLoadSystemTest {
             run("service", "cassandra", "restart", "--wait");
             killDuringARestart();
             run("service", "cassandra", "replace", "cassandra-1", "--yes", "--wait");
+            String log = slipway.cli("app", "log", "cassandra", "--stderr", "-n", "500", "--task", tasks().get(1))
+                    .out();
             run("app", "scale", "cassandra", "4", "--wait");
             run("service", "cassandra", "plan", "start", "cleanup", "--wait");
             run("app", "scale", "cassandra", "3", "--wait");
             assertNothingIsLost(client);
+            assertThat(log).as("the data is copied once").contains("this node takes its place");
         }
     }
 
@@ -124,9 +113,8 @@ class CassandraLoadSystemTest {
                 return null;
             }
         });
-        Slipway.await("the plan to end", LIMIT, () -> {
-            JsonNode plan = slipway.json("/service/cassandra/v1/plans/restart");
-            return plan.path("status").asText().equals("COMPLETE") ? plan : null;
-        });
+        String path = "/service/cassandra/v1/plans/restart";
+        Slipway.await("the plan to end", LIMIT, () -> slipway.get(path).statusCode() == 202 ? null : true);
+        assertThat(slipway.json(path).path("status").asText()).isEqualTo("COMPLETE");
     }
 }
