@@ -53,9 +53,15 @@ public record PodContainer(
      * A command: either text for a shell or an argument vector.
      *
      * @param shell command for {@code /bin/sh -c}
-     * @param argv the program and its arguments
+     * @param argv the program and its arguments; with an image the arguments of its entry point
+     * @param overrideEntrypoint whether {@code argv} begins with the program also with an image
      */
-    public record Command(@Nullable String shell, List<String> argv) {
+    public record Command(@Nullable String shell, List<String> argv, boolean overrideEntrypoint) {
+        /** A command that keeps the entry point. */
+        public Command(@Nullable String shell, List<String> argv) {
+            this(shell, argv, false);
+        }
+
         /** Copies the list. */
         public Command {
             argv = List.copyOf(argv);
@@ -97,8 +103,13 @@ public record PodContainer(
         }
     }
 
-    /** A container image. */
-    public record Image(String id, boolean forcePull) {}
+    /**
+     * A container image.
+     *
+     * @param pullSecret name of the pod's secret with the login for its registry; null for none
+     */
+    public record Image(
+            String id, boolean forcePull, @Nullable String pullSecret) {}
 
     /** A volume of the pod and its path in the container. */
     public record Mount(String name, String path, boolean readOnly) {}

@@ -112,7 +112,11 @@ public final class PodJson {
     private static ObjectNode container(PodContainer container) {
         ObjectNode json = AppJson.object().put("name", container.name());
         if (container.command() != null) {
-            json.putObject("exec").set("command", command(container.command()));
+            ObjectNode exec = json.putObject("exec");
+            exec.set("command", command(container.command()));
+            if (container.command().overrideEntrypoint()) {
+                exec.put("overrideEntrypoint", true);
+            }
         }
         ObjectNode resources = resources(container.cpus(), container.mem(), container.disk());
         json.set("resources", resources.put("gpus", container.gpus()));
@@ -123,6 +127,9 @@ public final class PodJson {
         PodContainer.Image image = container.image();
         if (image != null) {
             json.putObject("image").put("kind", "DOCKER").put("id", image.id()).put("forcePull", image.forcePull());
+            if (image.pullSecret() != null) {
+                json.withObject("/image/pullConfig").put("secret", image.pullSecret());
+            }
         }
         putEnvironment(json, container.environment());
         AppJson.put(json, "user", container.user());

@@ -155,8 +155,9 @@ final class PodReader {
         notSupported(fields, "check", "linuxInfo", "resourceLimits", "tty");
         JsonFields resources = fields.part("resources");
         Command command = fields.object("exec", exec -> {
-            notSupported(exec, "overrideEntrypoint");
-            return exec.object("command", PodReader::command);
+            boolean override = exec.flag("overrideEntrypoint", false);
+            Command given = exec.object("command", PodReader::command);
+            return given == null ? null : new Command(given.shell(), given.argv(), override);
         });
         PodContainer container = new PodContainer(
                 fields.required("name"),
@@ -183,9 +184,11 @@ final class PodReader {
 
     private static PodContainer.Image image(JsonFields fields) {
         String unused = fields.choice("kind", List.of("DOCKER"), "DOCKER");
-        notSupported(fields, "pullConfig");
         fields.ignore("labels");
-        return new PodContainer.Image(fields.required("id"), fields.flag("forcePull", false));
+        return new PodContainer.Image(
+                fields.required("id"),
+                fields.flag("forcePull", false),
+                fields.object("pullConfig", config -> config.required("secret")));
     }
 
     private static Command command(JsonFields fields) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** The rules for a single pod. */
 final class PodRules {
@@ -31,6 +32,7 @@ final class PodRules {
         NetworkRules.check(pod.networks(), rules.violations);
         rules.volumes();
         rules.containers();
+        rules.containerPorts();
         rules.environment("", pod.environment());
         rules.secrets();
         ExecutorResources executor = pod.executorResources();
@@ -90,6 +92,7 @@ final class PodRules {
             if (container.cpus() == 0 || container.mem() == 0) {
                 add(path + "/resources", "needs cpus and mem above 0");
             }
+            image(path + "/image", container.image());
             mounts(path, container);
             CommandRules.check(pod, container, path, violations);
             FetchRules.check(path + "/artifacts", container.artifacts(), violations);
@@ -111,6 +114,32 @@ final class PodRules {
             if (!protocol.equals("tcp") && !protocol.equals("udp")) {
                 add(path + "/protocol", "'" + protocol + "' is not one of tcp, udp");
             }
+        }
+    }
+
+    /** The containers have one network, so two of them cannot listen at the same port. */
+    private void containerPorts() {
+        Set<String> taken = new HashSet<>();
+        for (int i = 0; i < pod.containers().size() && !pod.usesHostNetwork(); i++) {
+            List<PodContainer.Endpoint> endpoints = pod.containers().get(i).endpoints();
+            for (int j = 0; j < endpoints.size(); j++) {
+                String path = "/containers(" + i + ")/endpoints(" + j + ")/containerPort";
+                Integer port = endpoints.get(j).containerPort();
+                if (port != null
+                        && port != 0
+                        && !endpoints.get(j).protocols().stream().allMatch(one -> taken.add(port + one))) {
+                    add(path, "the port " + port + " is used more than once");
+                }
+            }
+        }
+    }
+
+    private void image(String path, PodContainer.@Nullable Image image) {
+        if (image != null && image.id().isBlank()) {
+            add(path + "/id", "must not be empty");
+        }
+        if (image != null && image.pullSecret() != null && !pod.secrets().containsKey(image.pullSecret())) {
+            add(path + "/pullConfig", "references an undefined secret '" + image.pullSecret() + "'");
         }
     }
 

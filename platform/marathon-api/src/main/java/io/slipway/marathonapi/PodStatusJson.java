@@ -106,6 +106,11 @@ public final class PodStatusJson {
         ObjectNode json = AppJson.object();
         json.put("instanceID", failure.taskId().replaceFirst("\\.[^.]+\\.\\d+$", ""));
         json.put("terminatedAt", Timestamps.format(failure.timestamp()));
+        AppJson.put(json, "agentId", failure.slaveId());
+        json.putArray("containers")
+                .addObject()
+                .put("containerId", failure.taskId())
+                .put("lastKnownState", failure.state());
         return json.put("message", failure.message());
     }
 }

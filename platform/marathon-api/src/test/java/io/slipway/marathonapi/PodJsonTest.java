@@ -95,7 +95,7 @@ class PodJsonTest {
                                 0,
                                 0,
                                 List.of(new PodContainer.Endpoint("e", null, null, List.of("tcp"), Map.of())),
-                                new PodContainer.Image("i", false),
+                                new PodContainer.Image("i", false, null),
                                 Map.of(),
                                 null,
                                 new HealthCheck(HealthCheck.Protocol.HTTP, "e", null, null, 300, 60, 20, 3, 2),

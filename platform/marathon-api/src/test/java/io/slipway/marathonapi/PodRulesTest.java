@@ -209,11 +209,16 @@ class PodRulesTest {
                 notSupported("'linuxInfo':{}", "/linuxInfo"),
                 notSupported("'resourceLimits':{}", "/resourceLimits"),
                 notSupported("'tty':true", "/tty"),
-                notSupported("'image':{'id':'i','pullConfig':{}}", "/image/pullConfig"),
                 Arguments.of(
-                        pod("").replace("'exec':{", "'exec':{'overrideEntrypoint':true,"),
-                        "/containers(0)/exec/overrideEntrypoint",
-                        "is not supported for pods"),
+                        container("'image':{'id':'i','pullConfig':{'secret':'s'}}"),
+                        "/containers(0)/image/pullConfig",
+                        "references an undefined secret 's'"),
+                Arguments.of(
+                        TWO.replace("'f'", "'f','containerPort':80")
+                                .replace("'e'", "'e','containerPort':80")
+                                .replaceFirst("'containers'", "'networks':[{'mode':'container/bridge'}],'containers'"),
+                        "/containers(1)/endpoints(0)/containerPort",
+                        "the port 80 is used more than once"),
                 Arguments.of(
                         TWO.replace("'f'", "'f','networkNames':['n']"),
                         "/containers(1)/endpoints(0)/networkNames",

@@ -124,6 +124,7 @@ class PodStatusJsonTest {
         assertThat(json.get("lastUpdated").asText()).isEqualTo("2026-01-03T00:00:00.000Z");
         assertThat(text(json.get("terminationHistory")))
                 .isEqualTo("[{'instanceID':'g_a.instance-9','terminatedAt':'2026-01-02T00:00:00.000Z',"
+                        + "'containers':[{'containerId':'g_a.instance-9.c.2','lastKnownState':'TASK_FAILED'}],"
                         + "'message':'exited'}]");
         assertThat(PodStatusJson.write(POD, List.of(), List.of(), NOW)
                         .get("statusSince")

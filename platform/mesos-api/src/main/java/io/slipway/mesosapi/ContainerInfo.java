@@ -53,6 +53,12 @@ public record ContainerInfo(
         return new ContainerInfo(Type.MESOS, null, false, false, List.of(), null, List.of(), mounts, null);
     }
 
+    /** The same with other mounts. */
+    public ContainerInfo withMounts(List<Mount> others) {
+        return new ContainerInfo(
+                type, image, forcePull, privileged, parameters, network, portMappings, others, hostname);
+    }
+
     /** An option for the engine's command line. */
     public record Parameter(String key, String value) {}
 

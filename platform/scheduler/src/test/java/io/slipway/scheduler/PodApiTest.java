@@ -101,10 +101,10 @@ class PodApiTest {
 
     @Test
     void rejectsUnsupportedFields() {
-        String image = POD.replace("'resources'", "'image':{'kind':'DOCKER','id':'nginx'},'resources'");
-        HttpResponse.Full refused = call("POST", "/v2/pods", image);
+        String bridge = POD.replace("{'id'", "{'networks':[{'mode':'container/bridge'}],'id'");
+        HttpResponse.Full refused = call("POST", "/v2/pods", bridge);
         assertThat(refused.status()).isEqualTo(422);
-        assertThat(refused.text()).contains("\"path\":\"/containers(0)/image\"");
+        assertThat(refused.text()).contains("\"path\":\"/networks\"", "give each container an image");
         HttpResponse.Full host =
                 call("POST", "/v2/pods", POD.replace("{'id'", "{'volumes':[{'name':'a','host':'/b'}],'id'"));
         assertThat(host.text()).contains("use '/b' in the command instead");

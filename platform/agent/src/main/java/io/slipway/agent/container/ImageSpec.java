@@ -12,9 +12,14 @@ import org.jspecify.annotations.Nullable;
  * @param container networks, mounts and options
  * @param entrypoint the program to which the container's command is passed; null for that of the image
  * @param task whose container it is
+ * @param group identifies the task's group on this agent; null without one
  */
 public record ImageSpec(
-        String name, ContainerInfo container, @Nullable List<String> entrypoint, TaskId task) {
+        String name,
+        ContainerInfo container,
+        @Nullable List<String> entrypoint,
+        TaskId task,
+        @Nullable String group) {
     /** Where the container sees its sandbox, as in Mesos. */
     public static final String SANDBOX = "/mnt/mesos/sandbox";
 }

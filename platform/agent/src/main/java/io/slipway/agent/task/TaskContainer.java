@@ -169,9 +169,17 @@ final class TaskContainer {
         }
         TaskCommand command = TaskCommand.of(task);
         ContainerInfo info = task.container();
+        String group = task.group() == null
+                ? null
+                : record.frameworkId().value() + "/" + task.group().id();
         ImageSpec image = info == null || info.image() == null
                 ? null
-                : new ImageSpec(info.image(), info, command.entrypoint(), task.taskId());
+                : new ImageSpec(
+                        info.image(),
+                        services.groupFolders().mounted(record, info),
+                        command.entrypoint(),
+                        task.taskId(),
+                        group);
         return new ContainerSpec(
                 record.containerId(),
                 services.checkpoints().folder(record.containerId()),

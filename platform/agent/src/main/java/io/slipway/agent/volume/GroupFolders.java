@@ -1,6 +1,7 @@
 package io.slipway.agent.volume;
 
 import io.slipway.agent.checkpoint.TaskRecord;
+import io.slipway.agent.container.ContainerKind;
 import io.slipway.agent.sandbox.PathNames;
 import io.slipway.agent.sandbox.Sandboxes;
 import io.slipway.mesosapi.CommandSecrets;
@@ -36,14 +37,32 @@ public record GroupFolders(Sandboxes sandboxes) {
         return List.copyOf(byMount(record).values());
     }
 
+    /** The task's container, in which shared folders at absolute paths are mounts of this machine's folders. */
+    public ContainerInfo mounted(TaskRecord record, ContainerInfo container) {
+        Map<Mount, Path> folders = byMount(record);
+        return container.withMounts(container.mounts().stream()
+                .map(mount ->
+                        folders.containsKey(mount) && mount.containerPath().startsWith("/")
+                                ? new Mount(
+                                        mount.containerPath(),
+                                        mount.readOnly(),
+                                        new Source.HostPath(String.valueOf(folders.get(mount))))
+                                : mount)
+                .toList());
+    }
+
     /**
-     * Creates the shared folders that do not exist, and links them into the task's sandbox. Blocks.
+     * Creates the shared folders that do not exist, and links those with relative paths into the sandbox. Blocks.
      *
      * @throws IllegalArgumentException for an invalid container path; the message is for the task's owner
      */
     public void link(TaskRecord record) throws IOException {
         for (Map.Entry<Mount, Path> shared : byMount(record).entrySet()) {
             String path = shared.getKey().containerPath();
+            if (path.startsWith("/") && ContainerKind.of(record.task()) != ContainerKind.PROCESS) {
+                create(shared.getValue());
+                continue;
+            }
             if (!CommandSecrets.isFile(path)) {
                 throw new IllegalArgumentException(
                         "container volume '" + path + "' must have a path relative to the sandbox, such as data");

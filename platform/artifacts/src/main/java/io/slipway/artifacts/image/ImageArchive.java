@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.artifacts.cache.StoredFile;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -21,6 +22,7 @@ public final class ImageArchive {
     public static final String LABEL = "SLIPWAY_IMAGE_SHA256";
 
     private static final String SCHEME = "docker://";
+    private static final int EXECUTABLE = 0100755;
 
     private ImageArchive() {}
 
@@ -45,7 +47,7 @@ public final class ImageArchive {
 
         TarArchiveOutputStream tar = new TarArchiveOutputStream(out);
         tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
-        begin(tar, "manifest.json", text.length);
+        tar.putArchiveEntry(entry("manifest.json", text.length));
         tar.write(text);
         tar.closeArchiveEntry();
         add(tar, config.sha256() + ".json", config);
@@ -56,17 +58,30 @@ public final class ImageArchive {
     }
 
     private static void add(TarArchiveOutputStream tar, String name, StoredFile file) throws IOException {
-        begin(tar, name, file.size());
+        tar.putArchiveEntry(entry(name, file.size()));
         Files.copy(file.path(), tar);
         tar.closeArchiveEntry();
     }
 
-    private static void begin(TarArchiveOutputStream tar, String name, long size) throws IOException {
+    private static TarArchiveEntry entry(String name, long size) {
         TarArchiveEntry entry = new TarArchiveEntry(name);
         entry.setSize(size);
         entry.setModTime(0);
         entry.setUserName("");
+        return entry;
+    }
+
+    /** A file system with nothing but one program, as {@code docker import} reads it. */
+    public static byte[] ofProgram(String name, byte[] program) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        TarArchiveOutputStream tar = new TarArchiveOutputStream(bytes);
+        TarArchiveEntry entry = entry(name, program.length);
+        entry.setMode(EXECUTABLE);
         tar.putArchiveEntry(entry);
+        tar.write(program);
+        tar.closeArchiveEntry();
+        tar.close();
+        return bytes.toByteArray();
     }
 
     /** The beginning of the first file in an archive, as engines send it for a path in a container. */

@@ -27,6 +27,9 @@ final class JobOptions {
     @Option(names = "--cmd", paramLabel = "COMMAND", description = "Shell command to run.")
     private @Nullable String cmd;
 
+    @Option(names = "--image", paramLabel = "IMAGE", description = "Container image to run it in.")
+    private @Nullable String image;
+
     @Option(names = "--cpus", paramLabel = "N", description = "CPUs of each run. Default: 1.")
     private @Nullable Double cpus;
 
@@ -59,7 +62,7 @@ final class JobOptions {
     }
 
     boolean isEmpty() {
-        return file == null && cmd == null && cpus == null && mem == null && !changesSchedule();
+        return file == null && cmd == null && image == null && cpus == null && mem == null && !changesSchedule();
     }
 
     private boolean changesSchedule() {
@@ -72,6 +75,9 @@ final class JobOptions {
         if (cmd != null) {
             run = run.with("cmd", Definition.intact(cmd));
         }
+        if (image != null) {
+            run = withImage(run, image);
+        }
         if (cpus != null) {
             run = run.with("cpus", Json.of(BigDecimal.valueOf(cpus)));
         }
@@ -80,6 +86,16 @@ final class JobOptions {
         }
         Json changed = job.with("run", run);
         return changesSchedule() ? changed.with("schedules", Json.array(schedules(job))) : changed;
+    }
+
+    /** Keeps the form in which the job names its image. */
+    private static Json withImage(Json run, String image) {
+        Json ucr = run.get("ucr");
+        if (ucr.get("image").isObject()) {
+            return run.with("ucr", ucr.with("image", ucr.get("image").with("id", image)));
+        }
+        return run.with(
+                "docker", (run.get("docker").isObject() ? run.get("docker") : Json.object()).with("image", image));
     }
 
     /** Changes the only schedule, or adds one. */

@@ -1,5 +1,6 @@
 package io.slipway.jobs.definition;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.json.Json;
@@ -24,7 +25,8 @@ public final class JobApp {
     private static final Map<String, String> RENAMED = Map.of(
             "/fetch", "/artifacts",
             "/constraints", "/placement/constraints",
-            "/container/volumes", "/volumes");
+            "/container/volumes", "/volumes",
+            "/container/docker", "/docker");
 
     private JobApp() {}
 
@@ -43,10 +45,7 @@ public final class JobApp {
         });
         app.set("fetch", run.path("artifacts"));
         app.set("constraints", constraints(run));
-        app.set("portDefinitions", Json.array());
-        if (!run.path("volumes").isEmpty()) {
-            app.putObject("container").put("type", "MESOS").set("volumes", run.path("volumes"));
-        }
+        addContainer(run, app);
         ObjectNode labels = app.putObject("labels");
         job.labels().forEach(labels::put);
         try {
@@ -55,6 +54,30 @@ public final class JobApp {
             throw ValidationFailure.notValid(e.violations().stream()
                     .map(one -> new Violation(path(one.path()), one.message(), one.hint()))
                     .toList());
+        }
+    }
+
+    private static void addContainer(ObjectNode run, ObjectNode app) {
+        ObjectNode container = Json.object().put("type", run.has("docker") ? "DOCKER" : "MESOS");
+        container.set("volumes", run.path("volumes"));
+        if (run.has("docker")) {
+            container.set("docker", run.get("docker"));
+        } else if (run.has("ucr")) {
+            container
+                    .putObject("docker")
+                    .put("image", run.at("/ucr/image/id").asText())
+                    .put("forcePullImage", run.at("/ucr/image/forcePull").asBoolean())
+                    .put("privileged", run.at("/ucr/privileged").asBoolean());
+        }
+        JsonNode networks = run.path("networks");
+        if (!networks.isEmpty() && !networks.path(0).path("mode").asText().equals("host")) {
+            app.set("networks", networks);
+            container.set("portMappings", Json.array());
+        } else {
+            app.set("portDefinitions", Json.array());
+        }
+        if (container.has("docker") || !run.path("volumes").isEmpty()) {
+            app.set("container", container);
         }
     }
 

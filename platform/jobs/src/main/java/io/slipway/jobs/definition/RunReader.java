@@ -8,10 +8,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.json.Json;
 import io.slipway.mesosapi.CommandSecrets;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Reads the object {@code run} of a job, with the defaults of Metronome. Refuses what would change what runs and is not
- * supported: tasks are processes on their agent.
+ * supported.
  */
 final class RunReader {
     private static final List<String> KEPT = List.of("env", "secrets", "artifacts", "networks", "volumes");
@@ -26,6 +27,7 @@ final class RunReader {
     /** Problems are added to {@code findings}. */
     static RunTemplate read(JsonNode json, Fields.Findings findings) {
         RunReader reader = new RunReader(new Fields(json, "/run", findings));
+        reader.image();
         reader.program();
         reader.resources();
         reader.surroundings();
@@ -34,10 +36,45 @@ final class RunReader {
         return new RunTemplate(reader.run);
     }
 
+    /** The two forms of Metronome: {@code docker} and {@code ucr} become containers of the types DOCKER and MESOS. */
+    private void image() {
+        JsonNode docker = fields.get("docker");
+        JsonNode ucr = fields.get("ucr");
+        if (docker != null && ucr != null) {
+            fields.wrong("ucr", "cannot be used together with docker; remove one of them");
+        } else if (docker != null) {
+            Fields given = fields.inner("docker", docker);
+            run.putObject("docker")
+                    .put("image", given.required("image", "busybox:1.37"))
+                    .put("forcePullImage", given.flag("forcePullImage", false))
+                    .put("privileged", given.flag("privileged", false))
+                    .set("parameters", Json.array(given.list("parameters"), parameter -> parameter));
+            given.done();
+        } else if (ucr != null) {
+            Fields given = fields.inner("ucr", ucr);
+            Fields image = given.inner("image", Objects.requireNonNullElse(given.get("image"), Json.object()));
+            if (!image.text("kind", "docker").equalsIgnoreCase("docker")) {
+                image.wrong("kind", "expected docker: other kinds of images are not supported");
+            }
+            run.putObject("ucr")
+                    .put("privileged", given.flag("privileged", false))
+                    .putObject("image")
+                    .put("id", image.required("id", "busybox:1.37"))
+                    .put("kind", "docker")
+                    .put("forcePull", image.flag("forcePull", false));
+            image.done();
+            given.done();
+        }
+    }
+
+    private boolean hasImage() {
+        return fields.get("docker") != null || fields.get("ucr") != null;
+    }
+
     private void program() {
         String cmd = fields.text("cmd", "");
         List<JsonNode> args = fields.list("args");
-        if (cmd.isBlank() == args.isEmpty()) {
+        if (cmd.isBlank() == args.isEmpty() && !(cmd.isBlank() && hasImage())) {
             fields.wrong(
                     "cmd",
                     cmd.isBlank()
@@ -79,14 +116,15 @@ final class RunReader {
             boolean object = name.equals("env") || name.equals("secrets");
             run.set(name, value != null ? value : object ? Json.object() : Json.array());
         }
-        if (fields.get("docker") != null || fields.get("ucr") != null) {
-            fields.wrong(
-                    fields.get("docker") != null ? "docker" : "ucr",
-                    "jobs cannot have container images yet; remove it, and fetch the program with artifacts");
+        if (hasImage() && run.path("gpus").asInt() > 0) {
+            fields.wrong("gpus", "GPUs are not passed into containers with an image; run the program as a process");
+        }
+        if (hasImage() && run.path("networks").size() > 1) {
+            fields.wrong("networks", "a container with an image can join one network; keep one of them");
         }
         for (JsonNode network : run.path("networks")) {
-            if (!network.path("mode").asText("container").equals("host")) {
-                fields.wrong("networks", "tasks share the network of their agent; remove it, or use mode host");
+            if (!hasImage() && !network.path("mode").asText("container").equals("host")) {
+                fields.wrong("networks", "tasks without an image share the network of their agent; use mode host");
             }
         }
         run.path("env").properties().forEach(variable -> {
@@ -104,10 +142,15 @@ final class RunReader {
         int i = 0;
         for (JsonNode volume : run.path("volumes")) {
             String at = "volumes(" + i++ + ")";
-            if (!volume.hasNonNull("secret")) {
-                fields.wrong(at, "tasks see the files of their agent; remove it, and use the path in the command");
-            } else if (!CommandSecrets.isFile(volume.path("containerPath").asText())) {
-                fields.wrong(at + "/containerPath", "expected a path in the sandbox, such as keys/token");
+            String path = volume.path("containerPath").asText();
+            if (volume.hasNonNull("secret")) {
+                if (!CommandSecrets.isFile(hasImage() ? path.replaceFirst("^/", "") : path)) {
+                    fields.wrong(at + "/containerPath", "expected a path in the sandbox, such as keys/token");
+                }
+            } else if (!hasImage()) {
+                fields.wrong(at, "tasks without an image see the files of their agent; use the path in the command");
+            } else if (!volume.hasNonNull("hostPath")) {
+                fields.wrong(at, "expected a hostPath or a secret: jobs have no other volumes");
             }
         }
     }

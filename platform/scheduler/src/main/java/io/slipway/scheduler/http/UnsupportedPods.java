@@ -1,7 +1,6 @@
 package io.slipway.scheduler.http;
 
 import io.slipway.marathonapi.EnvValue;
-import io.slipway.marathonapi.Network;
 import io.slipway.marathonapi.PodContainer;
 import io.slipway.marathonapi.PodDefinition;
 import io.slipway.marathonapi.PodDefinition.PodVolume;
@@ -14,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Fields of pods that this cluster does not support: containers are processes on their agent's network. */
+/** Fields of pods that this cluster does not support, or not for containers without an image. */
 final class UnsupportedPods {
     private final List<Violation> violations = new ArrayList<>();
 
@@ -34,16 +33,19 @@ final class UnsupportedPods {
     }
 
     private void pod(PodDefinition pod) {
-        for (Network network : pod.networks()) {
-            if (network.mode() != Network.Mode.HOST) {
-                add("/networks", "containers share the network of their agent; use [{\"mode\":\"host\"}]");
-            }
+        if (!pod.usesHostNetwork() && pod.images().size() < pod.containers().size()) {
+            add(
+                    "/networks",
+                    "containers without an image share the network of their agent; give each container an image, or"
+                            + " use [{\"mode\":\"host\"}]");
+        } else if (pod.networks().size() > 1) {
+            add("/networks", "a pod can join one network; keep one of them");
         }
         for (int i = 0; i < pod.volumes().size(); i++) {
-            if (pod.volumes().get(i) instanceof PodVolume.Host host) {
+            if (pod.volumes().get(i) instanceof PodVolume.Host host && !isForImages(pod, host)) {
                 add(
                         "/volumes(" + i + ")/host",
-                        "containers see their agent's file system, without mounts; use '" + host.path()
+                        "containers without an image see their agent's file system, without mounts; use '" + host.path()
                                 + "' in the command instead");
             }
         }
@@ -51,15 +53,37 @@ final class UnsupportedPods {
         environment("", pod.environment());
         for (int i = 0; i < pod.containers().size(); i++) {
             container("/containers(" + i + ")", pod.containers().get(i));
+            if (!pod.usesHostNetwork()) {
+                containerPorts("/containers(" + i + ")", pod.containers().get(i).endpoints());
+            }
         }
     }
 
-    /** Containers that are processes can only share a folder if they run as the same user. */
+    private void containerPorts(String path, List<PodContainer.Endpoint> endpoints) {
+        for (int i = 0; i < endpoints.size(); i++) {
+            if (endpoints.get(i).containerPort() == null) {
+                add(path + "/endpoints(" + i + ")/containerPort", "is required when using container-mode networking");
+            }
+        }
+    }
+
+    private static boolean isForImages(PodDefinition pod, PodVolume volume) {
+        return !pod.images().isEmpty()
+                && pod.containers().stream()
+                        .filter(container -> container.image() == null)
+                        .flatMap(container -> container.mounts().stream())
+                        .noneMatch(mount -> mount.name().equals(volume.name()));
+    }
+
+    /** Containers can only share a folder if they run as the same user. That of an image is not known here. */
     private void owners(PodDefinition pod) {
         Map<String, String> owners = new HashMap<>();
         for (int i = 0; i < pod.containers().size(); i++) {
             PodContainer container = pod.containers().get(i);
             String user = Objects.requireNonNullElse(container.user() == null ? pod.user() : container.user(), "");
+            if (user.isEmpty() && container.image() != null) {
+                continue;
+            }
             for (PodContainer.Mount mount : container.mounts()) {
                 String owner = owners.putIfAbsent(mount.name(), user);
                 boolean shared = pod.volumes().stream()
@@ -80,19 +104,20 @@ final class UnsupportedPods {
     }
 
     private void container(String path, PodContainer container) {
-        if (container.image() != null) {
-            add(
-                    path + "/image",
-                    "pods cannot have container images yet, only apps; leave image out, and fetch the program with"
-                            + " artifacts");
+        boolean hasImage = container.image() != null;
+        if (hasImage && container.gpus() > 0) {
+            add(path + "/resources/gpus", "GPUs are not passed into containers with an image; leave the image out");
         }
         for (int i = 0; i < container.mounts().size(); i++) {
-            PodContainer.Mount mount = container.mounts().get(i);
-            if (!CommandSecrets.isFile(mount.path())) {
+            String given = container.mounts().get(i).path();
+            if (!CommandSecrets.isFile(hasImage ? given.replaceAll("^/|/$", "") : given)) {
                 add(
                         path + "/volumeMounts(" + i + ")/mountPath",
-                        "volumes must be in the sandbox; expected a relative path such as data, got '" + mount.path()
-                                + "'");
+                        (hasImage
+                                        ? "expected a path such as /var/data"
+                                        : "volumes of containers without an image must be in the sandbox; expected a"
+                                                + " relative path such as data")
+                                + ", got '" + given + "'");
             }
         }
         environment(path, container.environment());

@@ -4,6 +4,7 @@ import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.Container;
 import io.slipway.marathonapi.Network;
 import io.slipway.marathonapi.PortRequest;
+import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.Volume;
 import io.slipway.mesosapi.ContainerInfo;
 import io.slipway.mesosapi.ContainerInfo.Mount;
@@ -15,7 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The container for the tasks of an app with an image. Pure. */
+/** The container for the tasks of an app with an image, and the parts that pods share with it. Pure. */
 final class AppContainer {
     private static final String DVDI = "dvdi/";
 
@@ -40,23 +41,20 @@ final class AppContainer {
                 docker.parameters().stream()
                         .map(parameter -> new ContainerInfo.Parameter(parameter.key(), parameter.value()))
                         .toList(),
-                network(app),
+                app.usesHostNetwork() ? null : network(app.networks().get(0)),
                 portMappings(app, hostPorts),
                 mounts(container.volumes()),
                 null);
     }
 
-    private static ContainerInfo.@Nullable Network network(AppDefinition app) {
-        if (app.usesHostNetwork()) {
-            return null;
-        }
-        Network network = app.networks().get(0);
+    /** @param network not that of the host */
+    static ContainerInfo.Network network(Network network) {
         return network.mode() == Network.Mode.BRIDGE
                 ? new ContainerInfo.Network(ContainerInfo.Network.Mode.BRIDGE, null)
                 : new ContainerInfo.Network(ContainerInfo.Network.Mode.USER, network.name());
     }
 
-    private static List<ContainerInfo.PortMapping> portMappings(AppDefinition app, List<Integer> hostPorts) {
+    static List<ContainerInfo.PortMapping> portMappings(RunSpec app, List<Integer> hostPorts) {
         List<ContainerInfo.PortMapping> mappings = new ArrayList<>();
         List<PortRequest> requests = app.portRequests();
         for (int i = 0; i < requests.size(); i++) {

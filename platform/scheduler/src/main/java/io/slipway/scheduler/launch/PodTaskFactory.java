@@ -104,7 +104,7 @@ final class PodTaskFactory {
                 discovery(container, ports),
                 labels,
                 spec.role(),
-                containerInfo(container),
+                containerInfo(container, spec.ports()),
                 null);
     }
 
@@ -127,9 +127,13 @@ final class PodTaskFactory {
         if (command == null) {
             return new CommandInfo(uris, variables, false, null, List.of(), user, secrets);
         }
-        return command.shell() != null && !command.shell().isEmpty()
-                ? new CommandInfo(uris, variables, true, command.shell(), List.of(), user, secrets)
-                : new CommandInfo(uris, variables, false, command.argv().get(0), command.argv(), user, secrets);
+        if (command.shell() != null && !command.shell().isEmpty()) {
+            return new CommandInfo(uris, variables, true, command.shell(), List.of(), user, secrets);
+        }
+        String program = container.image() == null || command.overrideEntrypoint()
+                ? command.argv().get(0)
+                : null;
+        return new CommandInfo(uris, variables, false, program, command.argv(), user, secrets);
     }
 
     private static void putTexts(Map<String, String> variables, Map<String, EnvValue> environment) {
@@ -156,10 +160,14 @@ final class PodTaskFactory {
                 }
             });
         }
+        PodContainer.Image image = container.image();
+        if (image != null && image.pullSecret() != null) {
+            variables.put(ContainerInfo.PULL_CONFIG_VARIABLE, source(image.pullSecret()));
+        }
         Map<String, String> files = new HashMap<>();
         for (PodContainer.Mount mount : container.mounts()) {
             if (volume(mount) instanceof PodVolume.Secret secret) {
-                files.put(mount.path(), source(secret.secret()));
+                files.put(AppContainer.secretFile(mount.path()), source(secret.secret()));
             }
         }
         return variables.isEmpty() && files.isEmpty() ? CommandSecrets.NONE : new CommandSecrets(variables, files);
@@ -176,7 +184,8 @@ final class PodTaskFactory {
                 .orElse(null);
     }
 
-    private @Nullable ContainerInfo containerInfo(PodContainer container) {
+    /** @param hostPorts of the whole pod: each container has all mappings, since any may be the first to start */
+    private @Nullable ContainerInfo containerInfo(PodContainer container, List<Integer> hostPorts) {
         List<ContainerInfo.Mount> mounts = new ArrayList<>();
         for (PodContainer.Mount mount : container.mounts()) {
             PodVolume volume = volume(mount);
@@ -186,6 +195,9 @@ final class PodTaskFactory {
             } else if (volume instanceof PodVolume.Host host) {
                 mounts.add(new ContainerInfo.Mount(
                         mount.path(), mount.readOnly(), new ContainerInfo.Source.HostPath(host.path())));
+            } else if (mount.path().startsWith("/")) {
+                mounts.add(new ContainerInfo.Mount(
+                        mount.path(), true, new ContainerInfo.Source.HostPath(AppContainer.secretFile(mount.path()))));
             }
         }
         PodContainer.Image image = container.image();
@@ -198,8 +210,10 @@ final class PodTaskFactory {
                 image.forcePull(),
                 false,
                 List.of(),
-                null,
-                List.of(),
+                pod.usesHostNetwork()
+                        ? null
+                        : AppContainer.network(pod.networks().get(0)),
+                AppContainer.portMappings(pod, hostPorts),
                 mounts,
                 null);
     }
@@ -227,7 +241,11 @@ final class PodTaskFactory {
 
     private void putEndpoint(Map<String, String> variables, PodContainer.Endpoint endpoint, int hostPort) {
         String name = endpoint.name().toUpperCase(Locale.ROOT).replace('-', '_');
-        Integer inside = pod.usesHostNetwork() ? Integer.valueOf(hostPort) : endpoint.containerPort();
+        Integer given = endpoint.containerPort();
+        Integer inside =
+                pod.usesHostNetwork() || (hostPort > 0 && Integer.valueOf(0).equals(given))
+                        ? Integer.valueOf(hostPort)
+                        : given;
         if (hostPort > 0) {
             variables.put("EP_HOST_" + name, Integer.toString(hostPort));
         }
@@ -264,7 +282,11 @@ final class PodTaskFactory {
         }
         List<String> names =
                 container.endpoints().stream().map(PodContainer.Endpoint::name).toList();
-        int port = ports.get(names.indexOf(check.endpoint()));
+        int index = names.indexOf(check.endpoint());
+        // The agent translates a host port to the container's.
+        int port = ports.get(index) > 0
+                ? ports.get(index)
+                : Objects.requireNonNullElse(container.endpoints().get(index).containerPort(), 0);
         if (check.protocol() == PodContainer.HealthCheck.Protocol.TCP) {
             return new HealthCheck.Tcp(port);
         }

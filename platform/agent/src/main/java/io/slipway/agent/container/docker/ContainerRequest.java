@@ -13,6 +13,7 @@ import io.slipway.mesosapi.ContainerInfo.Mount;
 import io.slipway.mesosapi.ContainerInfo.Network;
 import io.slipway.mesosapi.ContainerInfo.Source;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 
@@ -31,6 +32,7 @@ record ContainerRequest(
     static final String CONTAINER_LABEL = "slipway.container";
 
     private static final long CPU_PERIOD_US = 100_000;
+    private static final String NOBODY = "65534";
 
     /** The name of a container in the engine. */
     static String name(ContainerId id) {
@@ -72,6 +74,27 @@ record ContainerRequest(
         Parameters.apply(container.parameters(), request);
         complete(request);
         return request;
+    }
+
+    /** The request for the container that holds the network of the task's group, see {@link GroupNetworks}. */
+    ObjectNode holder(ContainerId id) {
+        ObjectNode request = Json.object().put("Image", PauseImage.NAME);
+        request.set("Entrypoint", Json.texts(List.of("/" + PauseImage.PROGRAM)));
+        request.put("User", NOBODY).put("StopSignal", "SIGKILL");
+        if (image.container().hostname() != null) {
+            request.put("Hostname", image.container().hostname());
+        }
+        addNetwork(request);
+        request.withObject("/Labels").put(AGENT_LABEL, settings.agent()).put(CONTAINER_LABEL, id.value());
+        return request;
+    }
+
+    /** Changes a request to use the network of another container. Engines refuse ports and a host name then. */
+    static void join(ObjectNode request, String holder) {
+        request.remove(List.of("Hostname", "ExposedPorts"));
+        request.withObject("/HostConfig")
+                .put("NetworkMode", "container:" + holder)
+                .remove("PortBindings");
     }
 
     private void addLimits(ObjectNode host) {

@@ -55,6 +55,7 @@ final class DockerContainer implements Container {
     private final CompletableFuture<ContainerExit> exited = new CompletableFuture<>();
     private final CompletableFuture<String> warning = new CompletableFuture<>();
     private volatile boolean stopping;
+    private volatile boolean lostNetwork;
 
     DockerContainer(Engine engine, Clock clock, ContainerSpec spec, Started started, ContainerOutput output) {
         this.engine = engine;
@@ -79,6 +80,35 @@ final class DockerContainer implements Container {
                 LOG.debug("no longer watching {}", spec, e);
             }
         });
+    }
+
+    /** Kills it when the container that holds its network ends: it would run on, and nobody could reach it. */
+    void endWithNetwork(String holder) {
+        engine.run(() -> {
+            try {
+                while (ended.getCount() > 0 && !awaitEndOf("/containers/" + holder)) {
+                    pause();
+                }
+                if (ended.getCount() > 0) {
+                    lostNetwork = true;
+                    stop(Duration.ZERO);
+                }
+            } catch (InterruptedException e) {
+                LOG.debug("no longer watching the network of {}", spec, e);
+            }
+        });
+    }
+
+    /** Returns false if the engine does not say that it has ended. */
+    private boolean awaitEndOf(String other) {
+        try {
+            if (engine.get(other + "/json").at("/State/Running").asBoolean()) {
+                JsonNode unused = engine.stream(Engine.Call.of("POST", other + "/wait"), Engine::json);
+            }
+            return !engine.get(other + "/json").at("/State/Running").asBoolean();
+        } catch (EngineException e) {
+            return e.isNotFound();
+        }
     }
 
     private ContainerExit awaitEnd() throws InterruptedException {
@@ -131,7 +161,9 @@ final class DockerContainer implements Container {
                         ? ContainerRecords.outOfMemory(
                                 inspected.at("/HostConfig/Memory").asLong())
                         : null,
-                state.path("Error").asText(""));
+                lostNetwork
+                        ? "the container that holds the network of its pod has ended"
+                        : state.path("Error").asText(""));
     }
 
     /** With cgroups of version 2 the engine may learn of the kill after the exit; then it only has an event. */

@@ -48,6 +48,7 @@ public final class DockerContainerizer implements Containerizer {
     private final Engine engine;
     private final Images images;
     private final EngineCleanup cleanup;
+    private final GroupNetworks networks;
     private final Semaphore launches = new Semaphore(LAUNCHES_AT_ONCE, true);
     private final Semaphore cleanups = new Semaphore(1);
 
@@ -70,6 +71,7 @@ public final class DockerContainerizer implements Containerizer {
         ImageRecords records = new ImageRecords(settings.state().resolve("images.json"));
         this.images = new Images(engine, settings, loop.clock(), records);
         this.cleanup = new EngineCleanup(engine, settings, records);
+        this.networks = new GroupNetworks(engine);
     }
 
     private static ImageSpec image(ContainerSpec spec) {
@@ -111,9 +113,15 @@ public final class DockerContainerizer implements Containerizer {
         Images.Present present = images.find(ImageName.parse(image.name()))
                 .orElseThrow(
                         () -> new EngineException(404, "the image " + image.name() + " was deleted meanwhile", null));
-        ObjectNode request =
-                new ContainerRequest(settings, spec, image, path -> inSandbox(spec, path)).json(present.inspected());
+        ContainerRequest requests = new ContainerRequest(settings, spec, image, path -> inSandbox(spec, path));
+        ObjectNode request = requests.json(present.inspected());
         request.put("Image", present.name());
+        Optional<ContainerId> holder = GroupNetworks.holderOf(image);
+        if (holder.isPresent()) {
+            networks.use(spec.id(), holder.get());
+            JsonNode running = networks.provide(holder.get(), requests.holder(holder.get()));
+            ContainerRequest.join(request, running.path("Id").asText());
+        }
         ContainerRecords records = new ContainerRecords(spec.records());
         ContainerOutput output = new ContainerOutput(spec.sandbox(), settings.limits(), records);
         output.create();
@@ -128,10 +136,19 @@ public final class DockerContainerizer implements Containerizer {
             give(spec, owner.get());
         }
         JsonNode unused = engine.send(Engine.Call.of("POST", "/containers/" + id + "/start"));
-        Started started = Started.of(
-                engine.get("/containers/" + id + "/json"), loop.clock().now());
+        Started started = started(spec, engine.get("/containers/" + id + "/json"));
         records.saveStarted(started);
         return watch(spec, started, output);
+    }
+
+    private Started started(ContainerSpec spec, JsonNode inspected) throws EngineException {
+        Started own = Started.of(inspected, loop.clock().now());
+        Optional<ContainerId> holder = GroupNetworks.holderOf(image(spec));
+        return holder.isEmpty()
+                ? own
+                : engine.find("/containers/" + ContainerRequest.name(holder.get()) + "/json")
+                        .map(found -> own.on(Started.of(found, own.at())))
+                        .orElse(own);
     }
 
     /** Follows links to volumes and secrets, and creates a missing folder. */
@@ -166,12 +183,18 @@ public final class DockerContainerizer implements Containerizer {
         } catch (EngineException e) {
             LOG.debug("cannot remove container {} now", id, e);
         }
+        networks.leave(id);
     }
 
     private Container watch(ContainerSpec spec, Started started, ContainerOutput output) {
         DockerContainer container = new DockerContainer(engine, loop.clock(), spec, started, output);
         wanted.add(spec.id());
         container.exited().thenRun(() -> wanted.remove(spec.id()));
+        GroupNetworks.holderOf(image(spec)).ifPresent(holder -> {
+            networks.use(spec.id(), holder);
+            container.exited().thenRun(() -> engine.run(() -> networks.leave(spec.id())));
+            container.endWithNetwork(ContainerRequest.name(holder));
+        });
         container.watch();
         return container;
     }
@@ -200,12 +223,12 @@ public final class DockerContainerizer implements Containerizer {
         }
         if (started.isEmpty() && records.isCreating()) {
             String name = ContainerRequest.name(spec.id());
-            started = engine.find("/containers/" + name + "/json")
-                    .filter(found -> !found.at("/State/Status").asText().matches("created|configured|initialized"))
-                    .map(found -> Started.of(found, loop.clock().now()));
-            if (started.isEmpty()) {
+            Optional<JsonNode> inspected = engine.find("/containers/" + name + "/json")
+                    .filter(found -> !found.at("/State/Status").asText().matches("created|configured|initialized"));
+            if (inspected.isEmpty()) {
                 engine.remove(name);
             } else {
+                started = Optional.of(started(spec, inspected.get()));
                 records.saveStarted(started.get());
             }
         }
@@ -232,7 +255,7 @@ public final class DockerContainerizer implements Containerizer {
             return;
         }
         try {
-            cleanup.removeOrphans(wanted::contains);
+            cleanup.removeOrphans(id -> wanted.contains(id) || networks.isUsed(id));
             cleanup.deleteImages(loop.clock().now());
         } catch (IOException e) {
             LOG.info("cannot clean up containers and images; retrying: {}", e.getMessage());

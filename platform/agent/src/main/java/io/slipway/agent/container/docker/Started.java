@@ -36,6 +36,11 @@ record Started(String id, long pid, Instant at, String address, boolean terminal
                 inspected.at("/Config/Tty").asBoolean());
     }
 
+    /** The same with the address of the container whose network it uses. */
+    Started on(Started holder) {
+        return new Started(id, pid, at, holder.address, terminal);
+    }
+
     /** Not so if the engine runs in a virtual machine, or without root. */
     private static boolean isOwnAddress(String address) {
         try {

@@ -38,7 +38,7 @@ class ContainerRequestTest {
                 List.of(new ContainerInfo.PortMapping(31000, 80, "tcp")),
                 mounts,
                 null);
-        ImageSpec image = new ImageSpec("web", info, null, new TaskId("web.1"));
+        ImageSpec image = new ImageSpec("web", info, null, new TaskId("web.1"), null);
         ContainerSpec spec = new ContainerSpec(
                 new ContainerId("c1"),
                 Path.of("/records"),
