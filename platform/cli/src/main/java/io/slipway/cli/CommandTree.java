@@ -11,17 +11,20 @@ import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.connection.ErrorMessages;
 import io.slipway.cli.demo.DemoCommand;
+import io.slipway.cli.deploy.AppDiff;
 import io.slipway.cli.deploy.AppHistory;
 import io.slipway.cli.deploy.AppRollback;
 import io.slipway.cli.deploy.DeployCommand;
 import io.slipway.cli.deployment.DeploymentCommand;
 import io.slipway.cli.diagnose.DiagnoseCommand;
+import io.slipway.cli.group.GroupCommand;
 import io.slipway.cli.job.JobCommand;
 import io.slipway.cli.master.BackupCommand;
 import io.slipway.cli.master.MasterCommands;
 import io.slipway.cli.node.NodeCommand;
 import io.slipway.cli.packages.PackageCommand;
 import io.slipway.cli.pipeline.PipelineCommand;
+import io.slipway.cli.pod.PodCommand;
 import io.slipway.cli.quota.QuotaCommand;
 import io.slipway.cli.release.ReleaseCommand;
 import io.slipway.cli.secret.SecretCommand;
@@ -81,6 +84,8 @@ public final class CommandTree {
         nouns.put("events", EventsCommand.class);
         nouns.put("diagnose", DiagnoseCommand.class);
         nouns.put(APP, AppCommand.class);
+        nouns.put("pod", PodCommand.class);
+        nouns.put("group", GroupCommand.class);
         nouns.put("deploy", DeployCommand.class);
         nouns.put("deployment", DeploymentCommand.class);
         nouns.put("release", ReleaseCommand.class);
@@ -153,6 +158,7 @@ public final class CommandTree {
         line.addSubcommand(COMPLETION, new CommandLine(CompletionCommand.class, factory));
         CommandLine app = line.getSubcommands().get(APP);
         if (app != null) {
+            app.addSubcommand("diff", new CommandLine(AppDiff.class, factory));
             app.addSubcommand("history", new CommandLine(AppHistory.class, factory));
             app.addSubcommand("rollback", new CommandLine(AppRollback.class, factory));
         }

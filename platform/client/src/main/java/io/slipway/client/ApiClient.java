@@ -99,6 +99,18 @@ final class ApiClient {
 
     /** @param retry whether to continue when the usual retries are used up, or the cluster cannot be reached at all */
     Json change(String method, String path, Json body, BooleanSupplier retry) {
+        return json(changed(method, path, body, retry), path);
+    }
+
+    /** A change whose deployment is only named in a header of the response. */
+    Change deploy(String method, String path, Json body) {
+        HttpResponse.Full response = changed(method, path, body, () -> false);
+        return new Change(
+                response.headers().first("Marathon-Deployment-Id").orElse(""),
+                json(response, path).get("version").text(""));
+    }
+
+    private HttpResponse.Full changed(String method, String path, Json body, BooleanSupplier retry) {
         Headers headers = Headers.of(
                 "Accept",
                 "application/json",
@@ -109,7 +121,7 @@ final class ApiClient {
                 method, path, bytes.length > 0 ? headers.with("Content-Type", "application/json") : headers, bytes);
         for (int retries = 0; ; retries++) {
             try {
-                return json(call(request), path);
+                return call(request);
             } catch (ClientException e) {
                 boolean maybeReceived = retries > 0 || !isCausedBy(e, NEVER_SENT);
                 boolean worthRetrying = isUnanswered(e) && maybeReceived && retries < RETRIES_MAX;

@@ -1,6 +1,7 @@
 package io.slipway.client;
 
 import io.slipway.client.json.Json;
+import java.util.List;
 import java.util.Optional;
 
 /** Groups of apps: {@code /v2/groups}. Thread-safe. */
@@ -33,6 +34,11 @@ public final class Groups {
     /** Replaces the given fields of the group. */
     public Change update(String id, Json fields, boolean force) {
         return Change.of(api.change("PUT", Paths.below(GROUPS, id) + "?force=" + force, fields));
+    }
+
+    /** Returns the steps that {@link #update} would take, without a change. Fails for the same reasons. */
+    public List<List<Deployment.Action>> plan(String id, Json fields) {
+        return new Deployment(api.send("PUT", Paths.below(GROUPS, id) + "?dryRun=true", fields)).steps();
     }
 
     /** Deletes the group with everything below it; with {@code wipe} also the persistent data. */

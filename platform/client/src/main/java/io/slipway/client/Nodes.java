@@ -127,15 +127,31 @@ public final class Nodes {
      * may have been deleted: then reading fails with status 404.
      */
     public Optional<String> sandbox(String agentId, String taskId) {
-        Json state = api.get("/agent/" + Paths.segment(agentId) + "/state");
-        return Stream.of("frameworks", "completed_frameworks")
-                .flatMap(name -> state.get(name).items().stream())
-                .flatMap(framework -> Stream.of("executors", "completed_executors")
-                        .flatMap(name -> framework.get(name).items().stream()))
+        return executors(agentId)
                 .filter(executor -> executor.get("id").text("").equals(taskId))
                 .flatMap(executor -> executor.get("directory").text().stream())
                 .findFirst()
                 .or(() -> ofEnded(taskId));
+    }
+
+    /** The ids of the tasks that an agent has, or has had a moment ago. */
+    public List<String> taskIds(String agentId) {
+        return executors(agentId).map(executor -> executor.get("id").text("")).toList();
+    }
+
+    /** Measures the running tasks of an agent. */
+    public List<TaskUsage> usage(String agentId) {
+        return api.get("/agent/" + Paths.segment(agentId) + "/monitor/statistics").items().stream()
+                .map(TaskUsage::new)
+                .toList();
+    }
+
+    private Stream<Json> executors(String agentId) {
+        Json state = api.get("/agent/" + Paths.segment(agentId) + "/state");
+        return Stream.of("frameworks", "completed_frameworks")
+                .flatMap(name -> state.get(name).items().stream())
+                .flatMap(framework -> Stream.of("executors", "completed_executors")
+                        .flatMap(name -> framework.get(name).items().stream()));
     }
 
     /** An agent forgets a task when its end is acknowledged, but keeps the sandbox for a while at this path. */

@@ -2,6 +2,7 @@ package io.slipway.client;
 
 import io.slipway.client.json.Json;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A pod with its instances, as returned by the scheduler.
@@ -29,6 +30,31 @@ public record Pod(Json json) {
         return (int) json.get("instances").items().stream()
                 .filter(instance -> instance.get("status").text("").equals("STABLE"))
                 .count();
+    }
+
+    /** The definition. */
+    public Json definition() {
+        return json.get("spec");
+    }
+
+    /** The instances that exist, also those that wait for an agent. */
+    public List<PodInstance> instanceList() {
+        return json.get("instances").items().stream().map(PodInstance::new).toList();
+    }
+
+    /** Why a container has failed last. */
+    public Optional<TaskFailure> lastFailure() {
+        return json.get("terminationHistory").items().stream().findFirst().map(ended -> {
+            Json container =
+                    ended.get("containers").items().stream().findFirst().orElse(Json.MISSING);
+            return new TaskFailure(Json.object()
+                    .with("appId", id())
+                    .with("taskId", container.get("containerId").text(""))
+                    .with("state", container.get("lastKnownState").text(""))
+                    .with("slaveId", ended.get("agentId").text(""))
+                    .with("message", ended.get("message").text(""))
+                    .with("timestamp", ended.get("terminatedAt").text("")));
+        });
     }
 
     /** The CPUs of one instance. */

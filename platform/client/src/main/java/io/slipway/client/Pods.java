@@ -32,6 +32,16 @@ public final class Pods {
         return list().stream().filter(pod -> pod.id().equals(absolute)).findFirst();
     }
 
+    /** Creates a pod. */
+    public Change create(Json definition) {
+        return api.deploy("POST", PODS, definition);
+    }
+
+    /** Replaces the definition of a pod. */
+    public Change replace(String id, Json definition, boolean force) {
+        return api.deploy("PUT", Paths.below(PODS, id) + "?force=" + force, definition);
+    }
+
     /** Deletes a pod. */
     public Change remove(String id, boolean force) {
         return Change.of(api.change("DELETE", Paths.below(PODS, id) + "?force=" + force, Json.MISSING));

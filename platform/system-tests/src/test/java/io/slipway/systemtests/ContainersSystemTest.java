@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Apps with images on a public agent with a real Docker engine and real registries, all on a host of their own. */
+/** Apps, pods and jobs with images on a public agent with a real Docker engine and real registries, all on a host of their own. */
 @DisabledIfSystemProperty(named = "slipway.skip.images", matches = "true", disabledReason = "no engine or registry")
 class ContainersSystemTest {
     private static final Duration SOON = Duration.ofMinutes(2);
@@ -57,8 +57,10 @@ class ContainersSystemTest {
                 new HashMap<>(Map.of("host", network.address("node"), "join-token", MasterFleet.TOKEN));
         master = new RoleProcess("master", folder, "master", settings).on(Optional.of(host));
         settings.put("masters", slipway.url());
-        settings.put("public", "true");
-        settings.put("resources", "cpus:4;mem:4096;disk:4096");
+        // Jobs only use what is not reserved.
+        settings.put(
+                "resources",
+                "cpus(slave_public):4;mem(slave_public):4096;disk(slave_public):4096;ports(slave_public):[31000-32000];cpus:1;mem:512");
         settings.put("docker", engine.socket().toString());
         settings.put("pull-stall", "5s");
         agent = new RoleProcess("agent", folder, "agent", settings).on(Optional.of(host));
@@ -204,6 +206,65 @@ class ContainersSystemTest {
             'healthChecks':[{'protocol':'COMMAND','command':{'value':'sleep 100'},'timeoutSeconds':1,%s}]""".formatted(NGINX, check));
         assertThat(awaitFailure("deaf")).contains("the health check failed");
         assertThat(awaitFailure("slow")).contains("did not end within 1000 ms");
+    }
+
+    @Test
+    void theContainersOfAPodShareNetworkAndVolumesAndEndTogether() throws IOException {
+        cli("secret", "create", "pod/key", "--value-file", write("key", "sesame"));
+        String image = "'image':{'kind':'DOCKER','id':'nginx:1.9.14'},'resources':{'cpus':0.1,'mem':32},"
+                + "'lifecycle':{'killGracePeriodSeconds':1}";
+        String pod = """
+            {'id':'/shop/cart','role':'slave_public','networks':[{'mode':'container/bridge'}],
+             'scheduling':{'placement':{'acceptedResourceRoles':['slave_public']}},'secrets':{'k':{'source':'pod/key'}},
+             'volumes':[{'name':'pages'},{'name':'key','secret':'k'}],'containers':[
+              {'name':'web',%1$s,'endpoints':[{'name':'http','containerPort':80,'hostPort':0}],
+               'healthCheck':{'http':{'endpoint':'http'},'intervalSeconds':2,'timeoutSeconds':1,'delaySeconds':0},
+               'volumeMounts':[{'name':'pages','mountPath':'/www','readOnly':true}]},
+              {'name':'writer',%1$s,'user':'web','exec':{'command':{'argv':['sh','-c',
+                'cp /etc/key /pages/index.html; until wget -qO- 127.0.0.1; do sleep 1; done; echo; sleep 1000']}},
+               'volumeMounts':[{'name':'pages','mountPath':'/pages'},{'name':'key','mountPath':'/etc/key'}]}]}""";
+        cli("pod", "add", write("pod.json", pod.formatted(image).replace('\'', '"')), "--wait", "--timeout", "2m");
+        JsonNode first = awaitInstanceAfter("");
+        String address =
+                "http://" + network.address("node") + ":" + first.at("/containers/0/endpoints/0/allocatedHostPort");
+        assertThat(slipway.get(address).body()).isEqualTo("sesame");
+        Slipway.await(
+                "the writer to reach the server",
+                SOON,
+                () -> cli("pod", "log", "shop/cart", "writer").equals("sesame\n") ? true : null);
+        assertThat(cli("app", "top")).contains(".web.1", ".writer.1", "of 32 MiB");
+
+        agent.kill();
+        agent.start();
+        String holder = engine.docker("ps", "-q", "--filter", "ancestor=slipway-pause:1")
+                .strip();
+        assertThat(slipway.get(address).body()).isEqualTo("sesame");
+        engine.docker("kill", holder);
+        awaitInstanceAfter(first.path("containers").get(0).path("containerId").asText());
+        assertThat(slipway.json("/v2/pods/shop/cart::status")
+                        .at("/terminationHistory/0/message")
+                        .asText())
+                .contains("the network of its pod has ended");
+        assertThat(engine.docker("ps", "-q").lines()).hasSize(3).doesNotContain(holder);
+        cli("pod", "scale", "shop/cart", "0", "--wait");
+        cli("group", "remove", "shop", "--yes", "--wait");
+        assertThat(slipway.json("/v2/pods")).isEmpty();
+    }
+
+    /** Waits for a healthy instance of the pod whose first container is not {@code container}. */
+    private static JsonNode awaitInstanceAfter(String container) {
+        return Slipway.await("a healthy instance", SOON, () -> {
+            JsonNode instance = slipway.json("/v2/pods/shop/cart::status").at("/instances/0");
+            boolean other = !instance.at("/containers/0/containerId").asText().equals(container);
+            return other && instance.path("status").asText().equals("STABLE") ? instance : null;
+        });
+    }
+
+    @Test
+    void aJobRunsInItsImage() {
+        cli("job", "add", "page", "--image", "nginx:1.9.14", "--cmd", "cat /www/index.html", "--cpus", "0.1");
+        cli("job", "run", "page", "--wait");
+        assertThat(cli("job", "log", "page")).contains("in the image");
     }
 
     @Test

@@ -2,10 +2,7 @@ package io.slipway.cli.app;
 
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Context;
-import io.slipway.client.Change;
-import io.slipway.client.ClientException;
 import io.slipway.client.json.Json;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -42,36 +39,17 @@ final class AppAdd extends ChangeCommand {
             throw CommandException.usage("expected one file with the definition, such as: slipway app add hello.json");
         }
         Definition written = Definition.read(context(), source);
-        try {
-            add(written.json());
-        } catch (ClientException e) {
-            throw e.details().isEmpty() ? e : new CommandException(written.refusal(e, path -> path));
-        }
-    }
-
-    private void add(Json definition) {
+        Json definition = written.json();
         String id = Apps.absolute(definition.get("id").text(""));
         if (definition.get("apps").isArray() || definition.get("groups").isArray()) {
-            Change change = client().groups().create(definition);
-            report(change, apps(id, definition), "Created group " + id);
+            report(written.sent(client().groups()::create), GroupMembers.of(id, definition), "Created group " + id);
+        } else if (definition.get("containers").isArray()
+                && definition.get("cmd").isMissing()
+                && definition.get("args").isMissing()
+                && definition.get("container").isMissing()) {
+            throw CommandException.usage("the definition has 'containers', so it is a pod; use 'slipway pod add'.");
         } else {
-            Change change = client().apps().create(definition);
-            report(change, List.of(id), "Created app " + id);
+            report(written.sent(client().apps()::create), List.of(id), "Created app " + id);
         }
-    }
-
-    private static List<String> apps(String groupId, Json group) {
-        List<String> ids = new ArrayList<>();
-        for (Json app : group.get("apps").items()) {
-            ids.add(below(groupId, app.get("id").text("")));
-        }
-        for (Json inner : group.get("groups").items()) {
-            ids.addAll(apps(below(groupId, inner.get("id").text("")), inner));
-        }
-        return ids;
-    }
-
-    private static String below(String groupId, String id) {
-        return id.startsWith("/") ? id : (groupId.equals("/") ? "" : groupId) + "/" + id;
     }
 }

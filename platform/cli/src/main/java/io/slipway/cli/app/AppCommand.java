@@ -17,6 +17,7 @@ import picocli.CommandLine.Command;
             AppRestart.class,
             AppRemove.class,
             AppTasks.class,
+            AppTop.class,
             AppLog.class,
             AppFiles.class,
             AppCopy.class

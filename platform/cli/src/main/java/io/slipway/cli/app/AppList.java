@@ -68,13 +68,8 @@ final class AppList extends ApiCommand {
 
     private static State state(Pod pod, @Nullable QueueEntry waiting) {
         String what = "pod of " + Format.count(pod.containers(), "container") + ", ";
-        if (waiting != null && waiting.count() > 0) {
-            return State.pending(what + "waiting: " + WaitReasons.of(waiting).get(0));
-        }
-        if (pod.instances() == 0) {
-            return State.pending(what + "stopped");
-        }
-        return pod.running() >= pod.instances() ? State.of(true, what + "running") : State.pending(what + "not ready");
+        State state = PodReport.state(pod, waiting);
+        return new State(what + state.text(), state.level());
     }
 
     private static State state(App app, @Nullable QueueEntry waiting) {

@@ -2,9 +2,10 @@ package io.slipway.cli.app;
 
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Context;
-import io.slipway.client.ClientException;
+import io.slipway.client.Change;
 import io.slipway.client.json.Json;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -45,20 +46,10 @@ final class AppUpdate extends ChangeCommand {
         if ((file == null) == fields.isEmpty()) {
             throw CommandException.usage("give the changes as NAME=VALUE or with -f FILE, but not both.");
         }
-        if (file == null) {
-            update(Definition.fields(fields));
-            return;
-        }
-        Definition written = Definition.read(context(), file);
-        try {
-            update(written.json());
-        } catch (ClientException e) {
-            throw e.details().isEmpty() ? e : new CommandException(written.refusal(e, path -> path));
-        }
-    }
-
-    private void update(Json changes) {
+        Definition written = file == null ? null : Definition.read(context(), file);
+        Json changes = written == null ? Definition.fields(fields) : written.json();
         String app = Apps.get(client(), id).id();
-        report(client().apps().update(app, changes, force), List.of(app), "Updated app " + app);
+        Function<Json, Change> update = json -> client().apps().update(app, json, force);
+        report(written == null ? update.apply(changes) : written.sent(update), List.of(app), "Updated app " + app);
     }
 }

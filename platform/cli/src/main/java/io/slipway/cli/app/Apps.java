@@ -16,14 +16,14 @@ public final class Apps {
     }
 
     /** The id with a leading slash, as in the scheduler. */
-    static String absolute(String id) {
+    public static String absolute(String id) {
         return id.startsWith("/") ? id : "/" + id;
     }
 
     private static CommandException unknown(SlipwayClient client, String id) {
         if (client.pods().find(id).isPresent()) {
             return new CommandException("'" + absolute(id) + "' is a pod, which this command does not support."
-                    + " 'slipway app list' shows its state, and 'slipway app remove' deletes it.");
+                    + " 'slipway pod --help' lists the commands for pods.");
         }
         List<String> ids = client.apps().list().stream().map(App::id).toList();
         String hint = Suggestions.nearest(absolute(id), ids)

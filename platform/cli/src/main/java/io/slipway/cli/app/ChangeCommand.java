@@ -9,8 +9,8 @@ import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** A command that changes apps with a deployment, and can wait for its end. */
-abstract class ChangeCommand extends ApiCommand {
+/** A command that changes apps or pods with a deployment, and can wait for its end. */
+public abstract class ChangeCommand extends ApiCommand {
     @Option(names = "--wait", description = "Wait until the deployment has finished.")
     private boolean wait;
 
@@ -22,12 +22,13 @@ abstract class ChangeCommand extends ApiCommand {
             description = "With --wait: maximum time, such as 90s or 10m. Default: ${DEFAULT-VALUE}.")
     private Duration timeout = Duration.ofMinutes(10);
 
-    ChangeCommand(Context context) {
+    /** @param context the environment of the command */
+    protected ChangeCommand(Context context) {
         super(context);
     }
 
     /** Reports the change, after waiting for the deployment if requested. */
-    final void report(Change change, List<String> apps, String what) {
+    protected final void report(Change change, List<String> apps, String what) {
         if (wait) {
             new Rollout(context(), client()).await(change, apps, timeout);
         }

@@ -13,6 +13,7 @@ import io.slipway.runtime.text.TextReader;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
@@ -85,6 +86,15 @@ public record Definition(Json json, JsonLayout layout) {
             }
         }
         return text.toString();
+    }
+
+    /** Sends a request with the definition. What the cluster refuses is reported with the lines in the file. */
+    public <T> T sent(Function<Json, T> request) {
+        try {
+            return request.apply(json);
+        } catch (ClientException e) {
+            throw e.details().isEmpty() ? e : new CommandException(refusal(e, UnaryOperator.identity()));
+        }
     }
 
     /** Fields given as {@code name=value}. A value that is valid JSON is taken as JSON, any other as text. */

@@ -31,6 +31,11 @@ public final class LogOptions {
         }
     }
 
+    /** Whether {@code --follow} is set. */
+    public boolean follows() {
+        return follow;
+    }
+
     /** Calls {@code printNew} repeatedly until interrupted, if {@code --follow} is set. */
     public void follow(Context context, Runnable printNew) {
         if (follow) {

@@ -7,6 +7,7 @@ import io.slipway.cli.terminal.Format;
 import io.slipway.client.App;
 import io.slipway.client.Change;
 import io.slipway.client.Deployment;
+import io.slipway.client.Pod;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.Task;
 import java.time.Duration;
@@ -79,9 +80,21 @@ public final class Rollout {
         parts.add("step " + deployment.get().currentStep() + " of "
                 + deployment.get().totalSteps());
         for (String id : apps) {
-            client.apps().find(id).ifPresent(app -> parts.add(id + " " + AppReport.summary(app) + obstacle(app)));
+            client.apps()
+                    .find(id)
+                    .map(app -> AppReport.summary(app) + obstacle(app))
+                    .or(() -> client.pods().find(id).map(this::summary))
+                    .ifPresent(summary -> parts.add(id + " " + summary));
         }
         return Poller.Status.pending(String.join("; ", parts));
+    }
+
+    private String summary(Pod pod) {
+        return pod.running() + " of " + pod.instances() + " running"
+                + PodReport.obstacles(client, pod).stream()
+                        .findFirst()
+                        .map(text -> " (" + text + ")")
+                        .orElse("");
     }
 
     /** What its update plan or its next task is doing, or why the last task of this version failed or none started. */
@@ -112,10 +125,13 @@ public final class Rollout {
                         + WaitReasons.of(entry).get(0));
     }
 
-    private static List<String> obstacles(AppReport report, List<String> apps) {
+    private List<String> obstacles(AppReport report, List<String> apps) {
         List<String> lines = new ArrayList<>();
         for (String id : apps) {
-            List<String> found = report.obstacles(id);
+            List<String> found = client.pods()
+                    .find(id)
+                    .map(pod -> PodReport.obstacles(client, pod))
+                    .orElseGet(() -> report.obstacles(id));
             if (!found.isEmpty()) {
                 lines.add(id + ":");
                 found.forEach(line -> lines.add("  " + line));

@@ -1,0 +1,30 @@
+package io.slipway.cli.group;
+
+import io.slipway.cli.app.Apps;
+import io.slipway.cli.app.ChangeCommand;
+import io.slipway.cli.app.Definition;
+import io.slipway.cli.app.GroupMembers;
+import io.slipway.cli.connection.Context;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** Creates a group. */
+@Command(
+        name = "add",
+        description = {"Creates a group with its apps, in the order of their dependencies."},
+        footer = {"%nExamples:", "  slipway group add shop.json --wait"})
+final class GroupAdd extends ChangeCommand {
+    @Parameters(index = "0", paramLabel = "FILE", description = "Definition as JSON. Use - for standard input.")
+    private String file = "";
+
+    GroupAdd(Context context) {
+        super(context);
+    }
+
+    @Override
+    protected void run() {
+        Definition written = Definition.read(context(), file);
+        String id = Apps.absolute(written.json().get("id").text(""));
+        report(written.sent(client().groups()::create), GroupMembers.of(id, written.json()), "Created group " + id);
+    }
+}

@@ -1,0 +1,59 @@
+package io.slipway.cli.group;
+
+import io.slipway.cli.app.ChangeCommand;
+import io.slipway.cli.app.Definition;
+import io.slipway.cli.app.GroupMembers;
+import io.slipway.cli.connection.Consent;
+import io.slipway.cli.connection.Context;
+import io.slipway.client.Deployment;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Replaces fields of a group. */
+@Command(
+        name = "update",
+        description = {
+            "Replaces the fields of a group that are in a file.",
+            "Apps and groups that are missing from its 'apps' and 'groups' are deleted, after a question.",
+            "'slipway deploy' keeps them."
+        },
+        footer = {"%nExamples:", "  slipway group update /shop shop.json --wait"})
+final class GroupUpdate extends ChangeCommand {
+    @Parameters(index = "0", paramLabel = "GROUP", description = "Id of the group.")
+    private String id = "";
+
+    @Parameters(index = "1", paramLabel = "FILE", description = "Definition as JSON. Use - for standard input.")
+    private String file = "";
+
+    @Option(names = "--force", description = "Cancel another deployment that is changing the group.")
+    private boolean force;
+
+    @Mixin
+    private Consent consent = new Consent();
+
+    GroupUpdate(Context context) {
+        super(context);
+    }
+
+    @Override
+    protected void run() {
+        Definition written = Definition.read(context(), file);
+        Group group = Group.get(client(), id);
+        List<String> deleted = written.sent(json -> client().groups().plan(group.id(), json)).stream()
+                .flatMap(List::stream)
+                .filter(action -> action.action().startsWith("Stop"))
+                .map(Deployment.Action::app)
+                .toList();
+        if (!deleted.isEmpty()) {
+            terminal().note("This stops and deletes " + String.join(", ", deleted) + ".");
+            consent.require(context(), () -> "Update " + group.id() + "?", "nothing was changed");
+        }
+        report(
+                written.sent(json -> client().groups().update(group.id(), json, force)),
+                GroupMembers.of(group.id(), written.json()),
+                "Updated group " + group.id());
+    }
+}
