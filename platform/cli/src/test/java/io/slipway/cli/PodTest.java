@@ -81,6 +81,14 @@ class PodTest {
     }
 
     @Test
+    void aDeploymentThatEndsWithoutItsInstancesIsAFailure() {
+        door.on("GET /v2/deployments", 200, "[]");
+
+        assertThat(CommandRun.of(door, "pod", "scale", "cart", "2", "--wait").err())
+                .contains("ended before the pod was ready: 1 of 2 running (the last failure: exited with 3)");
+    }
+
+    @Test
     void namesWhatWasMeant() {
         assertThat(CommandRun.of(door, "pod", "show", "card").err()).contains("Did you mean '/cart'?");
         assertThat(CommandRun.of(door, "pod", "log", "cart", "db").err())

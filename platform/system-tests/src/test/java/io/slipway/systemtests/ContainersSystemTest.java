@@ -236,7 +236,7 @@ class ContainersSystemTest {
 
         agent.kill();
         agent.start();
-        String holder = engine.docker("ps", "-q", "--filter", "ancestor=slipway-pause:1")
+        String holder = engine.docker("ps", "-q", "--filter", "ancestor=localhost/slipway-pause:1")
                 .strip();
         assertThat(slipway.get(address).body()).isEqualTo("sesame");
         engine.docker("kill", holder);

@@ -14,8 +14,8 @@ import java.util.Map;
  * @see <a href="https://man7.org/linux/man-pages/man5/elf.5.html">elf(5)</a>
  */
 final class PauseImage {
-    /** A changed program needs another tag. */
-    static final String NAME = "slipway-pause:1";
+    /** A changed program needs another tag. Without a registry in the name, Podman would not find it again. */
+    static final String NAME = "localhost/slipway-pause:1";
 
     static final String PROGRAM = "pause";
 
@@ -40,7 +40,7 @@ final class PauseImage {
         byte[] program = program(engine.get("/info").path("Architecture").asText());
         Engine.Call call = new Engine.Call(
                 "POST",
-                "/images/create?fromSrc=-&repo=" + NAME.replace(":", "&tag="),
+                "/images/create?fromSrc=-&repo=" + Engine.encode(NAME),
                 Map.of("Content-Type", "application/x-tar"),
                 null,
                 new ByteArrayInputStream(ImageArchive.ofProgram(PROGRAM, program)));
