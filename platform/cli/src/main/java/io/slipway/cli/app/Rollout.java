@@ -52,7 +52,8 @@ public final class Rollout {
                 throw new CommandException("the deployment of " + id + " ended before the app was ready: "
                         + AppReport.summary(app.get()) + "\n" + String.join("\n", report.obstacles(id)));
             }
-            Optional<Pod> pod = app.isPresent() ? Optional.empty() : client.pods().find(id);
+            Optional<Pod> pod =
+                    app.isPresent() ? Optional.empty() : client.pods().find(id);
             if (pod.isPresent() && pod.get().running() < pod.get().instances()) {
                 throw new CommandException(
                         "the deployment of " + id + " ended before the pod was ready: " + summary(pod.get()));
