@@ -30,6 +30,7 @@
         <module>platform/placement</module>
         <module>platform/framework</module>
         <module>platform/events</module>
+        <module>platform/mesos-wire</module>
         <module>platform/membership</module>
         <module>platform/admission</module>
         <module>platform/jobs</module>
@@ -80,6 +81,8 @@
         <skipTests>${slipway.skip.unit}</skipTests>
         <version.errorprone>2.42.0</version.errorprone>
         <version.nullaway>0.14.3</version.nullaway>
+        <!-- The last line of releases that runs the classes which Mesos has generated. -->
+        <protobuf.version>3.25.5</protobuf.version>
     </properties>
 
     <dependencyManagement>
@@ -203,6 +206,22 @@
                 <groupId>io.slipway</groupId>
                 <artifactId>slipway-events</artifactId>
                 <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.slipway</groupId>
+                <artifactId>slipway-mesos-wire</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.apache.mesos</groupId>
+                <artifactId>mesos</artifactId>
+                <version>1.11.0</version>
+                <exclusions>
+                    <exclusion>
+                        <groupId>com.google.protobuf</groupId>
+                        <artifactId>protobuf-java</artifactId>
+                    </exclusion>
+                </exclusions>
             </dependency>
             <dependency>
                 <groupId>io.slipway</groupId>

@@ -25,6 +25,12 @@
             <groupId>io.slipway</groupId>
             <artifactId>slipway-node</artifactId>
         </dependency>
+        <!-- Otherwise the platform would get the version of the programs below, which Mesos' classes do not run on. -->
+        <dependency>
+            <groupId>com.google.protobuf</groupId>
+            <artifactId>protobuf-java</artifactId>
+            <version>${protobuf.version}</version>
+        </dependency>
         <!-- The installer has a folder of its own beside the platform's class path. -->
         <dependency>
             <groupId>io.slipway</groupId>

@@ -3,9 +3,12 @@ package io.slipway.agent;
 import io.slipway.agent.check.NetworkProber;
 import io.slipway.agent.checkpoint.Checkpoints;
 import io.slipway.agent.cleanup.DiskCleanup;
+import io.slipway.agent.exec.ExecSessions;
+import io.slipway.agent.executor.ExecutorPort;
 import io.slipway.agent.fetch.TaskFetcher;
 import io.slipway.agent.http.AgentApi;
 import io.slipway.agent.http.AgentSnapshots;
+import io.slipway.agent.http.ExecutorApi;
 import io.slipway.agent.http.FilesApi;
 import io.slipway.agent.identity.AgentEvents;
 import io.slipway.agent.identity.AgentIdentity;
@@ -72,6 +75,8 @@ public final class Agent {
     private final MasterConnection connection;
     private final AgentMeters meters;
     private final HttpHandler handler;
+    private final ExecutorApi executorApi;
+    private final ExecSessions execs;
 
     private Agent(
             AgentConfig config,
@@ -103,9 +108,13 @@ public final class Agent {
                 services.ids(),
                 new MasterMessages(identity, events, services.metrics(), tasks, orders, volumes, pressure));
         this.meters = new AgentMeters(services.metrics(), config.hostname(), connection::isRegistered);
+        this.executorApi = new ExecutorApi(
+                loop, tasks.executors(), services.executorPort(), identity::info, config.executorTokens());
+        this.execs = new ExecSessions(loop, services.ids());
         this.handler = new AgentApi(
                         new AgentSnapshots(identity, loop.clock().now(), connection, services, tasks, pressure),
                         new FilesApi(services.sandboxes(), config.log(), identity::id),
+                        execs,
                         threads.executor(),
                         loop.clock(),
                         services.metrics())
@@ -160,7 +169,8 @@ public final class Agent {
                     context.metrics(),
                     context.events(),
                     config.hostname(),
-                    environment);
+                    environment,
+                    new ExecutorPort(checkpoints, context.ids()));
             Agent agent = new Agent(config, gateway, work, threads, services, info);
             LOG.info(
                     "agent {} in {} offers {}; {}; {}",
@@ -219,6 +229,8 @@ public final class Agent {
         if (!detached) {
             LOG.warn("the agent's event loop has been blocked for {} s; closing all the same", CLOSE_SECONDS);
         }
+        execs.close();
+        services.executorPort().close();
         services.containerizers().close();
         threads.close();
         work.close();
@@ -246,6 +258,7 @@ public final class Agent {
             return;
         }
         connection.open();
+        services.executorPort().serve(executorApi);
         cleanup.start();
         pressure.start();
     }

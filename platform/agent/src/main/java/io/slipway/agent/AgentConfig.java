@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param sandboxMaxAge sandboxes of ended tasks are deleted after this time
  * @param sandboxMaxNumber how many sandboxes of ended tasks are kept
  * @param docker how tasks with images are run
+ * @param executorTokens whether executors must show their token
  */
 public record AgentConfig(
         Path work,
@@ -33,7 +34,8 @@ public record AgentConfig(
         Containment containers,
         Duration sandboxMaxAge,
         int sandboxMaxNumber,
-        Docker docker) {
+        Docker docker,
+        boolean executorTokens) {
     /** A week, as in Mesos ({@code --gc_delay}). */
     public static final Duration DEFAULT_SANDBOX_MAX_AGE = Duration.ofDays(7);
 
@@ -105,6 +107,7 @@ public record AgentConfig(
                 Containment.DEFAULT,
                 DEFAULT_SANDBOX_MAX_AGE,
                 DEFAULT_SANDBOX_MAX_NUMBER,
-                Docker.NONE);
+                Docker.NONE,
+                false);
     }
 }

@@ -34,7 +34,8 @@ class AgentConfigTest {
                         new AgentConfig.Containment(true, false, 0, 10, -1),
                         Duration.ofDays(-1),
                         -1,
-                        AgentConfig.Docker.NONE))
+                        AgentConfig.Docker.NONE,
+                        false))
                 .isInstanceOfSatisfying(
                         ConfigException.class, e -> assertThat(e.problems()).hasSize(7));
     }

@@ -64,7 +64,8 @@ class AgentSecretsTest {
                 AgentConfig.Containment.DEFAULT,
                 Duration.ofDays(7),
                 10,
-                AgentConfig.Docker.NONE);
+                AgentConfig.Docker.NONE,
+                false);
         agent = Agent.start(
                 config,
                 new ComponentContext(loop, Ids.secure(), new Metrics()),

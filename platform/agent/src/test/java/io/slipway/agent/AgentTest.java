@@ -69,7 +69,8 @@ class AgentTest {
                 AgentConfig.Containment.DEFAULT,
                 Duration.ofDays(7),
                 10,
-                AgentConfig.Docker.NONE);
+                AgentConfig.Docker.NONE,
+                false);
         agent = Agent.start(
                 config,
                 new ComponentContext(

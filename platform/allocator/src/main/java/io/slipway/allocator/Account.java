@@ -8,7 +8,7 @@ import java.util.TreeSet;
 abstract sealed class Account {
     final ResourceQuantities quantities = new ResourceQuantities();
     private final String name;
-    private final double weight;
+    private double weight;
     private double share;
     private long grants;
 
@@ -54,6 +54,11 @@ abstract sealed class Account {
     }
 
     /** Recalculates the share after the cluster has changed. The account must not be in a sorted set. */
+    /** Its share is outdated afterwards. */
+    void setWeight(double other) {
+        weight = other;
+    }
+
     void updateShare(ResourceQuantities total) {
         share = shareOf(total);
     }

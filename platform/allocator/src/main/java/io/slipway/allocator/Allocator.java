@@ -63,6 +63,11 @@ public final class Allocator {
         nextRecheckNanos = AT_ONCE;
     }
 
+    /** Changes the weights of some roles; each is above 0. */
+    public void setWeights(Map<String, Double> changed) {
+        sorter.setWeights(changed);
+    }
+
     /**
      * An agent of an earlier term has not registered again yet, and its tasks are unknown. Until it does, or is
      * removed, all its resources count against every limit, so that no role exceeds its own.

@@ -24,10 +24,6 @@ public record AllocatorConfig(Map<String, Double> weights, long minCpusMilli, lo
         });
     }
 
-    double weight(String role) {
-        return weights.getOrDefault(role, 1.0);
-    }
-
     /** Whether both CPU and memory reach the minimum. */
     boolean isEnough(Resources resources) {
         return resources.milli(Resources.CPUS) >= minCpusMilli && resources.milli(Resources.MEM) >= minMemMilli;

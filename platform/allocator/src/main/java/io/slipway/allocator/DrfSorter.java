@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * the next use.
  */
 final class DrfSorter {
-    private final AllocatorConfig config;
+    private final Map<String, Double> weights;
     private final ResourceQuantities total = new ResourceQuantities();
     private final Map<String, Account.OfRole> byRole = new HashMap<>();
     private final Map<Holder, Account.OfHolder> byHolder = new HashMap<>();
@@ -23,7 +23,14 @@ final class DrfSorter {
     private boolean outdated;
 
     DrfSorter(AllocatorConfig config) {
-        this.config = config;
+        this.weights = new HashMap<>(config.weights());
+    }
+
+    /** Changes the weights of some roles. */
+    void setWeights(Map<String, Double> changed) {
+        weights.putAll(changed);
+        byRole.forEach((name, role) -> role.setWeight(weights.getOrDefault(name, 1.0)));
+        outdated = true;
     }
 
     void grow(Resources resources) {
@@ -143,8 +150,8 @@ final class DrfSorter {
     private Account.OfHolder open(Holder holder) {
         Account.OfHolder account = byHolder.get(holder);
         if (account == null) {
-            Account.OfRole role =
-                    byRole.computeIfAbsent(holder.role(), name -> new Account.OfRole(name, config.weight(name)));
+            Account.OfRole role = byRole.computeIfAbsent(
+                    holder.role(), name -> new Account.OfRole(name, weights.getOrDefault(name, 1.0)));
             account = new Account.OfHolder(holder, role);
             byHolder.put(holder, account);
         }

@@ -279,7 +279,7 @@ final class NaiveAllocator {
                     share(held.stream()
                                     .filter(part -> part.holder.role().equals(holder.role()))
                                     .toList())
-                            / config.weight(holder.role()));
+                            / config.weights().getOrDefault(holder.role(), 1.0));
             own.put(
                     holder,
                     share(held.stream()

@@ -40,6 +40,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -137,7 +138,17 @@ public final class CommandTree {
         } else {
             line = commandLine(context, more.get());
         }
-        return line.execute(args);
+        return line.execute(literal(args));
+    }
+
+    /** The parser replaces {@code @name} by the content of that file. Words after {@code --} are for other programs. */
+    private static String[] literal(String[] args) {
+        int end = List.of(args).indexOf("--");
+        return IntStream.range(0, args.length)
+                .mapToObj(i -> end >= 0 && i > end && args[i].startsWith("@") && args[i].length() > 1
+                        ? "@" + args[i]
+                        : args[i])
+                .toArray(String[]::new);
     }
 
     /** The whole command tree, with the commands in {@code more} first. */

@@ -38,6 +38,13 @@ public record Deployment(Json json) {
         return json.get("reasonsInWords").texts();
     }
 
+    /** Whether it waits for a task that has not passed its readiness check. */
+    public boolean awaitsReadiness() {
+        return json.get("currentActions").items().stream()
+                .flatMap(action -> action.get("readinessCheckResults").items().stream())
+                .anyMatch(result -> !result.get("ready").flag(true));
+    }
+
     /** The actions of the current step. */
     public List<Action> currentActions() {
         return json.get("currentActions").items().stream().map(Action::of).toList();

@@ -3,6 +3,8 @@ package io.slipway.client;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpTransport;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -183,6 +185,11 @@ public final class SlipwayClient {
      */
     public Spark spark(String name, String token) {
         return new Spark(api, name, token);
+    }
+
+    /** Starts a command in a running task, with the task's user, environment and limits. */
+    public TaskCommand exec(Task task, List<String> command, Optional<TaskCommand.Terminal> terminal) {
+        return TaskCommand.start(api, task.agentId(), task.id(), command, terminal);
     }
 
     /** The files in the sandboxes of tasks. */

@@ -15,7 +15,7 @@ public record Endpoint(String taskId, String host, List<Integer> ports, State st
     public enum State {
         /** It runs, and passes its health checks if it has any. */
         READY,
-        /** It runs, but its health checks have not reported yet. */
+        /** It runs, but its health checks have not reported yet, or it has not passed its readiness check. */
         UNCHECKED,
         /** It fails a health check. */
         UNHEALTHY,

@@ -4,6 +4,7 @@ import io.slipway.resources.Resources;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -123,8 +124,16 @@ public record AppDefinition(
     /** Resources of each instance without ports: unreserved cpus, mem, disk and gpus. */
     @Override
     public Resources resources() {
-        Resources scalars = Resources.of(cpus, mem, disk + persistentVolumeMb());
+        Resources own = Resources.of(cpus, mem, disk + persistentVolumeMb());
+        Resources scalars = executorResources == null ? own : own.plus(executorResources.resources());
         return gpus == 0 ? scalars : scalars.plus(Resources.scalar(Resources.GPUS, gpus));
+    }
+
+    /** The names of its ports, in their order; empty for a port without one. */
+    public List<String> portNames() {
+        return portRequests().stream()
+                .map(port -> Objects.requireNonNullElse(port.name(), ""))
+                .toList();
     }
 
     private long persistentVolumeMb() {

@@ -142,7 +142,10 @@ public final class AppJson {
             node.set("mem", JsonNumbers.node(executor.mem()));
             node.set("disk", JsonNumbers.node(executor.disk()));
         }
-        ResourceLimits limits = app.resourceLimits();
+        putLimits(json, app.resourceLimits());
+    }
+
+    static void putLimits(ObjectNode json, @Nullable ResourceLimits limits) {
         if (limits != null) {
             ObjectNode node = json.putObject("resourceLimits");
             putLimit(node, "cpus", limits.cpus());

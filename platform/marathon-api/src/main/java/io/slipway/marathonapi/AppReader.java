@@ -181,7 +181,7 @@ final class AppReader {
                 fields.atLeast(0.1, "cpus", 0.1), fields.atLeast(32.0, "mem", 32), fields.atLeast(10.0, "disk", 10));
     }
 
-    private static ResourceLimits resourceLimits(JsonFields fields) {
+    static ResourceLimits resourceLimits(JsonFields fields) {
         return new ResourceLimits(limit(fields, "cpus"), limit(fields, "mem"));
     }
 

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The rules for a single app, with the messages of Marathon.
@@ -136,21 +135,15 @@ final class AppRules {
         if (executor != null) {
             ResourceRules.check("/executorResources", executor.cpus(), executor.mem(), executor.disk(), violations);
         }
-        ResourceLimits limits = app.resourceLimits();
-        if (limits != null) {
-            limit("/resourceLimits/cpus", limits.cpus(), app.cpus());
-            limit("/resourceLimits/mem", limits.mem(), app.mem());
-        }
+        ResourceRules.limits("", app.resourceLimits(), app.cpus(), app.mem(), violations);
+        LinuxRules.check(
+                "/container/linuxInfo",
+                app.container() == null ? null : app.container().linuxInfo(),
+                violations);
         if (app.gpus() > 0 && app.container() != null && app.container().type() == Container.Type.DOCKER) {
             add("/", "GPU resources only work with the Mesos containerizer");
         }
         RoleRules.check(app, "/acceptedResourceRoles", violations);
-    }
-
-    private void limit(String path, @Nullable Double limit, double request) {
-        if (limit != null && limit < request) {
-            add(path, "must be \"unlimited\" or not less than the request, " + JsonNumbers.text(request));
-        }
     }
 
     private void strategies() {

@@ -54,10 +54,12 @@ final class CheckJson {
             putNumber(node, "port", http.port());
             AppJson.put(node, "path", http.path());
             node.put("scheme", http.scheme());
+            AppJson.put(node, "endpoint", http.endpoint());
         } else if (check.probe() instanceof AppCheck.Tcp tcp) {
             ObjectNode node = json.putObject("tcp");
             putNumber(node, "portIndex", tcp.portIndex());
             putNumber(node, "port", tcp.port());
+            AppJson.put(node, "endpoint", tcp.endpoint());
         } else {
             json.putObject("exec").putObject("command").put("shell", ((AppCheck.Exec) check.probe()).command());
         }

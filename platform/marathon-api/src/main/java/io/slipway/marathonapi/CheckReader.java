@@ -61,9 +61,11 @@ final class CheckReader {
                         inner.integer("portIndex"),
                         inner.integer("port"),
                         inner.text("path"),
-                        inner.choice("scheme", List.of("HTTP", "HTTPS"), "HTTP")));
-        AppCheck.Probe tcp =
-                fields.object("tcp", inner -> new AppCheck.Tcp(inner.integer("portIndex"), inner.integer("port")));
+                        inner.choice("scheme", List.of("HTTP", "HTTPS"), "HTTP"),
+                        inner.text("endpoint")));
+        AppCheck.Probe tcp = fields.object(
+                "tcp",
+                inner -> new AppCheck.Tcp(inner.integer("portIndex"), inner.integer("port"), inner.text("endpoint")));
         AppCheck.Probe exec = fields.object("exec", CheckReader::exec);
         return http != null ? http : tcp != null ? tcp : exec;
     }

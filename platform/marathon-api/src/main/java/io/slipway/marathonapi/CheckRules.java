@@ -29,6 +29,9 @@ final class CheckRules {
         if (mesos > 1) {
             rules.add("/", "AppDefinition can contain at most one Mesos health check");
         }
+        if (app.check() != null && !app.check().hasTarget(app.portNames())) {
+            rules.add("/check", "must have a port, or the index of one of the app's ports");
+        }
         if (app.check() != null && app.container() != null && app.container().type() == Container.Type.DOCKER) {
             rules.add("/check", "checks are not supported with the Docker containerizer");
         }

@@ -108,7 +108,7 @@ final class ContainerJson {
         return json.put("shared", volume.shared());
     }
 
-    private static ObjectNode linuxInfo(Container.LinuxInfo info) {
+    static ObjectNode linuxInfo(Container.LinuxInfo info) {
         ObjectNode json = AppJson.object();
         if (info.seccompProfile() != null || info.unconfined() != null) {
             ObjectNode seccomp = json.putObject("seccomp");

@@ -91,7 +91,7 @@ final class ContainerReader {
                 fields.flag("shared", false));
     }
 
-    private static Container.LinuxInfo linuxInfo(JsonFields fields) {
+    static Container.LinuxInfo linuxInfo(JsonFields fields) {
         SeccompPart seccomp =
                 fields.object("seccomp", inner -> new SeccompPart(inner.text("profileName"), inner.flag("unconfined")));
         IpcPart ipc = fields.object(

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param artifacts files that are fetched before it starts
  * @param labels labels
  * @param killGracePeriodSeconds time between SIGTERM and SIGKILL; null for the agent's default
+ * @param options what few containers have
  */
 public record PodContainer(
         String name,
@@ -39,7 +40,8 @@ public record PodContainer(
         List<Mount> mounts,
         List<Fetch> artifacts,
         Map<String, String> labels,
-        @Nullable Double killGracePeriodSeconds) {
+        @Nullable Double killGracePeriodSeconds,
+        Options options) {
     /** Copies the collections. */
     public PodContainer {
         endpoints = List.copyOf(endpoints);
@@ -76,15 +78,18 @@ public record PodContainer(
      * @param hostPort port of the host, 0 for any; null for none
      * @param protocols {@code tcp}, {@code udp} or both
      * @param labels labels, such as {@code VIP_0}
+     * @param networkNames the networks on which it is mapped; empty for the only one
      */
     public record Endpoint(
             String name,
             @Nullable Integer containerPort,
             @Nullable Integer hostPort,
             List<String> protocols,
-            Map<String, String> labels) {
+            Map<String, String> labels,
+            List<String> networkNames) {
         /** Copies the collections. */
         public Endpoint {
+            networkNames = List.copyOf(networkNames);
             protocols = List.copyOf(protocols);
             labels = Copies.of(labels);
         }
@@ -110,6 +115,20 @@ public record PodContainer(
      */
     public record Image(
             String id, boolean forcePull, @Nullable String pullSecret) {}
+
+    /**
+     * The fields that are the same as those of an app.
+     *
+     * @param tty whether it gets a pseudo-terminal
+     */
+    public record Options(
+            @Nullable AppCheck check,
+            @Nullable ResourceLimits resourceLimits,
+            @Nullable Boolean tty,
+            Container.@Nullable LinuxInfo linuxInfo) {
+        /** None of them. */
+        public static final Options NONE = new Options(null, null, null, null);
+    }
 
     /** A volume of the pod and its path in the container. */
     public record Mount(String name, String path, boolean readOnly) {}

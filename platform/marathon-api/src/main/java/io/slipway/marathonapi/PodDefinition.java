@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param unreachableStrategy what happens to instances on unreachable agents
  * @param executorResources resources of each instance in addition to its containers
  * @param role the role that its resources are allocated to
+ * @param shared the settings for all its containers together
  * @param version when this definition was created
  * @param versionInfo times of the last changes
  * @see <a href="https://mesosphere.github.io/marathon/docs/pods.html">Marathon: pods</a>
@@ -49,6 +50,7 @@ public record PodDefinition(
         UnreachableStrategy unreachableStrategy,
         ExecutorResources executorResources,
         String role,
+        Shared shared,
         Instant version,
         VersionInfo versionInfo)
         implements RunSpec {
@@ -63,6 +65,17 @@ public record PodDefinition(
         constraints = List.copyOf(constraints);
         acceptedResourceRoles = acceptedResourceRoles == null ? null : List.copyOf(acceptedResourceRoles);
     }
+
+    /**
+     * The settings for all containers together.
+     *
+     * @param linuxInfo the IPC namespace that containers can share, and their seccomp profile unless they have their
+     *     own
+     * @param legacySharedCgroups whether each container may use the memory and CPUs of the whole pod
+     */
+    public record Shared(
+            Container.@Nullable LinuxInfo linuxInfo,
+            @Nullable Boolean legacySharedCgroups) {}
 
     /** A volume that the containers of an instance can mount. */
     public sealed interface PodVolume {
@@ -171,6 +184,7 @@ public record PodDefinition(
                 unreachableStrategy,
                 executorResources,
                 newRole,
+                shared,
                 madeAt,
                 info);
     }

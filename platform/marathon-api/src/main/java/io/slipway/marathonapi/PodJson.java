@@ -54,6 +54,13 @@ public final class PodJson {
         json.set("scheduling", scheduling(pod));
         ExecutorResources executor = pod.executorResources();
         json.set("executorResources", resources(executor.cpus(), executor.mem(), executor.disk()));
+        PodDefinition.Shared shared = pod.shared();
+        if (shared.linuxInfo() != null) {
+            json.set("linuxInfo", ContainerJson.linuxInfo(shared.linuxInfo()));
+        }
+        if (shared.legacySharedCgroups() != null) {
+            json.put("legacySharedCgroups", shared.legacySharedCgroups());
+        }
         return json.put("role", pod.role());
     }
 
@@ -156,7 +163,21 @@ public final class PodJson {
         if (grace != null) {
             json.putObject("lifecycle").set("killGracePeriodSeconds", JsonNumbers.node(grace));
         }
+        putOptions(json, container.options());
         return json;
+    }
+
+    private static void putOptions(ObjectNode json, PodContainer.Options options) {
+        if (options.check() != null) {
+            json.set("check", CheckJson.check(options.check()));
+        }
+        AppJson.putLimits(json, options.resourceLimits());
+        if (options.tty() != null) {
+            json.put("tty", options.tty());
+        }
+        if (options.linuxInfo() != null) {
+            json.set("linuxInfo", ContainerJson.linuxInfo(options.linuxInfo()));
+        }
     }
 
     private static ObjectNode command(Command command) {
@@ -175,6 +196,7 @@ public final class PodJson {
             json.put("hostPort", endpoint.hostPort());
         }
         json.set("protocol", AppJson.texts(endpoint.protocols()));
+        AppJson.putTexts(json, "networkNames", endpoint.networkNames());
         if (!endpoint.labels().isEmpty()) {
             json.set("labels", AppJson.map(endpoint.labels()));
         }

@@ -23,7 +23,6 @@ final class PodReader {
 
     /** Reads a pod. Problems are added to the findings of {@code fields}. */
     static PodDefinition read(JsonFields fields, PathId id) {
-        notSupported(fields, "linuxInfo", "legacySharedCgroups");
         return new PodReader(fields).pod(id);
     }
 
@@ -64,6 +63,8 @@ final class PodReader {
                 how.unreachable,
                 executor == null ? ExecutorResources.DEFAULT : executor,
                 fields.text("role", "*"),
+                new PodDefinition.Shared(
+                        fields.object("linuxInfo", ContainerReader::linuxInfo), fields.flag("legacySharedCgroups")),
                 made,
                 info == null ? VersionInfo.at(made) : info);
     }
@@ -152,7 +153,6 @@ final class PodReader {
     }
 
     private static PodContainer container(JsonFields fields) {
-        notSupported(fields, "check", "linuxInfo", "resourceLimits", "tty");
         JsonFields resources = fields.part("resources");
         Command command = fields.object("exec", exec -> {
             boolean override = exec.flag("overrideEntrypoint", false);
@@ -177,7 +177,12 @@ final class PodReader {
                                 mount.required("name"), mount.required("mountPath"), mount.flag("readOnly", false))),
                 fields.objects("artifacts", AppReader::fetch),
                 fields.textMap("labels"),
-                fields.object("lifecycle", lifecycle -> lifecycle.number("killGracePeriodSeconds")));
+                fields.object("lifecycle", lifecycle -> lifecycle.number("killGracePeriodSeconds")),
+                new PodContainer.Options(
+                        fields.object("check", CheckReader::check),
+                        fields.object("resourceLimits", AppReader::resourceLimits),
+                        fields.flag("tty"),
+                        fields.object("linuxInfo", ContainerReader::linuxInfo)));
         resources.done();
         return container;
     }
@@ -196,14 +201,14 @@ final class PodReader {
     }
 
     private static Endpoint endpoint(JsonFields fields) {
-        notSupported(fields, "networkNames");
         List<String> protocols = fields.texts("protocol");
         return new Endpoint(
                 fields.required("name"),
                 fields.has("containerPort") ? Integer.valueOf(AppReader.port(fields, "containerPort", 0)) : null,
                 fields.has("hostPort") ? Integer.valueOf(AppReader.port(fields, "hostPort", 0)) : null,
                 protocols.isEmpty() ? List.of("tcp") : protocols,
-                fields.textMap("labels"));
+                fields.textMap("labels"),
+                fields.texts("networkNames"));
     }
 
     private static HealthCheck healthCheck(JsonFields fields) {

@@ -35,6 +35,7 @@ final class PodRules {
         rules.containerPorts();
         rules.environment("", pod.environment());
         rules.secrets();
+        LinuxRules.check("/linuxInfo", pod.shared().linuxInfo(), rules.violations);
         ExecutorResources executor = pod.executorResources();
         ResourceRules.check("/executorResources", executor.cpus(), executor.mem(), executor.disk(), rules.violations);
         ResourceRules.instances("/scaling/instances", pod.instances(), rules.violations);
@@ -97,6 +98,7 @@ final class PodRules {
             CommandRules.check(pod, container, path, violations);
             FetchRules.check(path + "/artifacts", container.artifacts(), violations);
             healthCheck(path + "/healthCheck", container);
+            options(path, container);
             Double grace = container.killGracePeriodSeconds();
             if (grace != null && grace < 0) {
                 add(path + "/lifecycle/killGracePeriodSeconds", "is less than 0");
@@ -105,7 +107,26 @@ final class PodRules {
         }
     }
 
+    private void options(String path, PodContainer container) {
+        PodContainer.Options options = container.options();
+        ResourceRules.limits(path, options.resourceLimits(), container.cpus(), container.mem(), violations);
+        LinuxRules.check(path + "/linuxInfo", options.linuxInfo(), violations);
+        if (options.resourceLimits() != null && Boolean.TRUE.equals(pod.shared().legacySharedCgroups())) {
+            add(path + "/resourceLimits", "cannot be used with legacySharedCgroups; keep one of them");
+        }
+        List<String> names =
+                container.endpoints().stream().map(PodContainer.Endpoint::name).toList();
+        if (options.check() != null && !options.check().hasTarget(names)) {
+            add(path + "/check", "must have a port, or refer to one of the container's endpoints " + names);
+        }
+    }
+
     private void ports(String path, PodContainer.Endpoint endpoint, Set<Integer> others) {
+        for (String name : endpoint.networkNames()) {
+            if (pod.networks().stream().noneMatch(network -> name.equals(network.name()))) {
+                add(path + "/networkNames", "the pod has no network '" + name + "'");
+            }
+        }
         Integer port = endpoint.hostPort();
         if (port != null && port != 0 && !others.add(port)) {
             add(path + "/hostPort", "the port " + port + " is used more than once");

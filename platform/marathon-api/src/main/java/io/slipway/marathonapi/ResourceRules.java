@@ -2,6 +2,7 @@ package io.slipway.marathonapi;
 
 import io.slipway.marathonapi.ValidationFailure.Violation;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Upper limits for resources and instances. Without those for resources, the total of a
@@ -22,6 +23,22 @@ final class ResourceRules {
         check(path + "/cpus", cpus, violations);
         check(path + "/mem", mem, violations);
         check(path + "/disk", disk, violations);
+    }
+
+    /** @param path of the object with the field {@code resourceLimits} */
+    static void limits(
+            String path, @Nullable ResourceLimits limits, double cpus, double mem, List<Violation> violations) {
+        if (limits != null) {
+            limit(path + "/resourceLimits/cpus", limits.cpus(), cpus, violations);
+            limit(path + "/resourceLimits/mem", limits.mem(), mem, violations);
+        }
+    }
+
+    private static void limit(String path, @Nullable Double limit, double request, List<Violation> violations) {
+        if (limit != null && limit < request) {
+            violations.add(new Violation(
+                    path, "must be \"unlimited\" or not less than the request, " + JsonNumbers.text(request)));
+        }
     }
 
     static void instances(String path, int instances, List<Violation> violations) {

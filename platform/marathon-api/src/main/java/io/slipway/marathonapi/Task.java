@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param lastFailures failures of earlier tasks with the same instance index, newest first; an extension of Slipway
  * @param paused whether it only keeps the place of the app's own task; an extension of Slipway
  * @param unreachableSince since when its agent is unreachable; an extension of Slipway
+ * @param checkResult null for a task without a check
  */
 public record Task(
         String id,
@@ -52,7 +53,8 @@ public record Task(
         String statusMessage,
         List<TaskFailure> lastFailures,
         boolean paused,
-        @Nullable Instant unreachableSince) {
+        @Nullable Instant unreachableSince,
+        @Nullable CheckResult checkResult) {
     /** Copies the lists. */
     public Task {
         ports = List.copyOf(ports);

@@ -37,6 +37,9 @@ public final class TaskJson {
                 json,
                 "localVolumes",
                 task.localVolumes().stream().map(TaskJson::volume).toList());
+        if (task.checkResult() != null) {
+            json.set("checkResult", task.checkResult().json());
+        }
         AppJson.put(json, "region", task.region());
         AppJson.put(json, "zone", task.zone());
         json.put("role", task.role()).put("instanceIndex", task.instanceIndex());

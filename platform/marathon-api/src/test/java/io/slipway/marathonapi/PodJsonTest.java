@@ -94,7 +94,8 @@ class PodJsonTest {
                                 0,
                                 0,
                                 0,
-                                List.of(new PodContainer.Endpoint("e", null, null, List.of("tcp"), Map.of())),
+                                List.of(new PodContainer.Endpoint(
+                                        "e", null, null, List.of("tcp"), Map.of(), List.of())),
                                 new PodContainer.Image("i", false, null),
                                 Map.of(),
                                 null,
@@ -102,7 +103,8 @@ class PodJsonTest {
                                 List.of(new PodContainer.Mount("v", "m", false)),
                                 List.of(new Fetch("/x", true, false, false, null, null)),
                                 Map.of(),
-                                null)),
+                                null,
+                                PodContainer.Options.NONE)),
                         List.of(new PodVolume.Ephemeral("v")),
                         List.of(Network.HOST),
                         Map.of(),
@@ -115,6 +117,7 @@ class PodJsonTest {
                         new UnreachableStrategy.After(0, 0),
                         new ExecutorResources(0.1, 32, 10),
                         "*",
+                        new PodDefinition.Shared(null, null),
                         Instant.EPOCH,
                         VersionInfo.at(Instant.EPOCH)));
         PodDefinition least = PodJson.read(AppSpecsTest.json("{'id':'/a','containers':[]}"));

@@ -127,8 +127,10 @@ class PodRulesTest {
                         pod("'networks':[{'mode':'host'},{'mode':'container','name':'n'}],"),
                         "/networks",
                         "May specify a single host network, single bridge network, or else 1-to-n container networks"),
-                Arguments.of(pod("'linuxInfo':{},"), "/linuxInfo", "is not supported for pods"),
-                Arguments.of(pod("'legacySharedCgroups':true,"), "/legacySharedCgroups", "is not supported for pods"),
+                Arguments.of(
+                        pod("'linuxInfo':{'ipcInfo':{'mode':'SHARE_PARENT','shmSize':1}},"),
+                        "/linuxInfo/ipcInfo",
+                        "shmSize needs the mode PRIVATE"),
                 Arguments.of(
                         pod("'volumes':[{'name':'v','persistent':{'size':1}}],"),
                         "/volumes(0)/persistent",
@@ -205,10 +207,14 @@ class PodRulesTest {
 
     static Stream<Arguments> unsupported() {
         return Stream.of(
-                notSupported("'check':{}", "/check"),
-                notSupported("'linuxInfo':{}", "/linuxInfo"),
-                notSupported("'resourceLimits':{}", "/resourceLimits"),
-                notSupported("'tty':true", "/tty"),
+                inContainer(
+                        "'check':{'tcp':{'endpoint':'none'}}",
+                        "/check",
+                        "must have a port, or refer to one of the container's endpoints [e]"),
+                inContainer(
+                        "'resourceLimits':{'mem':0}",
+                        "/resourceLimits/mem",
+                        "must be \"unlimited\" or not less than the request, 32"),
                 Arguments.of(
                         container("'image':{'id':'i','pullConfig':{'secret':'s'}}"),
                         "/containers(0)/image/pullConfig",
@@ -222,11 +228,11 @@ class PodRulesTest {
                 Arguments.of(
                         TWO.replace("'f'", "'f','networkNames':['n']"),
                         "/containers(1)/endpoints(0)/networkNames",
-                        "is not supported for pods"));
+                        "the pod has no network 'n'"));
     }
 
-    private static Arguments notSupported(String field, String path) {
-        return Arguments.of(container(field), "/containers(0)" + path, "is not supported for pods");
+    private static Arguments inContainer(String field, String path, String message) {
+        return Arguments.of(container(field), "/containers(0)" + path, message);
     }
 
     static Stream<Arguments> commands() {

@@ -34,7 +34,7 @@ class TaskJsonTest {
     private static Task task(String state, List<Health> health) {
         return new Task(
                 "t", APP, "h", state, "*", List.of(), List.of(), List.of(), null, null, null, null, null, health,
-                List.of(), null, null, 0, "", List.of(), false, null);
+                List.of(), null, null, 0, "", List.of(), false, null, null);
     }
 
     private static Health health(boolean alive) {
@@ -66,7 +66,8 @@ class TaskJsonTest {
                 "up",
                 List.of(failure),
                 true,
-                T4);
+                T4,
+                null);
 
         assertThat(text(TaskJson.write(task)))
                 .isEqualTo("{'appId':'/a','healthCheckResults':[{'alive':true,'consecutiveFailures':2,"

@@ -70,6 +70,8 @@ final class AgentRegistration {
             offering.review(agent);
         } else if (message instanceof FromAgent.AskSecrets ask) {
             taskFlow.sendSecrets(agent, ask);
+        } else if (message instanceof FromAgent.Message sent) {
+            taskFlow.executors().receive(agent, sent);
         } else if (message instanceof FromAgent.Unregister) {
             state.out.add(new Effect.Close(connection, "the agent unregistered"));
             agentMonitor.remove(agent.id(), "Agent " + agent + " unregistered", moment);

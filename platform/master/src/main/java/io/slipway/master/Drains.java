@@ -146,7 +146,7 @@ final class Drains {
         }
         List<Candidate> candidates = new ArrayList<>();
         for (Task task : tasks) {
-            if (!task.state().terminal()) {
+            if (!task.state().terminal() && !Executors.isBusy(task, tasks)) {
                 candidates.add(new Candidate(ref(task), work(task)));
             }
         }

@@ -1,5 +1,7 @@
 package io.slipway.master;
 
+import io.slipway.master.view.Change;
+import io.slipway.master.view.MasterView;
 import io.slipway.mesosapi.Event;
 import java.util.List;
 
@@ -33,4 +35,20 @@ sealed interface Effect {
 
     /** Closes a connection. */
     record Close(long connection, String reason) implements Effect {}
+
+    /** A new subscriber of the operator API gets the state, and later all changes. */
+    record Watch(Change.Listener listener, MasterView state) implements Effect {
+        @Override
+        public long connection() {
+            return -1;
+        }
+    }
+
+    /** For all subscribers of the operator API. */
+    record Changed(Change change) implements Effect {
+        @Override
+        public long connection() {
+            return -1;
+        }
+    }
 }

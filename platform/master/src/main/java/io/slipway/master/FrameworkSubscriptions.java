@@ -29,8 +29,10 @@ final class FrameworkSubscriptions {
     private final State state;
     private final Offering offering;
     private final TaskFlow taskFlow;
+    private final MachineMaintenance maintenance;
 
-    FrameworkSubscriptions(State state, Offering offering, TaskFlow taskFlow) {
+    FrameworkSubscriptions(State state, Offering offering, TaskFlow taskFlow, MachineMaintenance maintenance) {
+        this.maintenance = maintenance;
         this.state = state;
         this.offering = offering;
         this.taskFlow = taskFlow;
@@ -190,6 +192,12 @@ final class FrameworkSubscriptions {
             taskFlow.reconcile(framework, reconcile, moment);
         } else if (call instanceof Call.DestroyVolumes destroy) {
             destroyVolumes(framework, destroy);
+        } else if (call instanceof Call.Shutdown shutdown) {
+            taskFlow.executors().shutdown(framework, shutdown);
+        } else if (call instanceof Call.Message message) {
+            taskFlow.executors().send(framework, message);
+        } else if (call instanceof Call.AnswerInverseOffers answer) {
+            maintenance.answer(framework, answer, moment);
         } else if (call instanceof Call.Teardown) {
             end(framework, "it requested its teardown", moment);
         } else {

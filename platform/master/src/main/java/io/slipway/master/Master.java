@@ -8,8 +8,10 @@ import io.slipway.master.http.Endpoint;
 import io.slipway.master.http.MasterAccess;
 import io.slipway.master.http.MasterHttp;
 import io.slipway.master.journal.Deactivation;
+import io.slipway.master.journal.Maintenance;
 import io.slipway.master.journal.Registry;
 import io.slipway.master.journal.RegistryRecord;
+import io.slipway.master.view.Change;
 import io.slipway.master.view.MasterView;
 import io.slipway.master.view.Presence;
 import io.slipway.mesosapi.AgentId;
@@ -84,6 +86,7 @@ public final class Master implements MasterAccess, AutoCloseable {
     private final Queue<Long> broken = new ConcurrentLinkedQueue<>();
 
     private final Connections connections = new Connections();
+    private final Watchers watchers = new Watchers();
     private final Inbox inbox;
     private final Shell<Registry, RegistryRecord, Effect> shell;
     private @Nullable MasterCore core;
@@ -138,6 +141,10 @@ public final class Master implements MasterAccess, AutoCloseable {
     private void release(Effect effect) {
         if (effect instanceof Effect.Note note) {
             events.log(note.kind(), note.fields().toArray(new String[0]));
+        } else if (effect instanceof Effect.Watch watch) {
+            watchers.start(watch.listener(), watch.state());
+        } else if (effect instanceof Effect.Changed changed) {
+            watchers.tell(changed.change());
         } else {
             connections.release(effect);
         }
@@ -161,13 +168,8 @@ public final class Master implements MasterAccess, AutoCloseable {
 
     /** The HTTP API, to be mounted below {@code /mesos}. */
     public HttpHandler handler() {
-        Endpoint endpoint = new Endpoint(
-                config.clusterName(),
-                config.hostname(),
-                config.port(),
-                config.version(),
-                config.flags(),
-                config.allocator().weights());
+        Endpoint endpoint =
+                new Endpoint(config.clusterName(), config.hostname(), config.port(), config.version(), config.flags());
         return MasterHttp.handler(this, endpoint, ids);
     }
 
@@ -260,6 +262,39 @@ public final class Master implements MasterAccess, AutoCloseable {
     }
 
     /** Closes all connections. Tasks and agents continue to run. */
+    @Override
+    public CompletableFuture<String> changeWeights(Map<String, Double> weights) {
+        return change((present, moment) -> {
+            present.changeWeights(weights);
+            return "";
+        });
+    }
+
+    @Override
+    public CompletableFuture<String> scheduleMaintenance(List<Maintenance.Window> windows) {
+        return change((present, moment) -> present.maintenance().schedule(windows));
+    }
+
+    @Override
+    public CompletableFuture<String> setMachinesDown(List<Maintenance.Machine> machines, boolean down) {
+        return change((present, moment) -> down
+                ? present.maintenance().start(machines, moment)
+                : present.maintenance().stop(machines));
+    }
+
+    @Override
+    public void watch(Change.Listener listener) {
+        query((present, moment) -> {
+                    watchers.admit(listener);
+                    present.changes().subscribe(listener, present.view(moment));
+                    return true;
+                })
+                .exceptionally(notLeading -> {
+                    listener.onClosed();
+                    return false;
+                });
+    }
+
     @Override
     public void close() {
         try {
@@ -385,6 +420,7 @@ public final class Master implements MasterAccess, AutoCloseable {
         connections.closeBroken("a message on this connection was lost").forEach(this::closed);
         decide((present, moment) -> {
             present.tick(moment);
+            present.changes().tick(!watchers.isEmpty(), moment);
             present.measure(gauges);
             waitReasons = present.waitReasons(moment);
             agentsNotOffered = Optional.of(present.agentsNotOffered());
@@ -412,6 +448,7 @@ public final class Master implements MasterAccess, AutoCloseable {
             nextOffer = null;
         }
         connections.closeAll(reason);
+        watchers.closeAll();
     }
 
     private void post(Runnable task, Runnable otherwise) {

@@ -7,13 +7,8 @@ import io.slipway.master.frameworks.Framework;
 import io.slipway.master.journal.Deactivation;
 import io.slipway.master.journal.Registry;
 import io.slipway.master.journal.RegistryRecord;
-import io.slipway.master.offers.OpenOffer;
-import io.slipway.master.tasks.Task;
-import io.slipway.master.view.AgentView;
-import io.slipway.master.view.FrameworkView;
 import io.slipway.master.view.MasterView;
 import io.slipway.master.view.Presence;
-import io.slipway.master.view.ResourceSum;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Call;
 import io.slipway.mesosapi.FrameworkId;
@@ -21,9 +16,7 @@ import io.slipway.mesosapi.FrameworkInfo;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.agent.FromAgent;
 import io.slipway.replication.Decision;
-import io.slipway.resources.Resources;
 import io.slipway.runtime.metrics.Metrics;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +25,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * All decisions of the master during one leadership. Deterministic: it uses no clock, thread or IO. {@link #take}
@@ -46,6 +38,9 @@ final class MasterCore {
     private final AgentRegistration agentRegistration;
     private final FrameworkSubscriptions subscriptions;
     private final RoleQuotas roleQuotas;
+    private final MachineMaintenance maintenance;
+    private final Views views;
+    private final Changes changes;
 
     /** @param secrets returns the value of a secret by its path */
     MasterCore(
@@ -62,7 +57,10 @@ final class MasterCore {
         this.drains = new Drains(state, offering, taskFlow, agentMonitor);
         state.endedByDrain = drains::isEnding;
         this.agentRegistration = new AgentRegistration(state, offering, taskFlow, agentMonitor);
-        this.subscriptions = new FrameworkSubscriptions(state, offering, taskFlow);
+        this.maintenance = new MachineMaintenance(state, offering, drains);
+        this.views = new Views(state, offering, drains, maintenance);
+        this.changes = new Changes(state, views);
+        this.subscriptions = new FrameworkSubscriptions(state, offering, taskFlow, maintenance);
         this.roleQuotas = new RoleQuotas(state, offering);
     }
 
@@ -130,12 +128,26 @@ final class MasterCore {
         return roleQuotas.change(quotas, force);
     }
 
+    /** Changes the weights of roles, for an operator. */
+    void changeWeights(Map<String, Double> weights) {
+        roleQuotas.changeWeights(weights);
+    }
+
+    MachineMaintenance maintenance() {
+        return maintenance;
+    }
+
+    Changes changes() {
+        return changes;
+    }
+
     /** Processes everything that is due. Called about once per second. */
     void tick(Moment moment) {
         agentMonitor.tick(moment);
         drains.tick(moment);
         subscriptions.tick(moment);
         roleQuotas.tick(moment);
+        maintenance.tick(moment);
         offering.expire(moment);
     }
 
@@ -220,40 +232,7 @@ final class MasterCore {
     }
 
     MasterView view(Moment moment) {
-        Map<AgentId, ResourceSum> used = new HashMap<>();
-        for (Framework framework : state.frameworks.all()) {
-            for (Task task : state.tasks.present(framework.id())) {
-                if (!task.state().terminal()) {
-                    used.computeIfAbsent(task.agentId(), unused -> new ResourceSum())
-                            .add(task.info().resources());
-                }
-            }
-        }
-        Map<AgentId, ResourceSum> offered = new HashMap<>();
-        Map<FrameworkId, List<OpenOffer>> held = new HashMap<>();
-        for (OpenOffer open : state.offers.all()) {
-            held.computeIfAbsent(open.offer().frameworkId(), unused -> new ArrayList<>())
-                    .add(open);
-            offered.computeIfAbsent(open.offer().agentId(), unused -> new ResourceSum())
-                    .add(open.offer().resources());
-        }
-        return new MasterView(
-                state.masterId,
-                state.begin.now(),
-                moment.now(),
-                state.agents.registered().stream()
-                        .map(agent -> view(agent, used, offered, drains.waitReasons(agent.id(), moment)))
-                        .toList(),
-                state.agents.awaited(),
-                List.copyOf(state.registry.unreachable().values()),
-                state.frameworks.all().stream()
-                        .map(framework -> view(framework, held))
-                        .toList(),
-                state.frameworks.ended().stream()
-                        .map(framework -> view(framework, held))
-                        .toList(),
-                state.tasksEnded,
-                state.quotas);
+        return views.all(moment);
     }
 
     /** Why free resources are not offered. Checks each agent with each framework, so it is computed only on request. */
@@ -270,42 +249,5 @@ final class MasterCore {
         return why == null || rejection.reason() != Rejection.Reason.AGENT_INACTIVE
                 ? rejection
                 : new Rejection(rejection.holder(), rejection.agent(), rejection.reason(), why);
-    }
-
-    private AgentView view(
-            Agent agent, Map<AgentId, ResourceSum> used, Map<AgentId, ResourceSum> offered, List<String> drainWaits) {
-        return new AgentView(
-                agent.id(),
-                agent.info(),
-                agent.isConnected(),
-                agent.registeredAt(),
-                agent.reregisteredAt(),
-                offering.whyNotOffered(agent),
-                state.deactivations.get(agent.id()),
-                drainWaits,
-                total(used.get(agent.id())),
-                total(offered.get(agent.id())),
-                state.allocator.free(agent.id().value()));
-    }
-
-    private static Resources total(@Nullable ResourceSum sum) {
-        return sum == null ? Resources.EMPTY : sum.total();
-    }
-
-    private FrameworkView view(Framework framework, Map<FrameworkId, List<OpenOffer>> held) {
-        FrameworkId id = framework.id();
-        return new FrameworkView(
-                id,
-                framework.info(),
-                framework.isConnected(),
-                framework.isRecovered(),
-                framework.registeredAt(),
-                framework.reregisteredAt(),
-                framework.disconnectedAt(),
-                framework.suppressed(),
-                state.tasks.present(id),
-                state.tasks.unreachable(id),
-                state.tasks.completed(id),
-                held.getOrDefault(id, List.of()));
     }
 }

@@ -80,7 +80,9 @@ final class Offering {
                 agent.info().hostname(),
                 grant.holder().role(),
                 grant.resources(),
-                agent.info().attributes());
+                agent.info().attributes(),
+                state.tasks.executors(new FrameworkId(grant.holder().framework()), agent.id()),
+                state.maintenance.of(agent.info()));
     }
 
     /** Accepts offers: performs the operations, and frees the remaining resources. */
@@ -166,6 +168,9 @@ final class Offering {
         Deactivation deactivation = state.deactivations.get(agent.id());
         if (deactivation != null) {
             return describe(deactivation);
+        }
+        if (state.maintenance.isDown(agent.info())) {
+            return "is down for maintenance";
         }
         if (!agent.pressures().isEmpty()) {
             return "is low on "

@@ -4,6 +4,9 @@ import io.slipway.master.agents.Agent;
 import io.slipway.master.frameworks.Framework;
 import io.slipway.master.journal.RegistryRecord;
 import io.slipway.mesosapi.Event;
+import io.slipway.mesosapi.ExecutorId;
+import io.slipway.mesosapi.TaskState;
+import io.slipway.mesosapi.TaskStatus;
 import io.slipway.mesosapi.agent.ToAgent;
 import io.slipway.replication.Decision;
 import java.util.ArrayList;
@@ -18,11 +21,19 @@ final class Outbox {
         records.add(record);
     }
 
-    /** Has no effect if the framework is not connected. */
+    /** Has no effect if the framework is not connected. Frameworks do not see the tasks that run executors. */
     void send(Framework framework, Event event) {
-        if (framework.isConnected()) {
+        boolean hidden = event instanceof Event.Update update
+                && ExecutorId.runBy(update.status().taskId()).isPresent()
+                && !isRefusal(update.status());
+        if (framework.isConnected() && !hidden) {
             effects.add(new Effect.ToFramework(framework.connection(), event));
         }
+    }
+
+    /** A framework that gave its own task such an id must learn that it is invalid. */
+    private static boolean isRefusal(TaskStatus status) {
+        return status.source() == TaskStatus.Source.SOURCE_MASTER && status.state() == TaskState.TASK_ERROR;
     }
 
     /** Has no effect if the agent is not connected. */

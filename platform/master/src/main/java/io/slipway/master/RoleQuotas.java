@@ -72,6 +72,16 @@ final class RoleQuotas {
         return "";
     }
 
+    /** Changes the weights of some roles. Open offers are rescinded, so that the new order applies at once. */
+    void changeWeights(Map<String, Double> changes) {
+        state.weights.putAll(changes);
+        state.out.record(new RegistryRecord.WeightsChanged(changes));
+        state.allocator.setWeights(changes);
+        changes.forEach(
+                (role, weight) -> state.out.note("weight-changed", "role", role, "weight", String.valueOf(weight)));
+        rescindWhile(open -> true, () -> true);
+    }
+
     private List<String> problems(Map<String, Quota> changes, Map<String, Quota> all) {
         List<String> problems = new ArrayList<>();
         Consumption used = used();

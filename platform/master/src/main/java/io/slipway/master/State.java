@@ -7,6 +7,7 @@ import io.slipway.master.agents.AgentTable;
 import io.slipway.master.frameworks.Framework;
 import io.slipway.master.frameworks.FrameworkTable;
 import io.slipway.master.journal.Deactivation;
+import io.slipway.master.journal.Maintenance;
 import io.slipway.master.journal.Registry;
 import io.slipway.master.offers.OfferTable;
 import io.slipway.master.tasks.Task;
@@ -44,6 +45,12 @@ final class State {
     final Map<AgentId, Deactivation> deactivations;
     /** The quotas that operators set. */
     final Map<String, Quota> quotas;
+    /** The weights of roles: those that operators set, and for other roles those of the settings. */
+    final Map<String, Double> weights;
+
+    /** The maintenance that operators have planned. */
+    Maintenance maintenance;
+
     /** Whether a drain is killing a task. */
     Predicate<Task> endedByDrain = task -> false;
 
@@ -74,6 +81,10 @@ final class State {
         this.quotas = new TreeMap<>(registry.quotas());
         this.allocator = new Allocator(config.allocator());
         allocator.setQuotas(quotas);
+        this.weights = new TreeMap<>(config.allocator().weights());
+        weights.putAll(registry.weights());
+        allocator.setWeights(weights);
+        this.maintenance = registry.maintenance();
         registry.admitted().forEach((id, info) -> allocator.expectAgent(id.value(), info.resources()));
         registry.frameworks().forEach((id, info) -> expect(id, info, begin));
     }

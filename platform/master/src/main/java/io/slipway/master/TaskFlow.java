@@ -5,9 +5,13 @@ import io.slipway.master.frameworks.Framework;
 import io.slipway.master.tasks.Task;
 import io.slipway.master.tasks.TaskCheck;
 import io.slipway.mesosapi.AgentId;
+import io.slipway.mesosapi.Bytes;
 import io.slipway.mesosapi.Call;
+import io.slipway.mesosapi.CheckResults;
 import io.slipway.mesosapi.CommandSecrets;
 import io.slipway.mesosapi.Event;
+import io.slipway.mesosapi.ExecutorId;
+import io.slipway.mesosapi.ExecutorInfo;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskInfo;
@@ -21,6 +25,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,9 +43,15 @@ final class TaskFlow {
     private static final Logger LOG = LoggerFactory.getLogger(TaskFlow.class);
 
     private final State state;
+    private final Executors executors;
 
     TaskFlow(State state) {
         this.state = state;
+        this.executors = new Executors(state);
+    }
+
+    Executors executors() {
+        return executors;
     }
 
     /**
@@ -54,7 +65,15 @@ final class TaskFlow {
         for (TaskInfo asked : tasks) {
             TaskInfo task = withRole(asked, left);
             String problem = problem(framework, agent, task, left);
-            if (problem == null) {
+            Task executor = executors.running(framework.id(), task);
+            if (problem == null && executor != null && executor.state().terminal()) {
+                TaskStatus dropped = byMaster(task.taskId(), framework.visibleState(TaskState.TASK_DROPPED), moment)
+                        .because(Reason.REASON_EXECUTOR_TERMINATED, "Its executor has just ended; launch it again")
+                        .on(agent.id());
+                state.out.send(framework, new Event.Update(dropped));
+            } else if (problem == null) {
+                Optional.ofNullable(executors.toStart(framework.id(), task))
+                        .ifPresent(first -> launch(framework, agent, first, left));
                 launch(framework, agent, task, left);
                 launched = true;
             } else {
@@ -88,7 +107,9 @@ final class TaskFlow {
     private @Nullable String problem(Framework framework, Agent agent, TaskInfo task, Map<String, Resources> left) {
         boolean idTaken = state.tasks.find(framework.id(), task.taskId()) != null
                 || state.tasks.findUnreachable(framework.id(), task.taskId()) != null;
-        return TaskCheck.problem(task, agent.id(), left.get(task.role()), idTaken, () -> state.tasks.on(agent.id()));
+        Resources free = left.get(task.role());
+        String problem = TaskCheck.problem(task, agent.id(), free, idTaken, () -> state.tasks.on(agent.id()));
+        return problem != null || free == null ? problem : executors.problem(framework.id(), task, free);
     }
 
     private void refuse(Framework framework, Agent agent, TaskInfo task, Reason reason, String problem, Moment moment) {
@@ -166,7 +187,9 @@ final class TaskFlow {
                     task.id(),
                     task.agentId());
             state.metrics.count("master.task.updates.ignored");
+            return;
         }
+        ExecutorId.runBy(status.taskId()).ifPresent(id -> executors.reported(agent, framework, id, status));
     }
 
     /** Adds the drain as the reason; the agent only knows that the task was killed. */
@@ -190,7 +213,10 @@ final class TaskFlow {
 
     private void endWithoutUuid(FrameworkId framework, TaskStatus status) {
         Task task = state.tasks.find(framework, status.taskId());
-        if (task != null && status.uuid() == null && status.state().terminal()) {
+        if (task != null
+                && status.uuid() == null
+                && status.state().terminal()
+                && !task.info().runsExecutor()) {
             state.tasks.complete(task);
         }
     }
@@ -299,7 +325,7 @@ final class TaskFlow {
         boolean charged = !before.state().terminal() && state.tasks.find(before.frameworkId(), before.id()) != null;
         state.tasks.put(after);
         if (charged && after.state().terminal()) {
-            state.tasksEnded.merge(after.state(), 1L, Long::sum);
+            state.tasksEnded.merge(after.state(), after.info().runsExecutor() ? 0L : 1L, Long::sum);
             state.allocator.release(
                     after.holder(), after.agentId().value(), after.info().resources());
         }
@@ -310,6 +336,7 @@ final class TaskFlow {
         TaskStatus last = task.statuses().isEmpty()
                 ? null
                 : task.statuses().get(task.statuses().size() - 1);
+        ExecutorInfo executor = task.info().executor();
         return new TaskStatus(
                 task.id(),
                 state,
@@ -323,7 +350,8 @@ final class TaskFlow {
                 last == null ? null : last.check(),
                 last == null ? null : last.exitCode(),
                 last == null ? null : last.containerId(),
-                last == null ? "" : last.data());
+                last == null ? CheckResults.NONE : last.checks(),
+                new TaskStatus.Attached(executor == null ? null : executor.id(), Bytes.NONE, Map.of()));
     }
 
     private static TaskStatus byMaster(TaskId task, TaskState state, Moment moment) {

@@ -114,4 +114,22 @@ public sealed interface Call {
             }
         }
     }
+
+    /** Ends an executor, and with it its tasks. */
+    record Shutdown(AgentId agentId, ExecutorId executorId) implements Call {}
+
+    /** Data for an executor. It is dropped if the executor is not connected. */
+    record Message(AgentId agentId, ExecutorId executorId, Bytes data) implements Call {}
+
+    /**
+     * Says whether the framework can give up its resources in time.
+     *
+     * @param filters when it is asked again
+     */
+    record AnswerInverseOffers(boolean accepted, List<OfferId> ids, Filters filters) implements Call {
+        /** Copies the list. */
+        public AnswerInverseOffers {
+            ids = List.copyOf(ids);
+        }
+    }
 }

@@ -24,6 +24,9 @@ public record CommandInfo(
         List<String> arguments,
         @Nullable String user,
         CommandSecrets secrets) {
+    /** That of a task which leaves it to its executor what to run. */
+    public static final CommandInfo NONE =
+            new CommandInfo(List.of(), Map.of(), false, null, List.of(), null, CommandSecrets.NONE);
 
     /** Copies the collections. */
     public CommandInfo {

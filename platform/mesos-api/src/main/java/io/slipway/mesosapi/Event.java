@@ -44,4 +44,29 @@ public sealed interface Event {
 
     /** Shows that the connection works. */
     record Heartbeat() implements Event {}
+
+    /** Data from an executor. */
+    record Message(AgentId agentId, ExecutorId executorId, Bytes data) implements Event {}
+
+    /**
+     * An executor has ended. In JSON it is a {@code FAILURE}.
+     *
+     * @param exitCode null if it is not known
+     */
+    record ExecutorEnded(
+            AgentId agentId,
+            ExecutorId executorId,
+            @Nullable Integer exitCode,
+            String message) implements Event {}
+
+    /** Maintenance is planned for agents on which the framework has tasks. */
+    record InverseOffers(List<InverseOffer> offers) implements Event {
+        /** Copies the list. */
+        public InverseOffers {
+            offers = List.copyOf(offers);
+        }
+    }
+
+    /** An inverse offer is no longer valid. */
+    record RescindInverseOffer(OfferId id) implements Event {}
 }

@@ -2,6 +2,8 @@ package io.slipway.mesosapi;
 
 import io.slipway.resources.Attributes;
 import io.slipway.resources.Resources;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Resources of one agent, offered to one framework for one role until accepted, declined or rescinded.
@@ -13,6 +15,8 @@ import io.slipway.resources.Resources;
  * @param role the role it is allocated to
  * @param resources the offered resources, with their reservations
  * @param attributes the agent's attributes
+ * @param executors those of the framework that run on the agent
+ * @param unavailability null if no maintenance is planned
  */
 public record Offer(
         OfferId id,
@@ -21,4 +25,23 @@ public record Offer(
         String hostname,
         String role,
         Resources resources,
-        Attributes attributes) {}
+        Attributes attributes,
+        List<ExecutorId> executors,
+        @Nullable Unavailability unavailability) {
+    /** Copies the list. */
+    public Offer {
+        executors = List.copyOf(executors);
+    }
+
+    /** Of an agent without executors and planned maintenance. */
+    public Offer(
+            OfferId id,
+            FrameworkId frameworkId,
+            AgentId agentId,
+            String hostname,
+            String role,
+            Resources resources,
+            Attributes attributes) {
+        this(id, frameworkId, agentId, hostname, role, resources, attributes, List.of(), null);
+    }
+}

@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * @param role the role to which its resources are allocated
  * @param container its container; null for a plain process in its sandbox
  * @param group the tasks that start and end with it; null for a single task
+ * @param options checks, limits and settings of the kernel
+ * @param executor the program that gets the task; null if the agent runs its command
+ * @param data for the executor
  */
 public record TaskInfo(
         String name,
@@ -35,7 +38,10 @@ public record TaskInfo(
         Map<String, String> labels,
         String role,
         @Nullable ContainerInfo container,
-        @Nullable TaskGroup group) {
+        @Nullable TaskGroup group,
+        TaskOptions options,
+        @Nullable ExecutorInfo executor,
+        Bytes data) {
 
     /**
      * The label with the Java versions that a task supports, such as {@code 11-17}, {@code 17-} or {@code 21}. The
@@ -59,6 +65,40 @@ public record TaskInfo(
     public TaskInfo {
         volumes = List.copyOf(volumes);
         labels = Map.copyOf(labels);
+    }
+
+    /** A task without options and executor. */
+    public TaskInfo(
+            String name,
+            TaskId taskId,
+            AgentId agentId,
+            Resources resources,
+            CommandInfo command,
+            List<PersistentVolume> volumes,
+            @Nullable HealthCheck healthCheck,
+            @Nullable KillPolicy killPolicy,
+            @Nullable DiscoveryInfo discovery,
+            Map<String, String> labels,
+            String role,
+            @Nullable ContainerInfo container,
+            @Nullable TaskGroup group) {
+        this(
+                name,
+                taskId,
+                agentId,
+                resources,
+                command,
+                volumes,
+                healthCheck,
+                killPolicy,
+                discovery,
+                labels,
+                role,
+                container,
+                group,
+                TaskOptions.NONE,
+                null,
+                Bytes.NONE);
     }
 
     /** A single plain process. */
@@ -105,7 +145,10 @@ public record TaskInfo(
                 labels,
                 other,
                 container,
-                group);
+                group,
+                options,
+                executor,
+                data);
     }
 
     /** A copy with other resources. */
@@ -123,7 +166,10 @@ public record TaskInfo(
                 labels,
                 role,
                 container,
-                group);
+                group,
+                options,
+                executor,
+                data);
     }
 
     /** A copy with another command. */
@@ -141,7 +187,10 @@ public record TaskInfo(
                 labels,
                 role,
                 container,
-                group);
+                group,
+                options,
+                executor,
+                data);
     }
 
     /** A copy with another container. */
@@ -159,7 +208,62 @@ public record TaskInfo(
                 labels,
                 role,
                 other,
-                group);
+                group,
+                options,
+                executor,
+                data);
+    }
+
+    /** A copy with other options. */
+    public TaskInfo with(TaskOptions other) {
+        return new TaskInfo(
+                name,
+                taskId,
+                agentId,
+                resources,
+                command,
+                volumes,
+                healthCheck,
+                killPolicy,
+                discovery,
+                labels,
+                role,
+                container,
+                group,
+                other,
+                executor,
+                data);
+    }
+
+    /** A copy that an executor gets. */
+    public TaskInfo by(ExecutorInfo other, Bytes given) {
+        return new TaskInfo(
+                name,
+                taskId,
+                agentId,
+                resources,
+                command,
+                volumes,
+                healthCheck,
+                killPolicy,
+                discovery,
+                labels,
+                role,
+                container,
+                group,
+                options,
+                other,
+                given);
+    }
+
+    /** Whether it is the task that runs an executor, see {@link ExecutorId}. */
+    public boolean runsExecutor() {
+        return executor != null && ExecutorId.runBy(taskId).isPresent();
+    }
+
+    /** Whether an executor gets it, so that it has no process of its own. */
+    public boolean isDelegated() {
+        return executor != null && !runsExecutor();
     }
 
     /** A copy as part of a group. */
@@ -177,6 +281,9 @@ public record TaskInfo(
                 labels,
                 role,
                 container,
-                other);
+                other,
+                options,
+                executor,
+                data);
     }
 }

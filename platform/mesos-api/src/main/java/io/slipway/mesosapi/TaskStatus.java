@@ -1,6 +1,7 @@
 package io.slipway.mesosapi;
 
 import java.time.Instant;
+import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param check the state of the health check
  * @param exitCode the exit code of the task's process, if it has exited or was killed by a signal (128 + signal)
  * @param containerId the container, if known
- * @param data attached by the executor; may be empty
+ * @param checks the results of its other checks
+ * @param attached what the task's executor has added
  */
 public record TaskStatus(
         TaskId taskId,
@@ -34,7 +36,53 @@ public record TaskStatus(
         @Nullable HealthReport check,
         @Nullable Integer exitCode,
         @Nullable ContainerId containerId,
-        String data) {
+        CheckResults checks,
+        Attached attached) {
+    /** An update without results of other checks, and not of an executor. */
+    public TaskStatus(
+            TaskId taskId,
+            TaskState state,
+            Source source,
+            @Nullable Reason reason,
+            String message,
+            @Nullable AgentId agentId,
+            Instant timestamp,
+            @Nullable UUID uuid,
+            @Nullable Boolean healthy,
+            @Nullable HealthReport check,
+            @Nullable Integer exitCode,
+            @Nullable ContainerId containerId) {
+        this(
+                taskId,
+                state,
+                source,
+                reason,
+                message,
+                agentId,
+                timestamp,
+                uuid,
+                healthy,
+                check,
+                exitCode,
+                containerId,
+                CheckResults.NONE,
+                Attached.NONE);
+    }
+
+    /**
+     * What an executor adds to its updates.
+     *
+     * @param executor null for a task without one
+     */
+    public record Attached(@Nullable ExecutorId executor, Bytes data, Map<String, String> labels) {
+        /** For a task without an executor. */
+        public static final Attached NONE = new Attached(null, Bytes.NONE, Map.of());
+
+        /** Copies the map. */
+        public Attached {
+            labels = Map.copyOf(labels);
+        }
+    }
 
     /** Who created an update. */
     public enum Source {
@@ -107,7 +155,8 @@ public record TaskStatus(
                 check,
                 exitCode,
                 containerId,
-                data);
+                checks,
+                attached);
     }
 
     /** A copy with another uuid for acknowledgement. */
@@ -125,12 +174,13 @@ public record TaskStatus(
                 check,
                 exitCode,
                 containerId,
-                data);
+                checks,
+                attached);
     }
 
     /** An update with only a state and its source. */
     public static TaskStatus of(TaskId taskId, TaskState state, Source source, Instant timestamp) {
-        return new TaskStatus(taskId, state, source, null, "", null, timestamp, null, null, null, null, null, "");
+        return new TaskStatus(taskId, state, source, null, "", null, timestamp, null, null, null, null, null);
     }
 
     /** A copy with a reason and a message. */
@@ -148,7 +198,34 @@ public record TaskStatus(
                 check,
                 exitCode,
                 containerId,
-                data);
+                checks,
+                attached);
+    }
+
+    /** A copy with other results and additions. */
+    public TaskStatus with(CheckResults results, Attached added) {
+        return new TaskStatus(
+                taskId,
+                state,
+                source,
+                reason,
+                message,
+                agentId,
+                timestamp,
+                uuid,
+                healthy,
+                check,
+                exitCode,
+                containerId,
+                results,
+                added);
+    }
+
+    /** A copy with the container. */
+    public TaskStatus in(ContainerId container) {
+        return new TaskStatus(
+                taskId, state, source, reason, message, agentId, timestamp, uuid, healthy, check, exitCode, container,
+                checks, attached);
     }
 
     /** A copy with the agent. */
@@ -166,6 +243,7 @@ public record TaskStatus(
                 check,
                 exitCode,
                 containerId,
-                data);
+                checks,
+                attached);
     }
 }

@@ -2,6 +2,7 @@ package io.slipway.scheduler;
 
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Call;
+import io.slipway.mesosapi.CheckResults;
 import io.slipway.mesosapi.Event;
 import io.slipway.mesosapi.HealthReport;
 import io.slipway.mesosapi.TaskId;
@@ -66,6 +67,9 @@ final class FakeTasks {
 
         @Nullable
         Boolean healthy;
+
+        /** Whether it passes its readiness check, if it has one. */
+        boolean ready;
 
         @Nullable
         TaskStatus unacknowledged;
@@ -184,8 +188,7 @@ final class FakeTasks {
                 null,
                 null,
                 exitCode,
-                null,
-                ""));
+                null));
     }
 
     private TaskStatus status(FakeTask task) {
@@ -205,7 +208,16 @@ final class FakeTasks {
                 report,
                 null,
                 null,
-                "");
+                task.info.options().readiness() == null
+                        ? CheckResults.NONE
+                        : new CheckResults(
+                                null, new CheckResults.Readiness(task.ready, task.ready ? "" : "answered 503", null)),
+                TaskStatus.Attached.NONE);
+    }
+
+    void makeReady(FakeTask task) {
+        task.ready = true;
+        move(task, task.state, "");
     }
 
     private void report(TaskStatus status) {

@@ -3,6 +3,7 @@ package io.slipway.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.testing.Commands;
 import io.slipway.testing.DockerEngine;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -346,5 +347,46 @@ class ContainersSystemTest {
                         .mapToObj(i -> "line " + i)
                         .toList());
         assertThat(slipway.running("stays")).extracting(one -> one.path("id")).containsExactly(task.path("id"));
+    }
+
+    @Test
+    void aContainerHasItsTerminalLimitsAndSharedMemoryAndRunsCommands() {
+        add("tuned", """
+            'cmd':'tty; sleep 1000','tty':true,'resourceLimits':{'cpus':1.5,'mem':'unlimited'},
+            'container':{'type':'MESOS','docker':{%s},'linuxInfo':{'ipcInfo':{'mode':'PRIVATE','shmSize':7}}}""".formatted(NGINX));
+        awaitOutput("tuned", "/dev/");
+        slipway.awaitRunning("tuned", 1, SOON);
+
+        String container = engine.docker("ps", "-q").strip();
+        assertThat(engine.docker("inspect", "-f", "{{.HostConfig.CpuQuota}} {{.HostConfig.Memory}}", container)
+                        .strip())
+                .isEqualTo("150000 0");
+        assertThat(cli("app", "exec", "tuned", "--", "df", "-k", "/dev/shm")).contains(" 7168 ");
+        assertThat(slipway.cli("app", "exec", "tuned", "--", "sh", "-c", "cat; echo out; echo err >&2; exit 5"))
+                .isEqualTo(new Slipway.Outcome(5, "out\n", "err\n"));
+        assertThat(Commands.run(
+                        "sh",
+                        "-c",
+                        "printf 'stty size; exit\\n' | script -qec \"stty rows 33 cols 99; $0 app exec tuned --url $1\" /dev/null",
+                        Slipway.LAUNCHER.toString(),
+                        slipway.url()))
+                .contains("33 99");
+    }
+
+    @Test
+    void theContainersOfAPodShareMemoryIfTheyAskFor() {
+        String container =
+                "{'name':'%s','resources':{'cpus':0.1,'mem':32},'image':{'kind':'DOCKER','id':'nginx:1.9.14'},"
+                        + "'linuxInfo':{'ipcInfo':{'mode':'SHARE_PARENT'}},'exec':{'command':{'shell':'%s; sleep 1000'}}}";
+        String pod = "{'id':'/ipc','linuxInfo':{'ipcInfo':{'mode':'PRIVATE','shmSize':9}},'role':'slave_public',"
+                + "'scheduling':{'placement':{'acceptedResourceRoles':['slave_public']}},'containers':["
+                + container.formatted("writer", "df -k /dev/shm >/dev/shm/new; mv /dev/shm/new /dev/shm/note") + ","
+                + container.formatted("reader", "until cat /dev/shm/note; do sleep 1; done") + "]}";
+        assertThat(slipway.send("POST", "/v2/pods", pod.replace('\'', '"')).statusCode())
+                .isEqualTo(201);
+
+        Slipway.await(
+                "the note", SOON, () -> slipway.cli("pod", "log", "ipc").out().contains(" 9216 ") ? true : null);
+        cli("pod", "remove", "ipc");
     }
 }

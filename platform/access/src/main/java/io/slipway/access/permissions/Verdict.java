@@ -3,10 +3,12 @@ package io.slipway.access.permissions;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.paths.Need;
-import io.slipway.json.Json;
-import io.slipway.json.JsonException;
+import io.slipway.http.paths.PathSegments;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.PathId;
+import io.slipway.mesoswire.Format;
+import io.slipway.mesoswire.MessageType;
+import io.slipway.mesoswire.Refusal;
 import java.util.Collection;
 import java.util.List;
 
@@ -44,6 +46,10 @@ public record Verdict(int status, String why) {
             case NODE -> needs(who.kind() == Identity.Kind.NODE || who.mayOperate(), who, need);
             case CALL -> needs(who.mayOperate() || (who.mayView() && reads(request)), who, need);
             case FILES -> files(who, Targets.ofFile(request));
+            case EXEC ->
+                who.mayOperate()
+                        ? YES
+                        : exec(who, Targets.ofTask(request.query().first("task").orElse("")));
             case CHANGE -> changes(who, request);
             case SECRET -> secret(who, request);
         };
@@ -59,6 +65,14 @@ public record Verdict(int status, String why) {
                 : no(who.name() + " may not read "
                         + (app.isRoot() ? "files that belong to no app" : "the files of " + app) + ": it is for "
                         + Need.FILES.who());
+    }
+
+    private static Verdict exec(Identity who, PathId app) {
+        return !app.isRoot() && who.mayChange(app)
+                ? YES
+                : no(who.name() + " may not run commands in "
+                        + (app.isRoot() ? "tasks of no app" : "the tasks of " + app) + ": it is for "
+                        + Need.EXEC.who());
     }
 
     private static Verdict changes(Identity who, HttpRequest request) {
@@ -102,13 +116,16 @@ public record Verdict(int status, String why) {
                         + who.paths());
     }
 
-    /** Whether a call of Mesos' operator API only reads. A body that is not JSON counts as a change. */
+    /** Whether a call of Mesos' operator API only reads state. A body that cannot be read counts as a change. */
     private static boolean reads(HttpRequest request) {
+        boolean ofAgent = PathSegments.canonical(request.path()).get(0).equals("agent");
         try {
-            JsonNode body = Json.parse(request.body());
-            String type = body == null ? "" : body.path("type").asText();
-            return type.startsWith("GET_") || type.startsWith("LIST_");
-        } catch (JsonException e) {
+            JsonNode body = request.headers().first("Content-Type").isEmpty()
+                    ? Format.object(request.body())
+                    : Format.body(request, ofAgent ? MessageType.AGENT_CALL : MessageType.MASTER_CALL);
+            String type = body.path("type").asText();
+            return type.startsWith("GET_") || type.equals("SUBSCRIBE");
+        } catch (Refusal e) {
             return false;
         }
     }

@@ -69,7 +69,12 @@ class VerdictTest {
             delimiter = '|',
             value = {
                 "CALL | POST /mesos/api/v1 {\"type\":\"GET_STATE\"}  | viewer developer operator admin",
-                "CALL | POST /mesos/api/v1 {\"type\":\"LIST_FILES\"} | viewer developer operator admin",
+                "CALL | POST /mesos/api/v1 {\"type\":\"SUBSCRIBE\"}  | viewer developer operator admin",
+                "CALL | POST /agent/a/api/v1 {\"type\":\"GET_TASKS\"} | viewer developer operator admin",
+                "CALL | POST /agent/a/api/v1 {\"type\":\"LIST_FILES\"} | operator admin",
+                "EXEC | POST /agent/a/exec?task=shop_web.instance-1._app.1 | developer operator admin",
+                "EXEC | POST /agent/a/exec?task=bank.instance-1._app.1 | operator admin",
+                "EXEC | GET /agent/a/exec/1?task=foreign | operator admin",
                 "CALL | POST /mesos/api/v1 {\"type\":\"TEARDOWN\"}   | operator admin",
                 "CALL | POST /mesos/api/v1 {                         | operator admin",
                 "CALL | POST /mesos/api/v1                           | operator admin",

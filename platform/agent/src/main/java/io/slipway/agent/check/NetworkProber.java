@@ -1,6 +1,7 @@
 package io.slipway.agent.check;
 
 import io.slipway.agent.container.Container;
+import io.slipway.mesosapi.CheckResults;
 import io.slipway.mesosapi.HealthCheck;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -45,7 +46,7 @@ public final class NetworkProber {
     /** For lookups: a name server that does not answer blocks one of these, not the agent's loop or other work. */
     private static final int THREADS = 2;
 
-    /** How long a probe waits for a name server; {@link HealthChecker} adds it to the check's own time-out. */
+    /** How long a probe waits for a name server; {@link Probing} adds it to the check's own time-out. */
     private static final Duration LOOKUP_PATIENCE = Duration.ofMillis(500);
 
     /** The statuses that redirect to another address; others below 400, such as 304, count as success. */
@@ -199,23 +200,26 @@ public final class NetworkProber {
                 .timeout(visit.timeout)
                 .header("User-Agent", "slipway-health-check")
                 .build();
-        return client.sendAsync(request, HttpResponse.BodyHandlers.discarding())
+        BodyStart body = new BodyStart();
+        return client.sendAsync(request, HttpResponse.BodyHandlers.ofByteArrayConsumer(body))
                 .handle((response, failure) -> response == null
                         ? CompletableFuture.completedFuture(new Try(
                                 failure(failure, "GET " + uri + ": " + words(failure, visit.timeout)),
                                 visit.redirects == 0 && isRefusal(failure)))
-                        : answered(visit, response))
+                        : answered(visit, response, body))
                 .thenCompose(Function.identity());
     }
 
-    private CompletableFuture<Try> answered(Visit visit, HttpResponse<Void> response) {
+    private CompletableFuture<Try> answered(Visit visit, HttpResponse<Void> response, BodyStart body) {
         int status = response.statusCode();
         Optional<String> location = visit.probe.followRedirects() && REDIRECTS.contains(status)
                 ? response.headers().firstValue("Location")
                 : Optional.empty();
         if (location.isEmpty()) {
             Prober.Answer answer = judge(visit.uri, status, visit.probe.ignoreInformational(), visit.renamed);
-            return CompletableFuture.completedFuture(new Try(answer, false));
+            String type = response.headers().firstValue("Content-Type").orElse("");
+            return CompletableFuture.completedFuture(
+                    new Try(answer.with(new CheckResults.Response(status, type, body.text())), false));
         }
         String words = "GET " + visit.uri + " answered " + status + " and redirects to " + location.get();
         if (visit.redirects == MAX_REDIRECTS) {
@@ -236,7 +240,7 @@ public final class NetworkProber {
         if ((status < 200 && ignoreInformational) || (renamed && status >= 400 && status < 500)) {
             return new Prober.Answer(Prober.Answer.Kind.NONE, words);
         }
-        return wanted ? Prober.Answer.success(words) : Prober.Answer.failure(words + ", expected 200 to 399");
+        return wanted ? Prober.Answer.success(words) : Prober.Answer.failure(words + Prober.Answer.EXPECTED_STATUS);
     }
 
     private static CompletableFuture<Try> tcp(String host, int port, Duration timeout) {
@@ -281,8 +285,9 @@ public final class NetworkProber {
                 return Prober.Answer.failure("the command " + outcome.output());
             }
             return code == 0
-                    ? Prober.Answer.success("the command exited with 0")
-                    : Prober.Answer.failure("the command exited with " + code + output);
+                    ? Prober.Answer.success("the command exited with 0").with(code)
+                    : Prober.Answer.failure("the command exited with " + code + output)
+                            .with(code);
         });
     }
 

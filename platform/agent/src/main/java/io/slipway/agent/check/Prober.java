@@ -1,8 +1,10 @@
 package io.slipway.agent.check;
 
+import io.slipway.mesosapi.CheckResults;
 import io.slipway.mesosapi.HealthCheck;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** Probes a task once. Thread-safe; does not block. */
 public interface Prober {
@@ -14,8 +16,25 @@ public interface Prober {
      *
      * @param kind how it counts
      * @param words the details, for people
+     * @param code the exit code of a command or the status of a response; null if there was none
+     * @param response null if there was none
      */
-    record Answer(Kind kind, String words) {
+    record Answer(Kind kind, String words, @Nullable Integer code, CheckResults.@Nullable Response response) {
+        static final String EXPECTED_STATUS = ", expected 200 to 399";
+
+        /** Without a code. */
+        public Answer(Kind kind, String words) {
+            this(kind, words, null, null);
+        }
+
+        Answer with(int exitCode) {
+            return new Answer(kind, words, exitCode, null);
+        }
+
+        Answer with(CheckResults.Response got) {
+            return new Answer(kind, words, got.status(), got);
+        }
+
         /** How an answer counts. */
         public enum Kind {
             SUCCESS,

@@ -25,14 +25,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The agent's state on disk: {@code meta/agent.json}, {@code meta/boot.json}, and for each container the folder {@code
- * meta/tasks/ID} with {@code task.json} and {@code reports.json}. The containerizer has its own records in the same
- * folder. Every method blocks; different containers can be written at the same time.
+ * The agent's state on disk: {@code meta/agent.json}, {@code meta/boot.json}, {@code meta/executors.json}, and for each
+ * container the folder {@code meta/tasks/ID} with {@code task.json} and {@code reports.json}. The containerizer has its
+ * own records in the same folder. Every method blocks; different containers can be written at the same time.
  */
 public final class Checkpoints {
     private static final Logger LOG = LoggerFactory.getLogger(Checkpoints.class);
     private static final String AGENT = "agent.json";
     private static final String BOOT = "boot.json";
+    private static final String EXECUTORS = "executors.json";
     private static final String TASK = "task.json";
     private static final String REPORTS = "reports.json";
 
@@ -240,5 +241,36 @@ public final class Checkpoints {
         json.get().path("pending").forEach(status -> pending.add(MesosJson.status(status)));
         JsonNode latest = json.get().path("latest");
         return new ReportRecord(latest.isMissingNode() ? null : MesosJson.status(latest), pending);
+    }
+
+    /**
+     * How executors reach the agent.
+     *
+     * @param secret from which their tokens are derived
+     */
+    public record ExecutorDoor(int port, String secret) {
+        @Override
+        public String toString() {
+            return "port " + port;
+        }
+    }
+
+    /** Empty if the agent has never run an executor, or the file is damaged. */
+    public Optional<ExecutorDoor> executorDoor() throws IOException {
+        try {
+            return DurableFile.read(meta.resolve(EXECUTORS))
+                    .map(json -> new ExecutorDoor(
+                            json.path("port").asInt(), json.path("secret").asText()));
+        } catch (DamagedCheckpointException e) {
+            LOG.error("{}; executors that still run cannot reach the agent", e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    /** Saves how executors reach the agent. */
+    public void saveExecutorDoor(ExecutorDoor door) throws IOException {
+        write(
+                meta.resolve(EXECUTORS),
+                JsonNodeFactory.instance.objectNode().put("port", door.port()).put("secret", door.secret()));
     }
 }

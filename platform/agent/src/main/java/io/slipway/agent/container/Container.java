@@ -1,6 +1,7 @@
 package io.slipway.agent.container;
 
 import io.slipway.mesosapi.ContainerId;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,6 +43,17 @@ public interface Container {
     default Optional<InetSocketAddress> direct(int port) {
         return Optional.empty();
     }
+
+    /** Raises the limits that it has, for further tasks of its executor. They are never lowered. */
+    CompletableFuture<Void> raise(ContainerLimits limits);
+
+    /**
+     * Runs a command inside, with the task's user, environment and limits. Unlike the other methods it blocks, until
+     * the command has ended; an interrupt kills the command.
+     *
+     * @return the exit code
+     */
+    int exec(Exec exec) throws IOException, InterruptedException;
 
     /** When it was started. */
     Instant started();

@@ -1,6 +1,7 @@
 package io.slipway.agent.container;
 
 import io.slipway.mesosapi.ContainerId;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
@@ -41,5 +42,15 @@ public record EndedContainer(ContainerId id, Instant started, ContainerExit exit
     @Override
     public CompletableFuture<String> warning() {
         return new CompletableFuture<>();
+    }
+
+    @Override
+    public CompletableFuture<Void> raise(ContainerLimits limits) {
+        return CompletableFuture.completedFuture(null);
+    }
+
+    @Override
+    public int exec(Exec exec) throws IOException {
+        throw new IOException("the task has ended");
     }
 }

@@ -2,6 +2,7 @@ package io.slipway.agent.container;
 
 import io.slipway.mesosapi.ContainerInfo;
 import io.slipway.mesosapi.TaskId;
+import io.slipway.mesosapi.TaskOptions;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -13,13 +14,15 @@ import org.jspecify.annotations.Nullable;
  * @param entrypoint the program to which the container's command is passed; null for that of the image
  * @param task whose container it is
  * @param group identifies the task's group on this agent; null without one
+ * @param options for its terminal and its settings of the kernel
  */
 public record ImageSpec(
         String name,
         ContainerInfo container,
         @Nullable List<String> entrypoint,
         TaskId task,
-        @Nullable String group) {
+        @Nullable String group,
+        TaskOptions options) {
     /** Where the container sees its sandbox, as in Mesos. */
     public static final String SANDBOX = "/mnt/mesos/sandbox";
 }

@@ -3,7 +3,8 @@ package io.slipway.agent.http;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.slipway.agent.container.ContainerUsage;
+import io.slipway.agent.exec.ExecApi;
+import io.slipway.agent.exec.ExecSessions;
 import io.slipway.http.HealthPage;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
@@ -16,7 +17,6 @@ import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.agent.AgentInfo;
 import io.slipway.runtime.metrics.Metrics;
 import io.slipway.runtime.time.Clock;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -26,8 +26,8 @@ import java.util.function.Supplier;
 
 /**
  * The agent's API: {@code /state}, {@code /containers}, {@code /monitor/statistics}, {@code /health} and {@code
- * /metrics/snapshot}, also below {@code /slave(1)} as in Mesos; {@code /files/*}, {@code /metrics}, and the agent's
- * part of {@code /system/health/v1}. Thread-safe.
+ * /metrics/snapshot}, also below {@code /slave(1)} as in Mesos; {@code /api/v1}, {@code /exec}, {@code /files/*},
+ * {@code /metrics}, and the agent's part of {@code /system/health/v1}. Thread-safe.
  */
 public final class AgentApi {
     private static final int HEALTHY = 200;
@@ -35,23 +35,27 @@ public final class AgentApi {
 
     private final Supplier<CompletableFuture<AgentSnapshot>> snapshots;
     private final FilesApi files;
+    private final ExecApi exec;
     private final Executor blocking;
     private final Clock clock;
     private final MetricsPage metrics;
 
     /**
      * @param snapshots take the agent's present state
+     * @param execs the commands that people run in tasks
      * @param blocking for reading files
      * @param metrics those of the agent's process
      */
     public AgentApi(
             Supplier<CompletableFuture<AgentSnapshot>> snapshots,
             FilesApi files,
+            ExecSessions execs,
             Executor blocking,
             Clock clock,
             Metrics metrics) {
         this.snapshots = snapshots;
         this.files = files;
+        this.exec = new ExecApi(execs, task -> snapshots.get().thenApply(snapshot -> snapshot.containerOf(task)));
         this.blocking = blocking;
         this.clock = clock;
         this.metrics = new MetricsPage(metrics);
@@ -60,8 +64,11 @@ public final class AgentApi {
     /** The handler for all paths. */
     public HttpHandler handler() {
         Router router = new Router();
+        exec.register(router);
+        AgentCalls calls = new AgentCalls(snapshots, files, blocking, clock);
         for (String prefix : List.of("", "/slave(1)")) {
-            router.on("GET", prefix + "/state", (request, path) -> state())
+            router.on("POST", prefix + "/api/v1", (request, path) -> calls.handle(request))
+                    .on("GET", prefix + "/state", (request, path) -> state())
                     .on("GET", prefix + "/state.json", (request, path) -> state())
                     .on("GET", prefix + "/containers", (request, path) -> containers())
                     .on("GET", prefix + "/monitor/statistics", (request, path) -> statistics())
@@ -122,7 +129,7 @@ public final class AgentApi {
     }
 
     private CompletionStage<HttpResponse> containers() {
-        return measured().thenApply(measured -> {
+        return snapshots.get().thenCompose(Measured::all).thenApply(measured -> {
             ArrayNode all = Json.array();
             for (Measured one : measured) {
                 ObjectNode json = StateJson.container(one.task());
@@ -134,7 +141,7 @@ public final class AgentApi {
     }
 
     private CompletionStage<HttpResponse> statistics() {
-        return measured().thenApply(measured -> {
+        return snapshots.get().thenCompose(Measured::all).thenApply(measured -> {
             ArrayNode all = Json.array();
             for (Measured one : measured) {
                 ObjectNode json = StateJson.executor(one.task());
@@ -142,23 +149,6 @@ public final class AgentApi {
                 all.add(json);
             }
             return json(all);
-        });
-    }
-
-    private record Measured(AgentSnapshot.Task task, ContainerUsage usage) {}
-
-    /** The running containers with their resource usage. */
-    private CompletableFuture<List<Measured>> measured() {
-        return snapshots.get().thenCompose(snapshot -> {
-            List<CompletableFuture<Measured>> measuring = new ArrayList<>();
-            for (AgentSnapshot.Task task : snapshot.tasks()) {
-                if (task.active() && task.container() != null) {
-                    measuring.add(task.container().usage().thenApply(usage -> new Measured(task, usage)));
-                }
-            }
-            return CompletableFuture.allOf(measuring.toArray(CompletableFuture[]::new))
-                    .thenApply(all ->
-                            measuring.stream().map(CompletableFuture::join).toList());
         });
     }
 

@@ -3,11 +3,13 @@ package io.slipway.agent.http;
 import io.slipway.agent.checkpoint.TaskRecord;
 import io.slipway.agent.container.Container;
 import io.slipway.agent.jdk.Jdks;
+import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskStatus;
 import io.slipway.mesosapi.agent.AgentInfo;
 import io.slipway.runtime.health.UnitHealth;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,4 +47,33 @@ public record AgentSnapshot(
      */
     public record Task(
             TaskRecord record, TaskStatus latest, @Nullable Container container, boolean active) {}
+
+    /** The tasks that have a container of their own, or will get one: all but those that an executor runs. */
+    List<Task> withContainers() {
+        return tasks.stream()
+                .filter(task -> !task.record().task().isDelegated())
+                .toList();
+    }
+
+    /** The tasks of frameworks in the container of {@code holder}: itself, or those of its executor. */
+    List<Task> inside(Task holder) {
+        return !holder.record().task().runsExecutor()
+                ? List.of(holder)
+                : tasks.stream()
+                        .filter(task -> task.record().task().isDelegated()
+                                && task.record()
+                                        .sandbox()
+                                        .equals(holder.record().sandbox()))
+                        .toList();
+    }
+
+    /** The container in which a task runs now. */
+    Optional<Container> containerOf(TaskId id) {
+        return withContainers().stream()
+                .filter(holder -> holder.active()
+                        && inside(holder).stream()
+                                .anyMatch(task -> task.record().task().taskId().equals(id)))
+                .findFirst()
+                .map(Task::container);
+    }
 }

@@ -9,6 +9,8 @@ import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.json.Json;
 import io.slipway.mesosapi.AgentId;
+import io.slipway.mesosapi.json.OperatorJson;
+import io.slipway.mesoswire.Refusal;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -21,7 +23,10 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -106,6 +111,60 @@ public final class FilesApi {
             return notFound(asked.get());
         } catch (IOException e) {
             return failed("cannot read " + asked.get(), e);
+        }
+    }
+
+    /** {@code LIST_FILES} of the operator API: as {@link #browse}, with a number for the mode and exact times. */
+    ArrayNode infos(String path) {
+        Path folder = files.resolve(path)
+                .filter(Files::isDirectory)
+                .orElseThrow(() -> new Refusal(404, "there is no folder '" + path + "'"));
+        try {
+            ArrayNode list = Json.array();
+            for (Path child : children(folder)) {
+                entry(path.endsWith("/") ? path : path + "/", child).ifPresent(entry -> list.add(info(entry)));
+            }
+            return list;
+        } catch (IOException e) {
+            throw new Refusal(500, "cannot list " + path + ": " + e);
+        }
+    }
+
+    private static ObjectNode info(ObjectNode entry) {
+        String text = entry.path("mode").asText();
+        int mode = switch (text.charAt(0)) {
+            case 'd' -> 0040000;
+            case 'l' -> 0120000;
+            case 'p' -> 0010000;
+            default -> 0100000;
+        };
+        for (int i = 1; i < text.length(); i++) {
+            mode |= text.charAt(i) == '-' ? 0 : 1 << (text.length() - 1 - i);
+        }
+        return entry.put("mode", mode)
+                .set(
+                        "mtime",
+                        OperatorJson.time(
+                                Instant.ofEpochSecond(entry.path("mtime").asLong())));
+    }
+
+    /**
+     * {@code READ_FILE} of the operator API.
+     *
+     * @param length negative for as much as one request can read
+     */
+    void read(String path, long offset, long length, ObjectNode result) {
+        Path file = files.resolve(path).orElseThrow(() -> new Refusal(404, "there is no file '" + path + "'"));
+        if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) || offset < 0) {
+            throw new Refusal(400, "expected a file and an offset of 0 or more, got '" + path + "' and " + offset);
+        }
+        try (SeekableByteChannel channel = files.open(file)) {
+            ByteBuffer buffer = ByteBuffer.allocate((int) (length < 0 ? MAX_READ : Math.min(length, MAX_READ)));
+            channel.position(Math.min(offset, channel.size())).read(buffer);
+            result.put("size", channel.size())
+                    .put("data", Base64.getEncoder().encodeToString(Arrays.copyOf(buffer.array(), buffer.position())));
+        } catch (IOException e) {
+            throw new Refusal(500, "cannot read " + path + ": " + e);
         }
     }
 

@@ -60,7 +60,7 @@ final class StateJson {
                         .put("major", jdk.major())
                         .put("version", jdk.version())
                         .put("home", jdk.home().toString()));
-        json.set("frameworks", frameworks(snapshot.tasks()));
+        json.set("frameworks", frameworks(snapshot));
         json.putArray("completed_frameworks");
         return json;
     }
@@ -82,10 +82,10 @@ final class StateJson {
     static ObjectNode executor(AgentSnapshot.Task task) {
         TaskInfo info = task.record().task();
         ObjectNode json = JsonNodeFactory.instance.objectNode();
-        json.put("executor_id", info.taskId().value());
+        json.put("executor_id", executorId(info));
         json.put("executor_name", info.name());
         json.put("framework_id", task.record().frameworkId().value());
-        json.put("source", info.taskId().value());
+        json.put("source", executorId(info));
         return json;
     }
 
@@ -107,11 +107,12 @@ final class StateJson {
         return json;
     }
 
-    private static ArrayNode frameworks(List<AgentSnapshot.Task> tasks) {
+    private static ArrayNode frameworks(AgentSnapshot snapshot) {
         Map<FrameworkId, List<AgentSnapshot.Task>> byFramework = new LinkedHashMap<>();
-        tasks.forEach(task -> byFramework
-                .computeIfAbsent(task.record().frameworkId(), unused -> new ArrayList<>())
-                .add(task));
+        snapshot.withContainers()
+                .forEach(task -> byFramework
+                        .computeIfAbsent(task.record().frameworkId(), unused -> new ArrayList<>())
+                        .add(task));
         ArrayNode json = JsonNodeFactory.instance.arrayNode();
         byFramework.forEach((id, own) -> {
             FrameworkInfo info = own.get(0).record().framework();
@@ -126,34 +127,38 @@ final class StateJson {
             info.roles().forEach(roles::add);
             ArrayNode running = framework.putArray("executors");
             ArrayNode completed = framework.putArray("completed_executors");
-            own.forEach(task -> (task.active() ? running : completed).add(fullExecutor(task)));
+            own.forEach(task -> (task.active() ? running : completed).add(fullExecutor(task, snapshot.inside(task))));
         });
         return json;
     }
 
-    private static ObjectNode fullExecutor(AgentSnapshot.Task task) {
+    private static ObjectNode fullExecutor(AgentSnapshot.Task task, List<AgentSnapshot.Task> inside) {
         TaskRecord record = task.record();
         ObjectNode json = JsonNodeFactory.instance.objectNode();
-        json.put("id", record.task().taskId().value());
+        json.put("id", executorId(record.task()));
         json.put("name", record.task().name());
-        json.put("source", record.task().taskId().value());
+        json.put("source", executorId(record.task()));
         json.put("container", record.containerId().value());
         json.put("directory", record.sandbox().toString());
         json.put("role", record.task().role());
-        json.put("type", "DEFAULT");
+        json.put("type", record.task().runsExecutor() ? "CUSTOM" : "DEFAULT");
         if (task.container() != null) {
             json.put("pid", task.container().pid());
         }
         json.set("resources", resources(record.task().resources()));
-        boolean started = task.container() != null;
-        String place = task.active() ? (started ? "tasks" : "queued_tasks") : "completed_tasks";
-        for (String name : List.of("tasks", "queued_tasks", "completed_tasks")) {
-            ArrayNode list = json.putArray(name);
-            if (name.equals(place)) {
-                list.add(task(task));
-            }
+        List.of("tasks", "queued_tasks", "completed_tasks").forEach(json::putArray);
+        for (AgentSnapshot.Task one : inside) {
+            String place = one.active() ? (task.container() != null ? "tasks" : "queued_tasks") : "completed_tasks";
+            json.withArrayProperty(place).add(task(one));
         }
         return json;
+    }
+
+    /** As in Mesos, a task with a command counts as an executor with the same id. */
+    static String executorId(TaskInfo task) {
+        return task.executor() == null
+                ? task.taskId().value()
+                : task.executor().id().value();
     }
 
     private static ObjectNode task(AgentSnapshot.Task task) {
@@ -163,7 +168,7 @@ final class StateJson {
         json.put("id", info.taskId().value());
         json.put("name", info.name());
         json.put("framework_id", task.record().frameworkId().value());
-        json.put("executor_id", "");
+        json.put("executor_id", info.isDelegated() ? executorId(info) : "");
         json.put("slave_id", info.agentId().value());
         json.put("state", latest.state().name());
         json.set("resources", resources(info.resources()));

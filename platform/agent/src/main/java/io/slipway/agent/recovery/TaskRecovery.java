@@ -9,6 +9,7 @@ import io.slipway.agent.task.TaskServices;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.ContainerId;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -58,7 +59,10 @@ public final class TaskRecovery {
                 "reason",
                 rebooted ? "the machine was restarted, which ended the tasks" : "the agent's process was started");
         List<CompletableFuture<Void>> recoveries = new ArrayList<>();
-        for (Checkpoints.Entry entry : found.tasks()) {
+        List<Checkpoints.Entry> executorsFirst = found.tasks().stream()
+                .sorted(Comparator.comparing(entry -> entry.task().task().isDelegated()))
+                .toList();
+        for (Checkpoints.Entry entry : executorsFirst) {
             recoveries.add(recover(entry, rebooted));
         }
         CompletableFuture.allOf(recoveries.toArray(CompletableFuture[]::new))
@@ -80,6 +84,13 @@ public final class TaskRecovery {
         }
         if (rebooted) {
             run.gone("the machine was restarted, and the task ended with it");
+            return CompletableFuture.completedFuture(null);
+        }
+        if (entry.task().task().isDelegated()) {
+            run.resumeDelegated();
+            if (id == null) {
+                tasks.killSilently(run);
+            }
             return CompletableFuture.completedFuture(null);
         }
         return recoverContainer(run, id != null);

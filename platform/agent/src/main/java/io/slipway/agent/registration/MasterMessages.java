@@ -118,6 +118,8 @@ public final class MasterMessages implements MasterConnection.Listener {
             orders.acknowledge(acknowledge);
         } else if (message instanceof ToAgent.Secrets secrets) {
             orders.receiveSecrets(secrets);
+        } else if (message instanceof ToAgent.Message sent) {
+            orders.send(sent);
         } else if (message instanceof ToAgent.ShutdownFramework shutdown) {
             orders.shutdown(shutdown.frameworkId());
         } else if (message instanceof ToAgent.DestroyVolumes destroy) {

@@ -80,4 +80,9 @@ final class ReportStream {
     ReportRecord record() {
         return new ReportRecord(latest, java.util.List.copyOf(pending));
     }
+
+    /** Whether a report with this UUID waits for its acknowledgement. */
+    boolean has(UUID uuid) {
+        return pending.stream().anyMatch(status -> uuid.equals(status.uuid()));
+    }
 }

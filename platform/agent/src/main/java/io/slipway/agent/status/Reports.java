@@ -8,6 +8,9 @@ import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.TaskStatus;
 import io.slipway.mesosapi.agent.FromAgent;
 import io.slipway.runtime.loop.EventLoop;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +37,7 @@ public final class Reports {
     private long version;
     private long saved;
     private boolean saving;
+    private final List<Runnable> afterSave = new ArrayList<>();
 
     /** Sends and saves the reports. Methods are called on the loop and do not block. */
     public interface Outlet {
@@ -81,6 +85,25 @@ public final class Reports {
         save();
         if (next) {
             sendHead();
+        }
+    }
+
+    /**
+     * Reports an update of an executor, unless it is there already: an executor repeats it until it is acknowledged.
+     *
+     * @param then runs when it is on disk, or could not be written
+     */
+    public void reportOnce(TaskStatus status, Runnable then) {
+        TaskStatus latest = stream.latest();
+        boolean known = (latest != null && Objects.equals(latest.uuid(), status.uuid()))
+                || stream.has(Objects.requireNonNull(status.uuid()));
+        if (!known) {
+            report(status);
+        }
+        if (saved == version) {
+            then.run();
+        } else {
+            afterSave.add(then);
         }
     }
 
@@ -153,6 +176,11 @@ public final class Reports {
         }
         boolean waited = saved < version;
         saved = written;
+        if (written == version) {
+            List<Runnable> due = List.copyOf(afterSave);
+            afterSave.clear();
+            due.forEach(Runnable::run);
+        }
         if (closed) {
             return;
         }

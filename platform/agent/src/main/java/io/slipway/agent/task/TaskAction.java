@@ -26,6 +26,9 @@ sealed interface TaskAction {
     /** Start the container. */
     record Launch() implements TaskAction {}
 
+    /** Give the task to its executor. */
+    record Delegate() implements TaskAction {}
+
     /** Stop the container, by force after {@code grace}. */
     record Stop(Duration grace) implements TaskAction {}
 

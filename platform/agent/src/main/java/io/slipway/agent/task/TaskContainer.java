@@ -14,7 +14,6 @@ import io.slipway.agent.jdk.Jdk;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.ContainerInfo;
 import io.slipway.mesosapi.TaskInfo;
-import io.slipway.resources.Resources;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,8 +31,6 @@ import org.slf4j.LoggerFactory;
  */
 final class TaskContainer {
     private static final Logger LOG = LoggerFactory.getLogger(TaskContainer.class);
-    private static final long MIN_MEMORY_MIB = 32;
-    private static final long MIB = 1 << 20;
 
     private final TaskRecord record;
     private final AgentId agentId;
@@ -179,8 +176,9 @@ final class TaskContainer {
                         services.groupFolders().mounted(record, info),
                         command.entrypoint(),
                         task.taskId(),
-                        group);
-        return new ContainerSpec(
+                        group,
+                        task.options());
+        ContainerSpec spec = new ContainerSpec(
                 record.containerId(),
                 services.checkpoints().folder(record.containerId()),
                 record.sandbox(),
@@ -191,14 +189,9 @@ final class TaskContainer {
                                 record, secrets.variables(), agentId, jdk, services.agentEnvironment(), record.user())
                         : TaskVariables.inImage(record, secrets.variables(), agentId),
                 record.user(),
-                limits(task.resources()),
+                ContainerLimits.of(task.resources(), task.options()),
                 task.command().secrets().variables().keySet(),
                 image);
-    }
-
-    private static ContainerLimits limits(Resources resources) {
-        long memoryMib = resources.milli(Resources.MEM) / 1000;
-        return new ContainerLimits(
-                resources.milli(Resources.CPUS), memoryMib == 0 ? 0 : Math.max(MIN_MEMORY_MIB, memoryMib) * MIB);
+        return task.runsExecutor() ? spec.withVariables(services.executorPort().variables(record)) : spec;
     }
 }

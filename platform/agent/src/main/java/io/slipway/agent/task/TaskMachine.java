@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>during STARTING, when the container runs
  *   <li>during RUNNING, when the container has ended
  * </ul>
+ *
+ * <p>A task with an executor goes from PREPARING to DELEGATED, where its executor reports its states.
  */
 final class TaskMachine {
     /** See {@link TaskMachine}. */
@@ -37,6 +39,7 @@ final class TaskMachine {
         AWAITING_GROUP,
         STARTING,
         RUNNING,
+        DELEGATED,
         ENDED
     }
 
@@ -132,6 +135,38 @@ final class TaskMachine {
         return fetchOrLaunch();
     }
 
+    /** It is saved, or was recovered, and has an executor. */
+    List<TaskAction> delegated() {
+        if (killGrace != null) {
+            return killedBeforeStart();
+        }
+        phase = Phase.DELEGATED;
+        return List.of(new TaskAction.Delegate());
+    }
+
+    /** Its executor has reported its end. */
+    void endedByExecutor() {
+        phase = Phase.ENDED;
+    }
+
+    /** Its executor will not report its end. */
+    List<TaskAction> endedWithoutExecutor(Reason reason, String message) {
+        phase = Phase.ENDED;
+        return List.of(
+                report(killGrace == null ? TaskState.TASK_FAILED : TaskState.TASK_KILLED, reason, message, true));
+    }
+
+    /** Whatever ends it from now on counts as a kill. */
+    void markKilled() {
+        killGrace = Duration.ZERO;
+    }
+
+    /** Null unless it is being killed. */
+    @Nullable
+    Duration killGrace() {
+        return killGrace;
+    }
+
     /** The master has sent its secrets. */
     List<TaskAction> secretsReceived() {
         return phase == Phase.AWAITING_SECRETS ? fetchOrLaunch() : List.of();
@@ -220,7 +255,7 @@ final class TaskMachine {
             actions.addAll(killedBeforeStart());
         } else if (phase == Phase.FETCHING) {
             actions.add(new TaskAction.CancelFetch());
-        } else if (phase == Phase.RUNNING) {
+        } else if (phase == Phase.RUNNING || phase == Phase.DELEGATED) {
             actions.add(new TaskAction.Stop(shortest));
         }
         return actions;
@@ -234,6 +269,13 @@ final class TaskMachine {
         }
         return List.of(
                 report(TaskState.TASK_RUNNING, Reason.REASON_TASK_HEALTH_CHECK_STATUS_UPDATED, describe(report), true));
+    }
+
+    /** The result of its check or its readiness check has changed. */
+    List<TaskAction> checked(String words) {
+        return phase != Phase.RUNNING || killGrace != null
+                ? List.of()
+                : List.of(report(TaskState.TASK_RUNNING, Reason.REASON_TASK_CHECK_STATUS_UPDATED, words, true));
     }
 
     /** Its health check has reached the maximum number of consecutive failures. */

@@ -4,14 +4,17 @@ import io.slipway.agent.checkpoint.ReportRecord;
 import io.slipway.agent.checkpoint.TaskRecord;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.ContainerId;
+import io.slipway.mesosapi.ExecutorInfo;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.FrameworkInfo;
+import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.TaskStatus;
 import io.slipway.mesosapi.TaskStatus.Reason;
 import io.slipway.mesosapi.agent.FromAgent;
 import io.slipway.mesosapi.agent.ToAgent;
+import io.slipway.mesosapi.executor.ExecutorEvent;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
@@ -60,7 +63,7 @@ public final class TaskOrders {
         ContainerId containerId = new ContainerId(services.ids().uuid().toString());
         TaskRecord record;
         try {
-            Path sandbox = services.sandboxes().of(agentId, frameworkId, task.taskId(), containerId);
+            Path sandbox = sandbox(agentId, frameworkId, task, containerId);
             record = new TaskRecord(
                     framework,
                     task,
@@ -76,6 +79,27 @@ public final class TaskOrders {
         LOG.info("accepted task {} of {}, container {}", task.taskId(), framework.name(), containerId);
         services.events().log("task-taken", "task", task.taskId().value(), "framework", frameworkId.value());
         tasks.add(record, ReportRecord.NONE, agentId).start();
+    }
+
+    /** An executor's sandbox has its name, and its tasks have the same. */
+    private Path sandbox(AgentId agent, FrameworkId framework, TaskInfo task, ContainerId container) {
+        ExecutorInfo executor = task.executor();
+        if (executor == null) {
+            return services.sandboxes().of(agent, framework, task.taskId(), container);
+        }
+        return tasks.executors()
+                .find(framework, executor.id())
+                .filter(link -> task.isDelegated())
+                .map(link -> link.own().record().sandbox())
+                .orElseGet(() -> services.sandboxes()
+                        .of(agent, framework, new TaskId(executor.id().value()), container));
+    }
+
+    /** Passes data to an executor. */
+    public void send(ToAgent.Message message) {
+        tasks.executors()
+                .find(message.frameworkId(), message.executorId())
+                .ifPresent(link -> link.send(new ExecutorEvent.Message(message.data())));
     }
 
     /** Kills a task, or reports that the agent does not have it. */

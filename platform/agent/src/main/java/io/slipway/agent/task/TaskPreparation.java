@@ -11,6 +11,7 @@ import io.slipway.mesosapi.ContainerInfo.Source;
 import io.slipway.mesosapi.PersistentVolume;
 import io.slipway.mesosapi.TaskInfo;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 
 /** Creates what a task needs on disk before its files are fetched: sandbox, checkpoint and volumes. */
 final class TaskPreparation {
@@ -24,6 +25,13 @@ final class TaskPreparation {
      */
     static void prepare(TaskRecord record, TaskServices services) {
         try {
+            if (record.task().isDelegated()) { // its sandbox is that of its executor
+                services.checkpoints().saveTask(record);
+                return;
+            }
+            if (record.task().runsExecutor()) {
+                openExecutorPort(services);
+            }
             checkContainer(record.task());
             services.sandboxes().create(record.sandbox(), record.user());
             services.checkpoints().saveTask(record);
@@ -41,6 +49,15 @@ final class TaskPreparation {
                                     + "): cannot create the task's sandbox; free some space there"
                             : "cannot create the sandbox " + record.sandbox() + ": " + e,
                     e);
+        }
+    }
+
+    /** Blocks. */
+    static void openExecutorPort(TaskServices services) {
+        try {
+            services.executorPort().open();
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot save the port for executors", e);
         }
     }
 

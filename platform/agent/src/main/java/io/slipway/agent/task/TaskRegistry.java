@@ -34,6 +34,7 @@ public final class TaskRegistry {
     private final Consumer<FromAgent> master;
     private final Map<TaskKey, TaskRun> tasks = new LinkedHashMap<>();
     private final TaskGroups groups = new TaskGroups(tasks.values());
+    private final TaskExecutors executors;
     private final List<Runnable> endListeners = new ArrayList<>();
     private @Nullable Runnable onIdle;
     private boolean connected;
@@ -43,6 +44,12 @@ public final class TaskRegistry {
     public TaskRegistry(TaskServices services, Consumer<FromAgent> master) {
         this.services = services;
         this.master = master;
+        this.executors = new TaskExecutors(services.loop(), master);
+    }
+
+    /** The executors among the tasks. */
+    public TaskExecutors executors() {
+        return executors;
     }
 
     /** All tasks, in the order in which they were accepted. */
@@ -64,6 +71,9 @@ public final class TaskRegistry {
         TaskKey key = new TaskKey(record.frameworkId(), record.task().taskId());
         TaskRun run = new TaskRun(record, agentId, reports, services, new Outlet(), master, new RunEvents(key));
         tasks.put(key, run);
+        if (record.task().runsExecutor() && run.active()) {
+            executors.add(run);
+        }
         if (connected) {
             run.connected();
         }
@@ -124,6 +134,9 @@ public final class TaskRegistry {
     /** Forgets a task that has ended: deletes its checkpoint. Its sandbox stays for a while. */
     public void forget(TaskRun run) {
         run.detach();
+        if (run.record().task().runsExecutor()) {
+            executors.ended(run);
+        }
         tasks.remove(new TaskKey(run.record().frameworkId(), run.record().task().taskId()));
         ContainerId id = run.record().containerId();
         services.blocking().execute(() -> {
@@ -164,6 +177,7 @@ public final class TaskRegistry {
     /** Stops managing all tasks without stopping them: the next agent process will find them. */
     public void detach() {
         tasks.values().forEach(TaskRun::detach);
+        executors.detach();
     }
 
     /** Kills the tasks whose group broke up while the agent was away. */
@@ -175,6 +189,9 @@ public final class TaskRegistry {
         TaskRun run = tasks.get(key);
         if (run != null) {
             groups.ended(run);
+            if (run.record().task().runsExecutor()) {
+                executors.ended(run);
+            }
             if (run.isSilent() || run.finished()) {
                 forget(run);
             }
@@ -206,6 +223,11 @@ public final class TaskRegistry {
         @Override
         public void ended() {
             TaskRegistry.this.ended(key);
+        }
+
+        @Override
+        public TaskExecutors executors() {
+            return executors;
         }
     }
 

@@ -4,9 +4,16 @@ import io.slipway.agent.checkpoint.ReportRecord;
 import io.slipway.agent.checkpoint.TaskRecord;
 import io.slipway.agent.status.Reports;
 import io.slipway.mesosapi.AgentId;
+import io.slipway.mesosapi.Bytes;
+import io.slipway.mesosapi.CheckResults;
+import io.slipway.mesosapi.ContainerId;
+import io.slipway.mesosapi.ExecutorId;
+import io.slipway.mesosapi.ExecutorInfo;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.TaskStatus;
 import io.slipway.mesosapi.agent.FromAgent;
+import java.time.Instant;
+import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -21,6 +28,7 @@ final class TaskReports {
     private final TaskServices services;
     private final Reports reports;
     private boolean silent;
+    private CheckResults results;
 
     /** @param before the reports when the agent was last restarted */
     TaskReports(TaskRecord record, AgentId agentId, ReportRecord before, TaskServices services, Reports.Outlet outlet) {
@@ -29,6 +37,8 @@ final class TaskReports {
         this.services = services;
         this.reports = new Reports(
                 record.frameworkId(), record.task().taskId(), record.containerId(), before, services.loop(), outlet);
+        TaskStatus latest = reports.latest();
+        this.results = latest == null ? CheckResults.before(record.task().options()) : latest.checks();
     }
 
     /** @param launched whether the task's container was started */
@@ -46,16 +56,56 @@ final class TaskReports {
                 report.health(),
                 report.exitCode(),
                 record.containerId(),
-                "");
+                results,
+                new TaskStatus.Attached(executor(), Bytes.NONE, Map.of()));
         if (report.state().terminal()) {
-            recordEnd(report);
+            recordEnd(status);
         }
         if (!silent) {
             reports.report(status);
         }
     }
 
-    private void recordEnd(TaskAction.Report report) {
+    /**
+     * Reports an update of the task's executor, with what only the agent can vouch for.
+     *
+     * @param saved runs when it is on disk
+     */
+    void forward(TaskStatus given, ContainerId container, Runnable saved) {
+        TaskStatus status = new TaskStatus(
+                given.taskId(),
+                given.state(),
+                TaskStatus.Source.SOURCE_EXECUTOR,
+                given.reason(),
+                given.message(),
+                agentId,
+                given.timestamp().equals(Instant.EPOCH)
+                        ? services.loop().clock().now()
+                        : given.timestamp(),
+                given.uuid(),
+                given.healthy(),
+                given.check(),
+                given.exitCode(),
+                container,
+                given.checks(),
+                new TaskStatus.Attached(
+                        executor(), given.attached().data(), given.attached().labels()));
+        if (status.state().terminal()) {
+            recordEnd(status);
+        }
+        if (silent) {
+            saved.run();
+        } else {
+            reports.reportOnce(status, saved);
+        }
+    }
+
+    private @Nullable ExecutorId executor() {
+        ExecutorInfo executor = record.task().executor();
+        return executor == null ? null : executor.id();
+    }
+
+    private void recordEnd(TaskStatus report) {
         String state = report.state().name();
         LOG.info("task {} is {}: {}", record.task().taskId(), state, report.message());
         services.metrics().count("agent.tasks.ended", "state", state);
@@ -70,6 +120,15 @@ final class TaskReports {
                         state,
                         "reason",
                         report.message());
+    }
+
+    /** The results of the task's checks, which every report has. */
+    CheckResults results() {
+        return results;
+    }
+
+    void setResults(CheckResults now) {
+        results = now;
     }
 
     /** Stops sending to the framework. */

@@ -1,6 +1,8 @@
 package io.slipway.agent.task;
 
 import io.slipway.agent.check.HealthChecker;
+import io.slipway.agent.check.Prober;
+import io.slipway.agent.check.StatusChecks;
 import io.slipway.agent.check.TaskHealth;
 import io.slipway.agent.checkpoint.ReportRecord;
 import io.slipway.agent.checkpoint.TaskRecord;
@@ -11,6 +13,8 @@ import io.slipway.agent.container.LaunchException;
 import io.slipway.agent.status.Reports;
 import io.slipway.http.BearerToken;
 import io.slipway.mesosapi.AgentId;
+import io.slipway.mesosapi.CheckResults;
+import io.slipway.mesosapi.ContainerId;
 import io.slipway.mesosapi.FrameworkInfo;
 import io.slipway.mesosapi.HealthCheck;
 import io.slipway.mesosapi.HealthReport;
@@ -43,6 +47,7 @@ public final class TaskRun {
     private final TaskContainer container;
     private final Events events;
     private @Nullable TaskHealth checks;
+    private @Nullable StatusChecks statusChecks;
     private boolean recovered;
 
     /** Called on the agent's loop. */
@@ -52,6 +57,9 @@ public final class TaskRun {
 
         /** The task has ended. */
         void ended();
+
+        /** The executors of the agent. */
+        TaskExecutors executors();
     }
 
     /**
@@ -105,6 +113,10 @@ public final class TaskRun {
 
     /** Finds the container that an earlier agent process launched; empty when it launched none. */
     public CompletableFuture<Optional<Container>> recoverContainer() {
+        if (record.task().runsExecutor()) {
+            return CompletableFuture.runAsync(() -> TaskPreparation.openExecutorPort(services), services.blocking())
+                    .thenComposeAsync(open -> container.recover(), services.loop());
+        }
         return container.recover();
     }
 
@@ -116,6 +128,46 @@ public final class TaskRun {
         boolean killing = latest != null && latest.state() == TaskState.TASK_KILLING;
         boolean reported = killing || (latest != null && latest.state() == TaskState.TASK_RUNNING);
         perform(machine.recovered(reported, killing, grace(null), latest == null ? null : latest.check()));
+        ownExecutor().ifPresent(ExecutorLink::started);
+    }
+
+    /** Continues with a task that has an executor, after a restart of the agent. */
+    public void resumeDelegated() {
+        recovered = true;
+        perform(machine.delegated());
+    }
+
+    /**
+     * Passes on an update of its executor.
+     *
+     * @param container that of the executor
+     * @param saved runs when the update is on disk
+     */
+    void reportOfExecutor(TaskStatus status, ContainerId container, Runnable saved) {
+        reports.forward(status, container, saved);
+        if (status.state().terminal()) {
+            machine.endedByExecutor();
+            events.ended();
+        }
+    }
+
+    /** Ends a task whose executor will not do that. */
+    void endWithoutExecutor(Reason reason, String message) {
+        perform(machine.endedWithoutExecutor(reason, message));
+    }
+
+    /** Whatever ends it from now on counts as a kill. */
+    void markKilled() {
+        machine.markKilled();
+    }
+
+    /** Empty unless it is being killed. */
+    Optional<Duration> killGrace() {
+        return Optional.ofNullable(machine.killGrace());
+    }
+
+    private Optional<ExecutorLink> ownExecutor() {
+        return record.task().runsExecutor() ? events.executors().of(this) : Optional.empty();
     }
 
     /** Fails it, because its container cannot be found: if it were started again, it might run twice. */
@@ -175,9 +227,7 @@ public final class TaskRun {
     void detach() {
         threads.detach();
         reports.close();
-        if (checks != null) {
-            checks.stop();
-        }
+        stopChecks();
         fetch.cancel();
     }
 
@@ -250,13 +300,13 @@ public final class TaskRun {
             } else if (action instanceof TaskAction.Launch) {
                 launch();
             } else if (action instanceof TaskAction.Stop stop) {
-                container().ifPresent(running -> running.stop(stop.grace()));
+                stop(stop.grace());
+            } else if (action instanceof TaskAction.Delegate) {
+                events.executors().delegate(this, recovered);
             } else if (action instanceof TaskAction.StartChecks) {
                 startChecks();
             } else if (action instanceof TaskAction.StopChecks) {
-                if (checks != null) {
-                    checks.stop();
-                }
+                stopChecks();
             } else if (action instanceof TaskAction.Report report) {
                 report(report);
             } else {
@@ -265,7 +315,25 @@ public final class TaskRun {
         }
     }
 
+    /** An executor is told to end, and gets no signal before its grace is over. */
+    private void stop(Duration grace) {
+        if (record.task().isDelegated()) {
+            events.executors().of(this).ifPresent(link -> link.kill(this, grace));
+        } else if (ownExecutor().map(ExecutorLink::shutdown).orElse(false)) {
+            services.loop()
+                    .schedule(
+                            grace,
+                            () -> threads.onLoop(() -> container().ifPresent(running -> running.stop(Duration.ZERO))));
+        } else {
+            container().ifPresent(running -> running.stop(grace));
+        }
+    }
+
     private void prepare() {
+        if (record.task().isDelegated()) {
+            write(() -> TaskPreparation.prepare(record, services), () -> perform(machine.delegated()));
+            return;
+        }
         try {
             container.check();
         } catch (LaunchException e) {
@@ -302,19 +370,39 @@ public final class TaskRun {
     }
 
     private void startChecks() {
-        @Nullable HealthCheck check = record.task().healthCheck();
         @Nullable Container running = container.running();
-        if (check == null || running == null) {
+        if (running == null) {
             return;
         }
-        checks = new TaskHealth(
-                check,
-                running.started(),
-                machine.health(),
-                services.prober().of(services.host(), running),
-                services.loop(),
-                new HealthEvents());
-        checks.start(recovered);
+        @Nullable HealthCheck check = record.task().healthCheck();
+        if (check != null) {
+            checks = new TaskHealth(
+                    check, running.started(), machine.health(), prober(running), services.loop(), new HealthEvents());
+            checks.start(recovered);
+        }
+        if (!reports.results().isEmpty()) {
+            statusChecks = new StatusChecks(
+                    record.task().options(), reports.results(), prober(running), services.loop(), this::checked);
+            statusChecks.start(recovered);
+        }
+    }
+
+    private Prober prober(Container running) {
+        return services.prober().of(services.host(), running);
+    }
+
+    private void checked(CheckResults results, String words) {
+        reports.setResults(results);
+        perform(machine.checked(words));
+    }
+
+    private void stopChecks() {
+        if (checks != null) {
+            checks.stop();
+        }
+        if (statusChecks != null) {
+            statusChecks.stop();
+        }
     }
 
     private void report(TaskAction.Report report) {
@@ -346,6 +434,7 @@ public final class TaskRun {
         @Override
         public void launched() {
             perform(machine.launched());
+            ownExecutor().ifPresent(ExecutorLink::started);
         }
 
         @Override

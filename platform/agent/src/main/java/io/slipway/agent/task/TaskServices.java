@@ -3,6 +3,7 @@ package io.slipway.agent.task;
 import io.slipway.agent.check.NetworkProber;
 import io.slipway.agent.checkpoint.Checkpoints;
 import io.slipway.agent.container.Containerizers;
+import io.slipway.agent.executor.ExecutorPort;
 import io.slipway.agent.fetch.TaskFetcher;
 import io.slipway.agent.jdk.Jdks;
 import io.slipway.agent.sandbox.Sandboxes;
@@ -40,7 +41,8 @@ public record TaskServices(
         Metrics metrics,
         EventLog events,
         String host,
-        Map<String, String> agentEnvironment) {
+        Map<String, String> agentEnvironment,
+        ExecutorPort executorPort) {
 
     /** The folders that the tasks of a group share. */
     GroupFolders groupFolders() {

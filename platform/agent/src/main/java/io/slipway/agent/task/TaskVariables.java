@@ -77,7 +77,9 @@ final class TaskVariables {
         variables.put("MESOS_SLAVE_ID", agent.value());
         variables.put("MESOS_FRAMEWORK_ID", record.frameworkId().value());
         variables.put("MESOS_EXECUTOR_ID", record.task().taskId().value());
-        variables.put("MESOS_TASK_ID", record.task().taskId().value());
+        if (!record.task().runsExecutor()) {
+            variables.put("MESOS_TASK_ID", record.task().taskId().value());
+        }
         return variables;
     }
 }

@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpsServer;
 import io.slipway.agent.container.CommandOutcome;
 import io.slipway.agent.testing.Await;
 import io.slipway.agent.testing.ScriptedContainer;
+import io.slipway.mesosapi.CheckResults;
 import io.slipway.mesosapi.HealthCheck;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -98,12 +99,15 @@ class NetworkProberTest {
                             .kind())
                     .isEqualTo(Prober.Answer.Kind.SUCCESS);
             assertThat(follow(port, "/sick"))
-                    .isEqualTo(Prober.Answer.failure(door + "/health answered 503, expected 200 to 399"));
+                    .isEqualTo(Prober.Answer.failure(door + "/health answered 503, expected 200 to 399")
+                            .with(new CheckResults.Response(503, "", "")));
             assertThat(follow(port, "/round").words()).endsWith("too many redirects");
             assertThat(follow(port, "/bad").words()).endsWith("redirects to http://a b/, which is not a valid URL");
             assertThat(follow(port, "/gone"))
                     .isEqualTo(Prober.Answer.failure("GET http://127.0.0.1:1/: connection refused"));
-            assertThat(follow(port, "/nowhere")).isEqualTo(Prober.Answer.success(door + "/nowhere answered 302"));
+            assertThat(follow(port, "/nowhere"))
+                    .isEqualTo(Prober.Answer.success(door + "/nowhere answered 302")
+                            .with(new CheckResults.Response(302, "", "")));
         } finally {
             server.stop(0);
         }
@@ -199,7 +203,9 @@ class NetworkProberTest {
                 assertThat(Await.get(named.probe(new HealthCheck.Http("http", null, port, "/health", false), TIMEOUT)))
                         .as("it may refuse the address that it is asked by")
                         .isEqualTo(new Prober.Answer(
-                                Prober.Answer.Kind.NONE, "GET http://127.0.0.1:" + port + "/health answered 403"));
+                                        Prober.Answer.Kind.NONE,
+                                        "GET http://127.0.0.1:" + port + "/health answered 403")
+                                .with(new CheckResults.Response(403, "", "")));
             } finally {
                 picky.stop(0);
             }
@@ -251,7 +257,8 @@ class NetworkProberTest {
             HealthCheck.Http health = new HealthCheck.Http("http", null, port, "/health", false);
             assertThat(Await.get(elsewhere.probe(health, TIMEOUT)))
                     .isEqualTo(Prober.Answer.failure(
-                            "GET http://127.0.0.1:" + port + "/health answered 503, expected 200 to 399"));
+                                    "GET http://127.0.0.1:" + port + "/health answered 503, expected 200 to 399")
+                            .with(new CheckResults.Response(503, "", "")));
         } finally {
             server.stop(0);
         }

@@ -3,8 +3,11 @@ package io.slipway.agent.testing;
 import io.slipway.agent.container.CommandOutcome;
 import io.slipway.agent.container.Container;
 import io.slipway.agent.container.ContainerExit;
+import io.slipway.agent.container.ContainerLimits;
 import io.slipway.agent.container.ContainerUsage;
+import io.slipway.agent.container.Exec;
 import io.slipway.mesosapi.ContainerId;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -64,5 +67,15 @@ public final class ScriptedContainer implements Container {
     @Override
     public CompletableFuture<String> warning() {
         return warning;
+    }
+
+    @Override
+    public CompletableFuture<Void> raise(ContainerLimits limits) {
+        return CompletableFuture.completedFuture(null);
+    }
+
+    @Override
+    public int exec(Exec exec) throws IOException {
+        throw new IOException("a scripted container runs no commands");
     }
 }

@@ -5,6 +5,7 @@ import io.slipway.agent.checkpoint.Checkpoints;
 import io.slipway.agent.container.ContainerKind;
 import io.slipway.agent.container.Containerizer;
 import io.slipway.agent.container.Containerizers;
+import io.slipway.agent.executor.ExecutorPort;
 import io.slipway.agent.fetch.TaskFetcher;
 import io.slipway.agent.jdk.Jdks;
 import io.slipway.agent.sandbox.Sandboxes;
@@ -44,6 +45,7 @@ public final class SimulatedServices {
                 new Metrics(),
                 EventLog.NONE,
                 "127.0.0.1",
-                Map.of());
+                Map.of(),
+                new ExecutorPort(new Checkpoints(work), new Ids(new Random(2))));
     }
 }

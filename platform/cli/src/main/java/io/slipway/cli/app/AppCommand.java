@@ -19,6 +19,7 @@ import picocli.CommandLine.Command;
             AppTasks.class,
             AppTop.class,
             AppLog.class,
+            AppExec.class,
             AppFiles.class,
             AppCopy.class
         })

@@ -34,7 +34,12 @@ public final class AppReport {
     public List<String> lines(App app) {
         List<String> lines = withoutDeployments(app);
         for (String id : app.deployments()) {
-            client.deployments().find(id).ifPresent(deployment -> lines.add(deployment(deployment)));
+            client.deployments().find(id).ifPresent(deployment -> {
+                lines.add(deployment(deployment));
+                if (deployment.awaitsReadiness()) { // the table of tasks does not show that
+                    lines.addAll(indented(deployment.reasons()));
+                }
+            });
         }
         return lines;
     }

@@ -48,6 +48,11 @@ public abstract class ApiCommand implements Callable<Integer> {
             context = context.withToken(token(tokenFile));
         }
         run();
+        return exitCode();
+    }
+
+    /** Of a command that has run without an exception. */
+    protected int exitCode() {
         return 0;
     }
 

@@ -10,6 +10,8 @@ public enum Need {
     VIEW("any role"),
     /** To read the files of a task: depends on the path of its app. */
     FILES("viewer or developer of the app's path; operator, admin"),
+    /** To run a command in a task: depends on the path of its app. */
+    EXEC("developer of the app's path; operator, admin"),
     /** To change apps or groups: depends on their paths. */
     CHANGE("developer of all affected paths; operator, admin"),
     /** For secrets: any role reads names; everything else depends on the path. */

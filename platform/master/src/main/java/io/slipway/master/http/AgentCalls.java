@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.http.HttpResponse;
 import io.slipway.master.journal.Deactivation;
 import io.slipway.mesosapi.AgentId;
+import io.slipway.mesoswire.Refusal;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Set;
@@ -35,7 +36,7 @@ final class AgentCalls {
         JsonNode call = body.path(member);
         String value = call.path("agent_id").path("value").asText();
         if (value.isEmpty()) {
-            throw new Answers.Refusal(400, "Expecting '" + member + ".agent_id.value' to be present");
+            throw new Refusal(400, "Expecting '" + member + ".agent_id.value' to be present");
         }
         AgentId id = new AgentId(value);
         return switch (type) {
@@ -76,7 +77,7 @@ final class AgentCalls {
                     duration(call, "deadline"),
                     wholeNumber(call.path("max_parallel")));
         } catch (IllegalArgumentException e) {
-            throw new Answers.Refusal(400, "Failed to validate master::Call: drain_agent." + e.getMessage());
+            throw new Refusal(400, "Failed to validate master::Call: drain_agent." + e.getMessage());
         }
     }
 

@@ -13,6 +13,8 @@ import io.slipway.mesosapi.agent.AgentGateway;
 import io.slipway.mesosapi.agent.FromAgent;
 import io.slipway.mesosapi.json.LaterMessageException;
 import io.slipway.mesosapi.json.MesosJson;
+import io.slipway.mesoswire.Format;
+import io.slipway.mesoswire.Refusal;
 import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.metrics.Metrics;
 import java.util.ArrayList;
@@ -53,7 +55,6 @@ public final class AgentSessions implements HttpHandler {
     private final Ids ids;
     private final Metrics metrics;
     private final Router router;
-    private final Answers answers = new Answers();
     private final Map<String, AgentStream> streams = new ConcurrentHashMap<>();
 
     /**
@@ -104,13 +105,13 @@ public final class AgentSessions implements HttpHandler {
     }
 
     private CompletionStage<HttpResponse> handleAuthorized(HttpRequest request) {
-        JsonNode body = answers.body(request);
+        JsonNode body = Format.object(request.body());
         try {
             if (MesosJson.type(body).equals("MESSAGES")) {
                 return CompletableFuture.completedStage(take(request, body));
             }
             if (!(MesosJson.fromAgent(body) instanceof FromAgent.Register register)) {
-                throw new Answers.Refusal(400, "A session must start with a message of type REGISTER");
+                throw new Refusal(400, "A session must start with a message of type REGISTER");
             }
             Optional<AgentProof.Refusal> refusal =
                     proof.refusal(request, register.info().hostname());
@@ -121,7 +122,7 @@ public final class AgentSessions implements HttpHandler {
             access.agentUrls().learn(register.info(), request);
             return Answers.answer(access.presence(new FrameworkId("none")), leading -> open(register, caller));
         } catch (JsonException e) {
-            throw new Answers.Refusal(400, "Failed to read the agent's message: " + e.getMessage());
+            throw new Refusal(400, "Failed to read the agent's message: " + e.getMessage());
         }
     }
 
@@ -152,15 +153,15 @@ public final class AgentSessions implements HttpHandler {
     private HttpResponse take(HttpRequest request, JsonNode body) {
         String id = request.headers()
                 .first(SchedulerApi.STREAM_ID)
-                .orElseThrow(() -> new Answers.Refusal(
+                .orElseThrow(() -> new Refusal(
                         400, "Messages of a session should include the '" + SchedulerApi.STREAM_ID + "' header"));
         List<FromAgent> messages = messages(body);
         AgentStream stream = streams.get(id);
         if (stream == null || !stream.isOf(proof.caller(request))) {
-            throw new Answers.Refusal(404, "Session '" + id + "' has ended; start a new one");
+            throw new Refusal(404, "Session '" + id + "' has ended; start a new one");
         }
         if (!stream.take(body.path("sequence").asLong(0), messages)) {
-            throw new Answers.Refusal(
+            throw new Refusal(
                     409, "Sequence " + body.path("sequence") + " is not the next one, so the session was ended");
         }
         if (body.path("over").asBoolean(false)) {

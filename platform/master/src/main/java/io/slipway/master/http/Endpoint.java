@@ -10,19 +10,11 @@ import java.util.Map;
  * @param port the port for clients
  * @param version the software's version
  * @param flags the master's settings
- * @param weights the weight of each role; the default is 1
  */
-public record Endpoint(
-        String cluster,
-        String hostname,
-        int port,
-        String version,
-        Map<String, String> flags,
-        Map<String, Double> weights) {
-    /** Copies the maps. */
+public record Endpoint(String cluster, String hostname, int port, String version, Map<String, String> flags) {
+    /** Copies the map. */
     public Endpoint {
         flags = Map.copyOf(flags);
-        weights = Map.copyOf(weights);
     }
 
     /** As a libprocess address. */

@@ -3,11 +3,13 @@ package io.slipway.master.http;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.json.Json;
 import io.slipway.master.tasks.Task;
 import io.slipway.master.view.AgentView;
 import io.slipway.master.view.FrameworkView;
 import io.slipway.master.view.MasterView;
 import io.slipway.mesosapi.DiscoveryInfo;
+import io.slipway.mesosapi.ExecutorInfo;
 import io.slipway.mesosapi.FrameworkInfo.Capability;
 import io.slipway.mesosapi.Offer;
 import io.slipway.mesosapi.TaskInfo;
@@ -19,6 +21,7 @@ import io.slipway.resources.Value;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -136,7 +139,7 @@ final class LegacyState {
     ObjectNode roles(MasterView view) {
         ObjectNode answer = object();
         ArrayNode roles = answer.putArray("roles");
-        for (RoleSummary role : RoleSummary.all(view, endpoint.weights())) {
+        for (RoleSummary role : RoleSummary.all(view)) {
             ObjectNode entry = roles.addObject().put("name", role.name()).put("weight", role.weight());
             ObjectNode quota = entry.putObject("quota").put("role", role.name());
             put(quota.putObject("guarantee"), role.quota().guarantees());
@@ -160,7 +163,9 @@ final class LegacyState {
         ObjectNode object = object().put("id", task.id().value())
                 .put("name", info.name())
                 .put("framework_id", task.frameworkId().value())
-                .put("executor_id", "")
+                .put(
+                        "executor_id",
+                        info.executor() == null ? "" : info.executor().id().value())
                 .put("slave_id", task.agentId().value())
                 .put("state", task.state().name());
         object.set("resources", LegacyResources.of(info.resources()));
@@ -276,9 +281,19 @@ final class LegacyState {
         putTasks(object.putArray("completed_tasks"), framework.completed());
         ArrayNode offers = object.putArray("offers");
         framework.offers().forEach(open -> offers.add(offer(open.offer())));
-        object.putArray("executors");
+        object.set("executors", Json.array(framework.executors(), LegacyState::executor));
         object.set("labels", labels(framework.info().labels()));
         return object;
+    }
+
+    private static ObjectNode executor(Task task) {
+        ExecutorInfo executor = Objects.requireNonNull(task.info().executor());
+        return object().put("executor_id", executor.id().value())
+                .put("name", executor.name())
+                .put("framework_id", task.frameworkId().value())
+                .put("slave_id", task.agentId().value())
+                .put("role", task.info().role())
+                .set("resources", LegacyResources.of(executor.resources()));
     }
 
     private void putTasks(ArrayNode array, Collection<Task> tasks) {

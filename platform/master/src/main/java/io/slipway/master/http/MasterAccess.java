@@ -3,6 +3,8 @@ package io.slipway.master.http;
 import io.slipway.allocator.Quota;
 import io.slipway.allocator.Rejection;
 import io.slipway.master.journal.Deactivation;
+import io.slipway.master.journal.Maintenance;
+import io.slipway.master.view.Change;
 import io.slipway.master.view.MasterView;
 import io.slipway.master.view.Presence;
 import io.slipway.mesosapi.AgentId;
@@ -58,6 +60,18 @@ public interface MasterAccess {
      * @param force accept a limit below the current use, and guarantees above the cluster's resources
      */
     CompletableFuture<String> changeQuotas(Map<String, Quota> quotas, boolean force);
+
+    /** Changes the weights of some roles. Returns the problem; empty on success. */
+    CompletableFuture<String> changeWeights(Map<String, Double> weights);
+
+    /** Replaces the maintenance schedule. Returns the problem; empty on success. */
+    CompletableFuture<String> scheduleMaintenance(List<Maintenance.Window> windows);
+
+    /** Starts or ends the maintenance of machines. Returns the problem; empty on success. */
+    CompletableFuture<String> setMachinesDown(List<Maintenance.Machine> machines, boolean down);
+
+    /** Sends the state of the cluster to {@code listener}, and then its changes, while this master leads. */
+    void watch(Change.Listener listener);
 
     /** The addresses of agents. */
     AgentUrls agentUrls();

@@ -21,6 +21,12 @@ public final class MasterHttp {
             .serves("POST", "/mesos/master/teardown", Need.OPERATE, "ending a framework")
             .serves("POST DELETE", "/mesos/quota/**", Need.OPERATE, "quotas of roles")
             .serves("POST DELETE", "/mesos/master/quota/**", Need.OPERATE, "quotas of roles")
+            .serves("PUT", "/mesos/weights", Need.OPERATE, "weights of roles")
+            .serves("PUT", "/mesos/master/weights", Need.OPERATE, "weights of roles")
+            .serves("POST", "/mesos/maintenance/schedule", Need.OPERATE, "planning maintenance")
+            .serves("POST", "/mesos/master/maintenance/schedule", Need.OPERATE, "planning maintenance")
+            .serves("POST", "/mesos/machine/*", Need.OPERATE, "starting and ending maintenance")
+            .serves("POST", "/mesos/master/machine/*", Need.OPERATE, "starting and ending maintenance")
             .serves("GET", "/mesos/**", Need.VIEW, "the master's state")
             .followers("", "/mesos(/master)?/(health|version|flags)(\\.json)?", Follower.HERE)
             .followers("", "/mesos(/master)?/api/v1/(scheduler|agent)", Follower.REDIRECT)
@@ -45,7 +51,7 @@ public final class MasterHttp {
         Answers answers = new Answers();
         new ReadingApi(access, endpoint, answers).register(router);
         new OperatorApi(access, endpoint, answers).register(router);
-        new SchedulerApi(access, endpoint, ids, answers).register(router);
+        new SchedulerApi(access, endpoint, ids).register(router);
         return router;
     }
 }

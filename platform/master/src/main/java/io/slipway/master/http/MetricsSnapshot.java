@@ -52,7 +52,7 @@ final class MetricsSnapshot {
     }
 
     private static void quotas(MasterView view, Map<String, Double> numbers) {
-        List<RoleSummary> roles = view.quotas().isEmpty() ? List.of() : RoleSummary.all(view, Map.of());
+        List<RoleSummary> roles = view.quotas().isEmpty() ? List.of() : RoleSummary.all(view);
         view.quotas().forEach((role, quota) -> {
             String prefix = "allocator/mesos/quota/roles/" + role + "/resources/";
             quota.guarantees().forEach((name, amount) -> numbers.put(prefix + name + "/guarantee", amount.amount()));

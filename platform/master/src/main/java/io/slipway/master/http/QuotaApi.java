@@ -10,6 +10,8 @@ import io.slipway.http.Router;
 import io.slipway.master.frameworks.RoleName;
 import io.slipway.master.view.MasterView;
 import io.slipway.mesosapi.json.MesosJson;
+import io.slipway.mesoswire.Format;
+import io.slipway.mesoswire.Refusal;
 import io.slipway.resources.Resource;
 import io.slipway.resources.Resources;
 import io.slipway.resources.Value;
@@ -41,7 +43,7 @@ final class QuotaApi {
     void register(Router router) {
         for (String path : new String[] {"/quota", "/master/quota"}) {
             router.on("GET", path, (request, parameters) -> Answers.guarded(this::read));
-            router.on("POST", path, (request, parameters) -> Answers.guarded(() -> set(answers.object(request))));
+            router.on("POST", path, (request, parameters) -> Answers.guarded(() -> set(Format.object(request.body()))));
             router.on(
                     "DELETE",
                     path + "/{role}",
@@ -95,7 +97,7 @@ final class QuotaApi {
     private CompletionStage<HttpResponse> update(JsonNode call) {
         JsonNode configs = call.path("quota_configs");
         if (!configs.isArray() || configs.isEmpty()) {
-            throw new Answers.Refusal(400, "Expecting 'update_quota.quota_configs' to be a list of at least one role");
+            throw new Refusal(400, "Expecting 'update_quota.quota_configs' to be a list of at least one role");
         }
         Map<String, Quota> quotas = new TreeMap<>();
         for (JsonNode config : configs) {
@@ -172,19 +174,19 @@ final class QuotaApi {
     private static String role(JsonNode config) {
         String role = config.path("role").asText();
         if (role.equals(Resources.UNRESERVED)) {
-            throw new Answers.Refusal(400, "Role '*' cannot have a quota, because all frameworks share it");
+            throw new Refusal(400, "Role '*' cannot have a quota, because all frameworks share it");
         }
         if (role.contains("/")) {
-            throw new Answers.Refusal(
+            throw new Refusal(
                     400, "Role '" + role + "' cannot have its own quota; set that of '" + Quota.owner(role) + "'");
         }
         if (!RoleName.isValid(role)) {
-            throw new Answers.Refusal(400, "'" + role + "' is not a valid role name: " + RoleName.RULE);
+            throw new Refusal(400, "'" + role + "' is not a valid role name: " + RoleName.RULE);
         }
         return role;
     }
 
-    private static Answers.Refusal invalid(String role, RuntimeException problem) {
-        return new Answers.Refusal(400, "Quota of role '" + role + "': " + problem.getMessage());
+    private static Refusal invalid(String role, RuntimeException problem) {
+        return new Refusal(400, "Quota of role '" + role + "': " + problem.getMessage());
     }
 }

@@ -16,6 +16,7 @@ import io.slipway.master.view.FrameworkView;
 import io.slipway.master.view.MasterView;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.TaskStatus;
+import io.slipway.mesoswire.Refusal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -52,10 +53,9 @@ final class ReadingApi {
         view(
                 router,
                 "shares",
-                (view, query) -> SharesPage.of(
-                        view,
-                        endpoint.weights(),
-                        id -> access.schedulerGateway().waitReasons(id)));
+                (view, query) ->
+                        SharesPage.of(view, id -> access.schedulerGateway().waitReasons(id)));
+
         on(router, "allocation", request -> {
             CompletableFuture<JsonNode> page = access.view().thenCombine(access.rejections(), ReadingApi::allocation);
             return Answers.answer(page, answers::json);
@@ -103,10 +103,9 @@ final class ReadingApi {
     private CompletionStage<HttpResponse> teardown(HttpRequest request) {
         String id = Query.parse(request.text())
                 .first("frameworkId")
-                .orElseThrow(
-                        () -> new Answers.Refusal(400, "Missing 'frameworkId' query parameter in the request body"));
+                .orElseThrow(() -> new Refusal(400, "Missing 'frameworkId' query parameter in the request body"));
         if (id.isEmpty()) {
-            throw new Answers.Refusal(400, "'frameworkId' in the request body is empty");
+            throw new Refusal(400, "'frameworkId' in the request body is empty");
         }
         return Answers.answer(
                 access.teardown(new FrameworkId(id)),
@@ -169,7 +168,7 @@ final class ReadingApi {
     private static boolean descending(Query query) {
         String order = query.first("order").orElse("desc");
         if (!order.equals("asc") && !order.equals("desc")) {
-            throw new Answers.Refusal(400, "order '" + order + "': expected asc or desc");
+            throw new Refusal(400, "order '" + order + "': expected asc or desc");
         }
         return order.equals("desc");
     }
@@ -182,9 +181,9 @@ final class ReadingApi {
                 return number;
             }
         } catch (NumberFormatException e) {
-            throw new Answers.Refusal(400, name + " '" + text + "': expected a whole number, 0 or more");
+            throw new Refusal(400, name + " '" + text + "': expected a whole number, 0 or more");
         }
-        throw new Answers.Refusal(400, name + " '" + text + "': expected a whole number, 0 or more");
+        throw new Refusal(400, name + " '" + text + "': expected a whole number, 0 or more");
     }
 
     private static JsonNode metrics(MasterView view) {

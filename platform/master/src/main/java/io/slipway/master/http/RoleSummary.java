@@ -37,7 +37,7 @@ record RoleSummary(
         Resources consumed,
         Set<FrameworkId> frameworks) {
 
-    static List<RoleSummary> all(MasterView view, Map<String, Double> weights) {
+    static List<RoleSummary> all(MasterView view) {
         TreeMap<String, Set<FrameworkId>> members = new TreeMap<>();
         Map<String, ResourceSum> allocated = new HashMap<>();
         Map<String, ResourceSum> offered = new HashMap<>();
@@ -57,7 +57,7 @@ record RoleSummary(
             for (String role : framework.info().roles()) {
                 members.computeIfAbsent(role, unused -> new TreeSet<>()).add(framework.id());
             }
-            for (Task task : framework.tasks()) {
+            for (Task task : framework.charged()) {
                 consumed.addTask(task);
                 if (!task.state().terminal()) {
                     members.computeIfAbsent(task.info().role(), unused -> new TreeSet<>())
@@ -72,7 +72,7 @@ record RoleSummary(
         return members.entrySet().stream()
                 .map(role -> new RoleSummary(
                         role.getKey(),
-                        weights.getOrDefault(role.getKey(), 1.0),
+                        view.weights().getOrDefault(role.getKey(), 1.0),
                         total(allocated, role.getKey()),
                         total(offered, role.getKey()),
                         total(reserved, role.getKey()),

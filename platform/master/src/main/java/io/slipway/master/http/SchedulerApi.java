@@ -6,7 +6,6 @@ import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.Router;
-import io.slipway.json.Json;
 import io.slipway.json.JsonException;
 import io.slipway.master.view.Presence;
 import io.slipway.mesosapi.Call;
@@ -14,6 +13,9 @@ import io.slipway.mesosapi.Event;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.FrameworkInfo.Capability;
 import io.slipway.mesosapi.json.MesosJson;
+import io.slipway.mesoswire.Format;
+import io.slipway.mesoswire.MessageType;
+import io.slipway.mesoswire.Refusal;
 import io.slipway.runtime.id.Ids;
 import java.util.Map;
 import java.util.Set;
@@ -32,26 +34,20 @@ import java.util.concurrent.ConcurrentHashMap;
 final class SchedulerApi {
     static final String STREAM_ID = "Mesos-Stream-Id";
 
-    private static final Set<String> NOT_SERVED = Set.of(
-            "SHUTDOWN",
-            "MESSAGE",
-            "ACCEPT_INVERSE_OFFERS",
-            "DECLINE_INVERSE_OFFERS",
-            "ACKNOWLEDGE_OPERATION_STATUS",
-            "RECONCILE_OPERATIONS");
+    /** As in Mesos a request has no effect. Operations have no ids here, so there is nothing to acknowledge. */
+    private static final Set<String> WITHOUT_EFFECT =
+            Set.of("REQUEST", "ACKNOWLEDGE_OPERATION_STATUS", "RECONCILE_OPERATIONS");
 
     private final MasterAccess access;
     private final Endpoint endpoint;
     private final Ids ids;
-    private final Answers answers;
     private final OfferForm offers;
     private final Map<FrameworkId, EventStream> streams = new ConcurrentHashMap<>();
 
-    SchedulerApi(MasterAccess access, Endpoint endpoint, Ids ids, Answers answers) {
+    SchedulerApi(MasterAccess access, Endpoint endpoint, Ids ids) {
         this.access = access;
         this.endpoint = endpoint;
         this.ids = ids;
-        this.answers = answers;
         this.offers = new OfferForm(() -> access.agentUrls(), endpoint);
     }
 
@@ -62,7 +58,7 @@ final class SchedulerApi {
     }
 
     private CompletionStage<HttpResponse> handle(HttpRequest request) {
-        JsonNode body = answers.body(request);
+        JsonNode body = Format.body(request, MessageType.SCHEDULER_CALL);
         try {
             String type = MesosJson.type(body);
             if (type.equals("SUBSCRIBE")) {
@@ -72,10 +68,7 @@ final class SchedulerApi {
             if (caller == null) {
                 throw invalid("Expecting 'framework_id' to be present");
             }
-            if (NOT_SERVED.contains(type)) {
-                throw new Answers.Refusal(501, "The scheduler call '" + type + "' is not supported yet");
-            }
-            boolean ignored = type.equals("REQUEST");
+            boolean ignored = WITHOUT_EFFECT.contains(type);
             Call call = ignored ? new Call.Revive(Set.of()) : MesosJson.call(body);
             if (call instanceof Call.UpdateFramework update) {
                 return update(request, caller, update);
@@ -113,18 +106,18 @@ final class SchedulerApi {
 
     private EventStream check(HttpRequest request, FrameworkId caller, Presence presence) {
         if (presence == Presence.UNKNOWN) {
-            throw new Answers.Refusal(400, "Framework cannot be found");
+            throw new Refusal(400, "Framework cannot be found");
         }
         if (presence == Presence.AWAY) {
-            throw new Answers.Refusal(403, "Framework is not subscribed");
+            throw new Refusal(403, "Framework is not subscribed");
         }
         String streamId = request.headers()
                 .first(STREAM_ID)
-                .orElseThrow(() -> new Answers.Refusal(
-                        400, "All non-subscribe calls should include the '" + STREAM_ID + "' header"));
+                .orElseThrow(() ->
+                        new Refusal(400, "All non-subscribe calls should include the '" + STREAM_ID + "' header"));
         EventStream stream = streams.get(caller);
         if (stream == null || !stream.id().equals(streamId)) {
-            throw new Answers.Refusal(
+            throw new Refusal(
                     400,
                     "The stream ID '" + streamId + "' included in this request didn't match the stream ID"
                             + " currently associated with framework ID " + caller);
@@ -139,23 +132,29 @@ final class SchedulerApi {
         if (outer != null && !outer.equals(inner)) {
             throw invalid("'framework_id' differs from 'subscribe.framework_info.id'");
         }
-        Answers.requireJsonAccepted(request);
+        Format format = Format.accepted(request);
         if (request.headers().first(STREAM_ID).isPresent()) {
-            throw new Answers.Refusal(400, "Subscribe calls should not include the '" + STREAM_ID + "' header");
+            throw new Refusal(400, "Subscribe calls should not include the '" + STREAM_ID + "' header");
         }
         FrameworkId asked = inner == null ? new FrameworkId("none") : inner;
         return Answers.answer(access.presence(asked), anything -> {
             String streamId = ids.uuid().toString();
-            Headers headers = Headers.of("Content-Type", "application/json", STREAM_ID, streamId);
+            Headers headers = Headers.of("Content-Type", format.mediaType(), STREAM_ID, streamId);
             return new HttpResponse.Stream(
                     200,
                     headers,
-                    sink -> new EventStream(streamId, subscribe, sink, streams, this::encode)
+                    sink -> new EventStream(
+                                    streamId,
+                                    subscribe,
+                                    sink,
+                                    streams,
+                                    (event, capabilities) ->
+                                            format.write(MessageType.SCHEDULER_EVENT, json(event, capabilities)))
                             .open(access.schedulerGateway()));
         });
     }
 
-    private byte[] encode(Event event, Set<Capability> capabilities) {
+    private ObjectNode json(Event event, Set<Capability> capabilities) {
         ObjectNode json = MesosJson.event(event);
         if (event instanceof Event.Subscribed subscribed) {
             ((ObjectNode) json.path("subscribed"))
@@ -163,10 +162,10 @@ final class SchedulerApi {
         } else if (event instanceof Event.Offers) {
             json.path("offers").path("offers").forEach(offer -> offers.shape((ObjectNode) offer, capabilities));
         }
-        return Json.bytes(json);
+        return json;
     }
 
-    private static Answers.Refusal invalid(String problem) {
-        return new Answers.Refusal(400, "Failed to validate scheduler::Call: " + problem);
+    private static Refusal invalid(String problem) {
+        return new Refusal(400, "Failed to validate scheduler::Call: " + problem);
     }
 }

@@ -14,15 +14,15 @@ final class SharesPage {
     private SharesPage() {}
 
     /** @param waitReasons returns why a framework gets no offers, by role */
-    static ObjectNode of(
-            MasterView view, Map<String, Double> weights, Function<FrameworkId, Map<String, String>> waitReasons) {
+    static ObjectNode of(MasterView view, Function<FrameworkId, Map<String, String>> waitReasons) {
         Shares shares = Shares.of(view);
         ObjectNode page = JsonNodeFactory.instance.objectNode();
         page.set("total", LegacyResources.of(shares.total()));
         ArrayNode roles = page.putArray("roles");
         for (Shares.OfRole role : shares.roles()) {
-            ObjectNode entry =
-                    roles.addObject().put("name", role.role()).put("weight", weights.getOrDefault(role.role(), 1.0));
+            ObjectNode entry = roles.addObject()
+                    .put("name", role.role())
+                    .put("weight", view.weights().getOrDefault(role.role(), 1.0));
             put(entry, role.use());
         }
         ArrayNode frameworks = page.putArray("frameworks");

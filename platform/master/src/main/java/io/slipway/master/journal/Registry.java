@@ -31,6 +31,8 @@ public final class Registry implements Core<RegistryRecord> {
     private final TreeMap<FrameworkId, FrameworkInfo> frameworks = new TreeMap<>();
     private final LinkedHashSet<FrameworkId> ended = new LinkedHashSet<>();
     private final TreeMap<String, Quota> quotas = new TreeMap<>();
+    private final TreeMap<String, Double> weights = new TreeMap<>();
+    private Maintenance maintenance = Maintenance.NONE;
 
     /**
      * An unreachable agent.
@@ -75,6 +77,16 @@ public final class Registry implements Core<RegistryRecord> {
         return Collections.unmodifiableSortedMap(quotas);
     }
 
+    /** The weights that operators have set, by role. */
+    public SortedMap<String, Double> weights() {
+        return Collections.unmodifiableSortedMap(weights);
+    }
+
+    /** The maintenance that operators have planned. */
+    public Maintenance maintenance() {
+        return maintenance;
+    }
+
     @Override
     public void apply(RegistryRecord record) {
         if (record instanceof RegistryRecord.AgentAdmitted agent) {
@@ -105,6 +117,10 @@ public final class Registry implements Core<RegistryRecord> {
         } else if (record instanceof RegistryRecord.QuotasChanged changed) {
             quotas.putAll(changed.quotas());
             quotas.values().removeIf(Quota::isNone);
+        } else if (record instanceof RegistryRecord.WeightsChanged changed) {
+            weights.putAll(changed.weights());
+        } else if (record instanceof RegistryRecord.MaintenanceChanged changed) {
+            maintenance = changed.maintenance();
         } else {
             throw new IllegalStateException("unknown record " + record);
         }
@@ -134,7 +150,9 @@ public final class Registry implements Core<RegistryRecord> {
                 List.copyOf(gone),
                 List.copyOf(frameworks.values()),
                 List.copyOf(ended),
-                new TreeMap<>(quotas));
+                new TreeMap<>(quotas),
+                new TreeMap<>(weights),
+                maintenance);
         return () -> json.snapshot(contents);
     }
 
@@ -147,6 +165,8 @@ public final class Registry implements Core<RegistryRecord> {
         frameworks.clear();
         ended.clear();
         quotas.clear();
+        weights.clear();
+        maintenance = Maintenance.NONE;
         if (snapshot.length == 0) {
             return;
         }
@@ -158,6 +178,8 @@ public final class Registry implements Core<RegistryRecord> {
         contents.frameworks().forEach(info -> frameworks.put(id(info), info));
         ended.addAll(contents.ended());
         quotas.putAll(contents.quotas());
+        weights.putAll(contents.weights());
+        maintenance = contents.maintenance();
     }
 
     private static <T> void bar(Set<T> barred, T id, int most) {

@@ -33,7 +33,9 @@ final class RegistryJson {
             List<AgentId> gone,
             List<FrameworkInfo> frameworks,
             List<FrameworkId> ended,
-            Map<String, Quota> quotas) {}
+            Map<String, Quota> quotas,
+            Map<String, Double> weights,
+            Maintenance maintenance) {}
 
     byte[] encode(RegistryRecord record) {
         ObjectNode json;
@@ -60,6 +62,12 @@ final class RegistryJson {
         } else if (record instanceof RegistryRecord.QuotasChanged changed) {
             json = open("quotas-changed");
             json.set("quotas", quotas(changed.quotas()));
+        } else if (record instanceof RegistryRecord.WeightsChanged changed) {
+            json = open("weights-changed");
+            new TreeMap<>(changed.weights()).forEach(json.putObject("weights")::put);
+        } else if (record instanceof RegistryRecord.MaintenanceChanged changed) {
+            json = open("maintenance-changed");
+            json.set("maintenance", ScheduleJson.stored(changed.maintenance()));
         } else {
             throw new IllegalStateException("unknown record " + record);
         }
@@ -90,6 +98,10 @@ final class RegistryJson {
                         new FrameworkId(json.path("frameworkId").asText()));
             case "quotas-changed":
                 return new RegistryRecord.QuotasChanged(quotas(json.path("quotas")));
+            case "weights-changed":
+                return new RegistryRecord.WeightsChanged(weights(json.path("weights")));
+            case "maintenance-changed":
+                return new RegistryRecord.MaintenanceChanged(ScheduleJson.readStored(json.path("maintenance")));
             default:
                 throw new IllegalStateException("the log has a master record of the unknown type '" + type
                         + "'; start the version that wrote it");
@@ -116,6 +128,12 @@ final class RegistryJson {
         ArrayNode ids = json.putArray("ended");
         contents.ended().forEach(id -> ids.add(id.value()));
         json.set("quotas", quotas(contents.quotas()));
+        if (!contents.weights().isEmpty()) {
+            contents.weights().forEach(json.putObject("weights")::put);
+        }
+        if (!contents.maintenance().equals(Maintenance.NONE)) {
+            json.set("maintenance", ScheduleJson.stored(contents.maintenance()));
+        }
         return Json.bytes(json);
     }
 
@@ -136,7 +154,16 @@ final class RegistryJson {
                 list(json.path("gone"), id -> new AgentId(id.asText())),
                 list(json.path("frameworks"), MesosJson::framework),
                 list(json.path("ended"), id -> new FrameworkId(id.asText())),
-                quotas(json.path("quotas")));
+                quotas(json.path("quotas")),
+                weights(json.path("weights")),
+                ScheduleJson.readStored(json.path("maintenance")));
+    }
+
+    private static Map<String, Double> weights(JsonNode json) {
+        Map<String, Double> weights = new TreeMap<>();
+        json.properties()
+                .forEach(entry -> weights.put(entry.getKey(), entry.getValue().asDouble()));
+        return weights;
     }
 
     private ObjectNode deactivation(Deactivation deactivation) {

@@ -52,4 +52,15 @@ public sealed interface RegistryRecord {
             quotas = Map.copyOf(quotas);
         }
     }
+
+    /** An operator has set the weights of some roles. */
+    record WeightsChanged(Map<String, Double> weights) implements RegistryRecord {
+        /** Copies the map. */
+        public WeightsChanged {
+            weights = Map.copyOf(weights);
+        }
+    }
+
+    /** An operator has planned, started or ended maintenance. */
+    record MaintenanceChanged(Maintenance maintenance) implements RegistryRecord {}
 }

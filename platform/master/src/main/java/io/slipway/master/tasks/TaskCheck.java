@@ -2,6 +2,8 @@ package io.slipway.master.tasks;
 
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.CommandInfo;
+import io.slipway.mesosapi.ContainerInfo;
+import io.slipway.mesosapi.ExecutorInfo;
 import io.slipway.mesosapi.PersistentVolume;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.resources.Resources;
@@ -29,12 +31,8 @@ public final class TaskCheck {
     public static @Nullable String problem(
             TaskInfo task, AgentId agent, @Nullable Resources left, boolean idTaken, Supplier<List<Task>> present) {
         String id = task.taskId().value();
-        if (id.length() > ID_MAX
-                || id.equals(".")
-                || id.equals("..")
-                || id.chars().anyMatch(TaskCheck::isForbidden)) {
-            return "Task id '" + id + "' is invalid: at most " + ID_MAX
-                    + " characters, no slash, backslash or control character, and neither '.' nor '..'";
+        if (!isValid(id)) {
+            return invalid("Task", id);
         }
         if (idTaken) {
             return "Task has duplicate ID: " + id + " is in use by another task of this framework";
@@ -51,9 +49,47 @@ public final class TaskCheck {
         if (!left.contains(task.resources())) {
             return "Task uses more resources [" + task.resources() + "] than available [" + left + "]";
         }
-        boolean hasImage = task.container() != null && task.container().image() != null;
-        String command = hasImage ? null : commandProblem(task.command());
+        if (task.executor() != null) {
+            return executorProblem(task, task.executor());
+        }
+        String command = hasImage(task.container()) ? null : commandProblem(task.command());
         return command != null ? command : volumesProblem(task, present);
+    }
+
+    private static boolean isValid(String id) {
+        return id.length() <= ID_MAX
+                && !id.equals(".")
+                && !id.equals("..")
+                && id.chars().noneMatch(TaskCheck::isForbidden);
+    }
+
+    private static String invalid(String what, String id) {
+        return what + " id '" + id + "' is invalid: at most " + ID_MAX
+                + " characters, no slash, backslash or control character, and neither '.' nor '..'";
+    }
+
+    private static boolean hasImage(@Nullable ContainerInfo container) {
+        return container != null && container.image() != null;
+    }
+
+    private static @Nullable String executorProblem(TaskInfo task, ExecutorInfo executor) {
+        if (!isValid(executor.id().value())) {
+            return invalid("Executor", executor.id().value());
+        }
+        if (!task.command().equals(CommandInfo.NONE)) {
+            return "Task should have at least one (but not both) of CommandInfo or ExecutorInfo present";
+        }
+        if (!task.volumes().isEmpty() || task.group() != null) {
+            return "A task with an executor cannot have persistent volumes or be part of a group; give it a command";
+        }
+        ContainerInfo container = executor.container();
+        if (container != null
+                && container.network() != null
+                && container.network().mode() != ContainerInfo.Network.Mode.HOST) {
+            return "An executor reaches its agent on loopback, so its container needs the network HOST";
+        }
+        String command = hasImage(container) ? null : commandProblem(executor.command());
+        return command == null ? null : command.replace("Task's", "Executor's");
     }
 
     private static @Nullable String commandProblem(CommandInfo command) {

@@ -1,6 +1,7 @@
 package io.slipway.master.tasks;
 
 import io.slipway.mesosapi.AgentId;
+import io.slipway.mesosapi.ExecutorId;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskState;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +27,8 @@ public final class TaskTable {
     private final Map<AgentId, Set<Key>> byAgent = new HashMap<>();
     /** The number of current tasks in each state that is not terminal. */
     private final Map<TaskState, Long> counts = new EnumMap<>(TaskState.class);
+
+    private BiConsumer<@Nullable Task, Task> listener = (before, after) -> {};
 
     private record Key(FrameworkId framework, TaskId task) {}
 
@@ -44,8 +48,10 @@ public final class TaskTable {
     public void put(Task task) {
         Tasks tasks = of(task.frameworkId());
         tasks.unreachable.remove(task.id());
-        count(tasks.present.put(task.id(), task), -1);
+        Task before = tasks.present.put(task.id(), task);
+        count(before, -1);
         count(task, 1);
+        listener.accept(before, task);
         byAgent.computeIfAbsent(task.agentId(), unused -> new LinkedHashSet<>())
                 .add(new Key(task.frameworkId(), task.id()));
     }
@@ -54,7 +60,9 @@ public final class TaskTable {
     public void complete(Task task) {
         forget(task);
         Tasks tasks = of(task.frameworkId());
-        bounded(tasks.completed, task);
+        if (!task.info().runsExecutor()) {
+            bounded(tasks.completed, task);
+        }
     }
 
     /** Marks a task as unreachable. */
@@ -100,9 +108,31 @@ public final class TaskTable {
     }
 
     private void count(@Nullable Task task, long more) {
-        if (task != null && !task.state().terminal()) {
-            counts.merge(task.state(), more, Long::sum);
+        if (task == null || task.state().terminal()) {
+            return;
         }
+        if (!task.info().runsExecutor()) {
+            counts.merge(task.state(), more, Long::sum);
+            return;
+        }
+        Map<AgentId, Set<ExecutorId>> executors = of(task.frameworkId()).executors;
+        Set<ExecutorId> there = executors.computeIfAbsent(task.agentId(), unused -> new LinkedHashSet<>());
+        ExecutorId id = Objects.requireNonNull(task.info().executor()).id();
+        if (more > 0) {
+            there.add(id);
+        } else if (there.remove(id) && there.isEmpty()) {
+            executors.remove(task.agentId());
+        }
+    }
+
+    /** The executors of a framework that run on an agent. */
+    public List<ExecutorId> executors(FrameworkId framework, AgentId agent) {
+        return List.copyOf(of(framework).executors.getOrDefault(agent, Set.of()));
+    }
+
+    /** Calls {@code changed} for each task that is added or replaced, with the one before or null. */
+    public void onChange(BiConsumer<@Nullable Task, Task> changed) {
+        listener = changed;
     }
 
     /** The tasks of a framework on unreachable agents. */
@@ -147,5 +177,6 @@ public final class TaskTable {
         private final Map<TaskId, Task> present = new LinkedHashMap<>();
         private final Map<TaskId, Task> unreachable = new LinkedHashMap<>();
         private final Map<TaskId, Task> completed = new LinkedHashMap<>();
+        private final Map<AgentId, Set<ExecutorId>> executors = new HashMap<>();
     }
 }

@@ -8,6 +8,7 @@ import io.slipway.resources.Resources;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param unreachable the tasks on unreachable agents
  * @param completed the last tasks that ended, oldest first
  * @param offers the offers that it has not answered yet
+ * @param executors the tasks that run its executors; the other lists do not have them
  */
 public record FrameworkView(
         FrameworkId id,
@@ -36,7 +38,8 @@ public record FrameworkView(
         List<Task> tasks,
         List<Task> unreachable,
         List<Task> completed,
-        List<OpenOffer> offers) {
+        List<OpenOffer> offers,
+        List<Task> executors) {
     /** Copies the collections. */
     public FrameworkView {
         suppressed = Set.copyOf(suppressed);
@@ -44,12 +47,20 @@ public record FrameworkView(
         unreachable = List.copyOf(unreachable);
         completed = List.copyOf(completed);
         offers = List.copyOf(offers);
+        executors = List.copyOf(executors);
+    }
+
+    /** All that is charged resources: its tasks and executors. */
+    public List<Task> charged() {
+        return executors.isEmpty()
+                ? tasks
+                : Stream.concat(tasks.stream(), executors.stream()).toList();
     }
 
     /** The resources of its tasks that have not ended, on all agents. */
     public Resources used() {
         ResourceSum sum = new ResourceSum();
-        tasks.stream()
+        charged().stream()
                 .filter(task -> !task.state().terminal())
                 .forEach(task -> sum.add(task.info().resources()));
         return sum.total();

@@ -1,6 +1,7 @@
 package io.slipway.master.view;
 
 import io.slipway.allocator.Quota;
+import io.slipway.master.journal.Maintenance;
 import io.slipway.master.journal.Registry;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.TaskState;
@@ -22,6 +23,9 @@ import java.util.Map;
  * @param ended the last frameworks that ended, oldest first
  * @param tasksEnded the number of tasks that ended during this leadership, by final state
  * @param quotas the quotas by role
+ * @param weights the weights of roles; the default is 1
+ * @param maintenance what operators have planned
+ * @param inverseAnswers what frameworks have said about it
  */
 public record MasterView(
         String masterId,
@@ -33,7 +37,10 @@ public record MasterView(
         List<FrameworkView> frameworks,
         List<FrameworkView> ended,
         Map<TaskState, Long> tasksEnded,
-        Map<String, Quota> quotas) {
+        Map<String, Quota> quotas,
+        Map<String, Double> weights,
+        Maintenance maintenance,
+        List<InverseAnswer> inverseAnswers) {
     /** Copies the collections. */
     public MasterView {
         agents = List.copyOf(agents);
@@ -43,5 +50,7 @@ public record MasterView(
         ended = List.copyOf(ended);
         tasksEnded = Map.copyOf(tasksEnded);
         quotas = Map.copyOf(quotas);
+        weights = Map.copyOf(weights);
+        inverseAnswers = List.copyOf(inverseAnswers);
     }
 }

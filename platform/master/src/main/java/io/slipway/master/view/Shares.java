@@ -67,7 +67,7 @@ public record Shares(Resources total, List<OfRole> roles, List<OfFramework> fram
         for (FrameworkView framework : view.frameworks()) {
             Map<String, Sums> own = new TreeMap<>();
             framework.info().roles().forEach(role -> own.put(role, new Sums()));
-            framework.tasks().stream()
+            framework.charged().stream()
                     .filter(task -> !task.state().terminal())
                     .forEach(task -> own.computeIfAbsent(task.info().role(), unused -> new Sums())
                             .task(task.info().resources()));

@@ -15,8 +15,10 @@ import io.slipway.http.LoopbackTransport;
 import io.slipway.master.http.AgentUrls;
 import io.slipway.master.http.MasterAccess;
 import io.slipway.master.journal.Deactivation;
+import io.slipway.master.journal.Maintenance;
 import io.slipway.master.journal.Registry;
 import io.slipway.master.view.AgentView;
+import io.slipway.master.view.Change;
 import io.slipway.master.view.MasterView;
 import io.slipway.master.view.Presence;
 import io.slipway.mesosapi.AgentId;
@@ -233,7 +235,10 @@ class HealthApiTest {
                             List.of(),
                             List.of(),
                             Map.of(),
-                            Map.of()))
+                            Map.of(),
+                            Map.of(),
+                            Maintenance.NONE,
+                            List.of()))
                     : CompletableFuture.failedFuture(new NotLeadingException("this master does not lead"));
         }
 
@@ -259,6 +264,26 @@ class HealthApiTest {
 
         @Override
         public CompletableFuture<Boolean> reactivate(AgentId id) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public CompletableFuture<String> changeWeights(Map<String, Double> weights) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public CompletableFuture<String> scheduleMaintenance(List<Maintenance.Window> windows) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public CompletableFuture<String> setMachinesDown(List<Maintenance.Machine> machines, boolean down) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public void watch(Change.Listener listener) {
             throw new UnsupportedOperationException();
         }
 

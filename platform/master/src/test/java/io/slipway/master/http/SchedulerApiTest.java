@@ -249,7 +249,7 @@ class SchedulerApiTest {
                     400,
                     "Expecting 'Content-Type' to be present");
             assertThat(framework.call("REQUEST", "\"request\":{}").status()).isEqualTo(202);
-            assertThat(framework.call("MESSAGE", "\"message\":{}").status()).isEqualTo(501);
+            assertThat(framework.call("MESSAGE", "\"message\":{}").status()).isEqualTo(400);
         }
     }
 
@@ -257,8 +257,8 @@ class SchedulerApiTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "application/x-protobuf | x | 415 | Protobuf is not supported yet",
-                "text/plain | x | 415 | Expecting 'Content-Type' of application/json, got 'text/plain'",
+                "application/x-protobuf | x | 400 | Failed to parse body into mesos.v1.scheduler.Call protobuf",
+                "text/plain | x | 415 | Expecting 'Content-Type' of application/json or application/x-protobuf, got",
                 "application/json | x | 400 | Failed to parse body into JSON",
                 "application/json | {} | 400 | the field 'type' is missing",
                 "application/json | {\"type\":\"REVIVE\"} | 400 | Expecting 'framework_id' to be present",
@@ -286,7 +286,7 @@ class SchedulerApiTest {
                 400,
                 "should not include the 'Mesos-Stream-Id' header");
         assertAnswer(
-                loopback.send(HttpFramework.request(subscribe, JSON.with("Accept", "application/x-protobuf")))
+                loopback.send(HttpFramework.request(subscribe, JSON.with("Accept", "text/html")))
                         .join(),
                 406,
                 "Expecting 'Accept' to allow application/json");

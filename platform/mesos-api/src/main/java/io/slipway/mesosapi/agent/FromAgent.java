@@ -1,5 +1,7 @@
 package io.slipway.mesosapi.agent;
 
+import io.slipway.mesosapi.Bytes;
+import io.slipway.mesosapi.ExecutorId;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.FrameworkInfo;
 import io.slipway.mesosapi.TaskId;
@@ -74,4 +76,7 @@ public sealed interface FromAgent {
 
     /** A task on the agent. */
     record RunningTask(FrameworkId frameworkId, TaskInfo task, TaskStatus latest) {}
+
+    /** Data from an executor for its framework. */
+    record Message(FrameworkId frameworkId, ExecutorId executorId, Bytes data) implements FromAgent {}
 }

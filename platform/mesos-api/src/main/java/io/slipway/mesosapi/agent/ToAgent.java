@@ -1,6 +1,8 @@
 package io.slipway.mesosapi.agent;
 
 import io.slipway.mesosapi.AgentId;
+import io.slipway.mesosapi.Bytes;
+import io.slipway.mesosapi.ExecutorId;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.FrameworkInfo;
 import io.slipway.mesosapi.KillPolicy;
@@ -81,4 +83,7 @@ public sealed interface ToAgent {
 
     /** Checks whether the agent responds. */
     record Ping() implements ToAgent {}
+
+    /** Data from a framework for its executor. */
+    record Message(FrameworkId frameworkId, ExecutorId executorId, Bytes data) implements ToAgent {}
 }

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.json.Json;
 import io.slipway.json.JsonPart;
 import io.slipway.mesosapi.AgentId;
+import io.slipway.mesosapi.Bytes;
+import io.slipway.mesosapi.ExecutorId;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.KillPolicy;
 import io.slipway.mesosapi.TaskId;
@@ -71,6 +73,8 @@ final class AgentJson {
             ObjectNode body = CallJson.open(object, "ASK_SECRETS", "ask_secrets");
             body.set("framework_id", CommonJson.id(ask.frameworkId()));
             body.set("task_id", CommonJson.id(ask.taskId()));
+        } else if (message instanceof FromAgent.Message sent) {
+            writeMessage(object, sent.frameworkId(), sent.executorId(), sent.data());
         } else if (message instanceof FromAgent.Unregister) {
             object.put("type", "UNREGISTER");
         } else {
@@ -105,6 +109,9 @@ final class AgentJson {
                 JsonPart ask = part.get("ask_secrets");
                 return new FromAgent.AskSecrets(
                         frameworkId(ask), ask.get("task_id").as(CommonJson.id(TaskId::new)));
+            case "MESSAGE":
+                JsonPart sent = part.get("message");
+                return new FromAgent.Message(frameworkId(sent), ExecutorJson.id(sent), CommonJson.data(sent));
             case "UNREGISTER":
                 return new FromAgent.Unregister();
             default:
@@ -145,6 +152,8 @@ final class AgentJson {
             body.set("framework_id", CommonJson.id(secrets.frameworkId()));
             body.set("task_id", CommonJson.id(secrets.taskId()));
             body.set("values", CommonJson.labels(secrets.values()));
+        } else if (message instanceof ToAgent.Message sent) {
+            writeMessage(object, sent.frameworkId(), sent.executorId(), sent.data());
         } else if (message instanceof ToAgent.Ping) {
             object.put("type", "PING");
         } else {
@@ -191,6 +200,9 @@ final class AgentJson {
                         frameworkId(secrets),
                         secrets.get("task_id").as(CommonJson.id(TaskId::new)),
                         secrets.get("values").as(CommonJson::labels));
+            case "MESSAGE":
+                JsonPart sent = part.get("message");
+                return new ToAgent.Message(frameworkId(sent), ExecutorJson.id(sent), CommonJson.data(sent));
             case "PING":
                 return new ToAgent.Ping();
             default:
@@ -219,6 +231,12 @@ final class AgentJson {
                 .filter(known -> known.name().equals(kind))
                 .findFirst()
                 .map(known -> new FromAgent.Pressure(known, words));
+    }
+
+    private static void writeMessage(ObjectNode object, FrameworkId framework, ExecutorId executor, Bytes data) {
+        ObjectNode body = CallJson.open(object, "MESSAGE", "message").put("data", data.base64());
+        body.set("framework_id", CommonJson.id(framework));
+        body.set("executor_id", CommonJson.id(executor));
     }
 
     private static void writeKill(ObjectNode body, ToAgent.Kill kill) {

@@ -14,6 +14,7 @@ import io.slipway.mesosapi.TaskInfo;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 
 /**
@@ -52,6 +53,16 @@ final class CallJson {
             ObjectNode body = open(object, "DESTROY_VOLUMES", "destroy_volumes");
             body.set("agent_id", CommonJson.id(destroy.agentId()));
             body.set("volumes", Json.array(destroy.persistenceIds(), ResourceJson::writePersistenceId));
+        } else if (call instanceof Call.Shutdown shutdown) {
+            ExecutorJson.address(open(object, "SHUTDOWN", "shutdown"), shutdown.agentId(), shutdown.executorId());
+        } else if (call instanceof Call.Message sent) {
+            ExecutorJson.address(open(object, "MESSAGE", "message"), sent.agentId(), sent.executorId())
+                    .put("data", sent.data().base64());
+        } else if (call instanceof Call.AnswerInverseOffers answer) {
+            String type = (answer.accepted() ? "ACCEPT" : "DECLINE") + "_INVERSE_OFFERS";
+            ObjectNode body = open(object, type, type.toLowerCase(Locale.ROOT));
+            body.set("inverse_offer_ids", Json.array(answer.ids(), CommonJson::id));
+            body.set("filters", filters(answer.filters()));
         } else {
             throw new IllegalStateException("unknown call " + call);
         }
@@ -86,6 +97,18 @@ final class CallJson {
                 return new Call.DestroyVolumes(
                         destroy.get("agent_id").as(CommonJson.id(AgentId::new)),
                         ResourceJson.readPersistenceIds(destroy.get("volumes")));
+            case "SHUTDOWN":
+                return new Call.Shutdown(
+                        CommonJson.agentId(part.get("shutdown")), ExecutorJson.id(part.get("shutdown")));
+            case "MESSAGE":
+                JsonPart sent = part.get("message");
+                return new Call.Message(CommonJson.agentId(sent), ExecutorJson.id(sent), CommonJson.data(sent));
+            case "ACCEPT_INVERSE_OFFERS", "DECLINE_INVERSE_OFFERS":
+                JsonPart answer = part.get(type.toLowerCase(Locale.ROOT));
+                return new Call.AnswerInverseOffers(
+                        type.startsWith("ACCEPT"),
+                        answer.list("inverse_offer_ids", CommonJson.id(OfferId::new)),
+                        readFilters(answer));
             default:
                 throw part.get("type").wrong("'" + type + "' is not a supported call");
         }
@@ -158,6 +181,10 @@ final class CallJson {
         List<TaskInfo> tasks = new ArrayList<>(part.get("task_group").list("tasks", TaskJson::read));
         if (tasks.isEmpty()) {
             throw part.get("task_group").wrong("has no tasks");
+        }
+        if (tasks.stream().anyMatch(task -> task.executor() != null)) {
+            throw part.get("task_group")
+                    .wrong("has a task with its own 'executor'; only the DEFAULT executor can run a task group");
         }
         JsonPart resources = executor.find("resources");
         if (resources != null) {

@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.json.Json;
 import io.slipway.json.JsonPart;
+import io.slipway.mesosapi.AgentId;
+import io.slipway.mesosapi.Bytes;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
@@ -89,6 +91,22 @@ final class CommonJson {
 
     static JsonNode epochSeconds(Instant time) {
         return NODES.numberNode(time.toEpochMilli() / 1000.0);
+    }
+
+    /** The field {@code agent_id} of an object. */
+    static AgentId agentId(JsonPart holder) {
+        return holder.get("agent_id").as(id(AgentId::new));
+    }
+
+    /** The field {@code data} of an object. */
+    static Bytes data(JsonPart holder) {
+        return holder.get("data", data -> Bytes.of(data.base64()), Bytes.NONE);
+    }
+
+    static void putData(ObjectNode holder, Bytes data) {
+        if (!data.isEmpty()) {
+            holder.put("data", data.base64());
+        }
     }
 
     static String base64(byte[] bytes) {

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * the command here.
  */
 final class ContainerJson {
-    private static final Set<String> FIELDS = Set.of("type", "volumes", "hostname", "docker", "mesos", "network_infos");
+    private static final Set<String> FIELDS =
+            Set.of("type", "volumes", "hostname", "docker", "mesos", "network_infos", "tty_info", "linux_info");
 
     /** The name by which Marathon asks Mesos' own containerizer for a bridge. */
     private static final String BRIDGE = "mesos-bridge";

@@ -5,6 +5,7 @@ import io.slipway.json.Json;
 import io.slipway.json.JsonPart;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Event;
+import io.slipway.mesosapi.ExecutorId;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.Offer;
 import io.slipway.mesosapi.OfferId;
@@ -14,6 +15,9 @@ import java.time.Duration;
 
 /** The events of {@code scheduler.proto}, and offers. {@code message} in {@code failure} is an addition to Mesos. */
 final class EventJson {
+    /** The status of an executor is that of wait(2). */
+    private static final int EXIT_CODE_SHIFT = 8;
+
     private EventJson() {}
 
     static ObjectNode write(Event event) {
@@ -37,6 +41,22 @@ final class EventJson {
             body.put("message", failure.message());
         } else if (event instanceof Event.Refused refused) {
             CallJson.open(object, "ERROR", "error").put("message", refused.message());
+        } else if (event instanceof Event.Message sent) {
+            ExecutorJson.address(CallJson.open(object, "MESSAGE", "message"), sent.agentId(), sent.executorId())
+                    .put("data", sent.data().base64());
+        } else if (event instanceof Event.ExecutorEnded ended) {
+            ObjectNode body = ExecutorJson.address(
+                            CallJson.open(object, "FAILURE", "failure"), ended.agentId(), ended.executorId())
+                    .put("message", ended.message());
+            if (ended.exitCode() != null) {
+                body.put("status", ended.exitCode() << EXIT_CODE_SHIFT);
+            }
+        } else if (event instanceof Event.InverseOffers inverse) {
+            CallJson.open(object, "INVERSE_OFFERS", "inverse_offers")
+                    .set("inverse_offers", Json.array(inverse.offers(), MaintenanceJson::write));
+        } else if (event instanceof Event.RescindInverseOffer rescind) {
+            CallJson.open(object, "RESCIND_INVERSE_OFFER", "rescind_inverse_offer")
+                    .set("inverse_offer_id", CommonJson.id(rescind.id()));
         } else if (event instanceof Event.Heartbeat) {
             object.put("type", "HEARTBEAT");
         } else {
@@ -61,10 +81,17 @@ final class EventJson {
             case "UPDATE":
                 return new Event.Update(StatusJson.read(part.get("update").get("status")));
             case "FAILURE":
-                JsonPart failure = part.get("failure");
-                return new Event.Failure(
-                        failure.maybe("agent_id", CommonJson.id(AgentId::new)),
-                        failure.get("message", JsonPart::text, ""));
+                return readFailure(part.get("failure"));
+            case "MESSAGE":
+                JsonPart sent = part.get("message");
+                return new Event.Message(CommonJson.agentId(sent), ExecutorJson.id(sent), CommonJson.data(sent));
+            case "INVERSE_OFFERS":
+                return new Event.InverseOffers(
+                        part.get("inverse_offers").list("inverse_offers", MaintenanceJson::readInverseOffer));
+            case "RESCIND_INVERSE_OFFER":
+                return new Event.RescindInverseOffer(part.get("rescind_inverse_offer")
+                        .get("inverse_offer_id")
+                        .as(CommonJson.id(OfferId::new)));
             case "ERROR":
                 return new Event.Refused(part.get("error").get("message").text());
             case "HEARTBEAT":
@@ -72,6 +99,17 @@ final class EventJson {
             default:
                 throw part.get("type").wrong("'" + type + "' is not a supported event");
         }
+    }
+
+    private static Event readFailure(JsonPart failure) {
+        String message = failure.get("message", JsonPart::text, "");
+        return failure.find("executor_id") == null
+                ? new Event.Failure(failure.maybe("agent_id", CommonJson.id(AgentId::new)), message)
+                : new Event.ExecutorEnded(
+                        CommonJson.agentId(failure),
+                        ExecutorJson.id(failure),
+                        failure.maybe("status", status -> status.wholeInt() >> EXIT_CODE_SHIFT),
+                        message);
     }
 
     static ObjectNode write(Offer offer) {
@@ -82,7 +120,10 @@ final class EventJson {
         object.put("hostname", offer.hostname());
         object.set("resources", ResourceJson.write(offer.resources(), offer.role()));
         object.set("attributes", ResourceJson.write(offer.attributes()));
-        object.putArray("executor_ids");
+        object.set("executor_ids", Json.array(offer.executors(), CommonJson::id));
+        if (offer.unavailability() != null) {
+            object.set("unavailability", MaintenanceJson.write(offer.unavailability()));
+        }
         object.putObject("allocation_info").put("role", offer.role());
         return object;
     }
@@ -98,6 +139,8 @@ final class EventJson {
                         allocation -> allocation.get("role", JsonPart::text, Resources.UNRESERVED),
                         Resources.UNRESERVED),
                 part.get("resources", ResourceJson::read, Resources.EMPTY),
-                part.get("attributes", ResourceJson::readAttributes, Attributes.NONE));
+                part.get("attributes", ResourceJson::readAttributes, Attributes.NONE),
+                part.list("executor_ids", CommonJson.id(ExecutorId::new)),
+                part.maybe("unavailability", MaintenanceJson::read));
     }
 }

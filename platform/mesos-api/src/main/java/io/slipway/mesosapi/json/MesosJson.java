@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.json.JsonException;
 import io.slipway.json.JsonPart;
 import io.slipway.mesosapi.Call;
+import io.slipway.mesosapi.CheckResults;
 import io.slipway.mesosapi.Event;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.FrameworkInfo;
@@ -26,6 +27,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MesosJson {
     private MesosJson() {}
+
+    /** The fields of a {@code TaskStatus} with these results. */
+    public static ObjectNode checkResults(CheckResults results) {
+        ObjectNode object = CommonJson.object();
+        ChecksJson.write(results, object);
+        return object;
+    }
+
+    /** Reads the result of {@link #checkResults(CheckResults)}. */
+    public static CheckResults checkResults(JsonNode json) {
+        return ChecksJson.readResults(JsonPart.root(json));
+    }
 
     /** Mesos {@code TaskInfo}; volumes are disk resources with persistence. */
     public static ObjectNode task(TaskInfo task) {

@@ -5,13 +5,14 @@ import io.slipway.json.Json;
 import io.slipway.json.JsonPart;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.ContainerId;
+import io.slipway.mesosapi.ExecutorId;
 import io.slipway.mesosapi.HealthReport;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.TaskStatus;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -49,8 +50,14 @@ final class StatusJson {
         if (status.containerId() != null) {
             object.putObject("container_status").set("container_id", CommonJson.id(status.containerId()));
         }
-        if (!status.data().isEmpty()) {
-            object.put("data", CommonJson.base64(status.data().getBytes(StandardCharsets.UTF_8)));
+        ChecksJson.write(status.checks(), object);
+        TaskStatus.Attached attached = status.attached();
+        if (attached.executor() != null) {
+            object.set("executor_id", CommonJson.id(attached.executor()));
+        }
+        CommonJson.putData(object, attached.data());
+        if (!attached.labels().isEmpty()) {
+            object.set("labels", CommonJson.labels(attached.labels()));
         }
         return object;
     }
@@ -70,7 +77,11 @@ final class StatusJson {
                 part.maybe("health_report", StatusJson::readHealthReport),
                 part.maybe("exit_code", JsonPart::wholeInt),
                 container == null ? null : container.maybe("container_id", CommonJson.id(ContainerId::new)),
-                part.get("data", data -> new String(data.base64(), StandardCharsets.UTF_8), ""));
+                ChecksJson.readResults(part),
+                new TaskStatus.Attached(
+                        part.maybe("executor_id", CommonJson.id(ExecutorId::new)),
+                        CommonJson.data(part),
+                        part.get("labels", CommonJson::labels, Map.of())));
     }
 
     /** The 16 bytes of a UUID in Base64, as in Mesos. */

@@ -7,7 +7,9 @@ import io.slipway.json.JsonPart;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.CommandInfo;
 import io.slipway.mesosapi.CommandSecrets;
+import io.slipway.mesosapi.ContainerInfo;
 import io.slipway.mesosapi.DiscoveryInfo;
+import io.slipway.mesosapi.ExecutorInfo;
 import io.slipway.mesosapi.HealthCheck;
 import io.slipway.mesosapi.KillPolicy;
 import io.slipway.mesosapi.PersistentVolume;
@@ -32,8 +34,15 @@ final class TaskJson {
         object.set("task_id", CommonJson.id(task.taskId()));
         object.set("agent_id", CommonJson.id(task.agentId()));
         object.set("resources", ResourceJson.writeTask(task.resources(), task.volumes(), task.role()));
-        object.set("command", command(task.command()));
-        writeContainer(task, object);
+        if (!task.command().equals(CommandInfo.NONE) || task.executor() == null) {
+            object.set("command", command(task.command()));
+        }
+        if (task.executor() != null) {
+            object.set("executor", ExecutorJson.write(task.executor(), task.role()));
+        }
+        CommonJson.putData(object, task.data());
+        writeContainer(task.container(), task.command().secrets(), object);
+        OptionsJson.write(task.options(), object);
         if (task.healthCheck() != null) {
             object.set("health_check", healthCheck(task.healthCheck()));
         }
@@ -54,26 +63,22 @@ final class TaskJson {
         return object;
     }
 
-    private static void writeContainer(TaskInfo task, ObjectNode object) {
-        CommandSecrets secrets = task.command().secrets();
-        if (task.container() == null && secrets.files().isEmpty()) {
+    static void writeContainer(@Nullable ContainerInfo info, CommandSecrets secrets, ObjectNode object) {
+        if (info == null && secrets.files().isEmpty()) {
             return;
         }
         ObjectNode container = object.putObject("container");
-        if (task.container() == null) {
+        if (info == null) {
             container.put("type", "MESOS");
         } else {
-            ContainerJson.write(task.container(), container);
+            ContainerJson.write(info, container);
         }
         SecretJson.writeFiles(secrets, container);
     }
 
     /** {@code task_group} is an addition; in Mesos the executor identifies the group. */
     static TaskInfo read(JsonPart part) {
-        JsonPart executor = part.find("executor");
-        if (executor != null) {
-            throw executor.wrong("is not supported; give the task a 'command', which runs in its own sandbox");
-        }
+        ExecutorInfo executor = part.maybe("executor", ExecutorJson::read);
         JsonPart resources = part.find("resources");
         List<PersistentVolume> volumes = resources == null ? List.of() : ResourceJson.readVolumes(resources);
         String role = resources == null ? null : ResourceJson.readAllocationRole(resources);
@@ -82,7 +87,7 @@ final class TaskJson {
                 part.get("task_id").as(CommonJson.id(TaskId::new)),
                 part.get("agent_id").as(CommonJson.id(AgentId::new)),
                 resources == null ? Resources.EMPTY : ResourceJson.read(resources),
-                readCommand(part.get("command"), part.get("container", SecretJson::readFiles, Map.of())),
+                executor != null && part.find("command") == null ? CommandInfo.NONE : readCommand(part),
                 volumes,
                 part.maybe("health_check", TaskJson::readHealthCheck),
                 part.maybe("kill_policy", TaskJson::readKillPolicy),
@@ -90,7 +95,10 @@ final class TaskJson {
                 part.get("labels", CommonJson::labels, Map.of()),
                 role == null ? Resources.UNRESERVED : role,
                 part.maybe("container", ContainerJson::read),
-                part.maybe("task_group", TaskJson::readGroup));
+                part.maybe("task_group", TaskJson::readGroup),
+                OptionsJson.read(part),
+                executor,
+                CommonJson.data(part));
     }
 
     private static TaskGroup readGroup(JsonPart part) {
@@ -108,7 +116,7 @@ final class TaskJson {
     }
 
     /** {@code sha256} in a URI is an addition to Mesos. */
-    private static ObjectNode command(CommandInfo command) {
+    static ObjectNode command(CommandInfo command) {
         ObjectNode object = CommonJson.object();
         if (!command.uris().isEmpty()) {
             object.set("uris", Json.array(command.uris(), TaskJson::uri));
@@ -128,6 +136,11 @@ final class TaskJson {
         }
         putText(object, "user", command.user());
         return object;
+    }
+
+    /** The command of a task or an executor, with the secret files of its container. */
+    static CommandInfo readCommand(JsonPart holder) {
+        return readCommand(holder.get("command"), holder.get("container", SecretJson::readFiles, Map.of()));
     }
 
     private static CommandInfo readCommand(JsonPart part, Map<String, String> secretFiles) {

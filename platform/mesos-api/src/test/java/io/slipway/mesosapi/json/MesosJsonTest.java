@@ -165,9 +165,11 @@ class MesosJsonTest {
     }
 
     @Test
-    void refusesATaskWithAnExecutor() throws JsonProcessingException {
-        JsonNode task = json("{'name':'t','task_id':{'value':'t'},'agent_id':{'value':'a'},'executor':{}}");
-        assertThatThrownBy(() -> MesosJson.task(task)).hasMessageStartingWith("executor: is not supported");
+    void refusesTheDefaultExecutorForASingleTask() throws JsonProcessingException {
+        JsonNode task =
+                json("{'name':'t','task_id':{'value':'t'},'agent_id':{'value':'a'},'executor':{'type':'DEFAULT'}}");
+        assertThatThrownBy(() -> MesosJson.task(task))
+                .hasMessageStartingWith("executor: the DEFAULT executor only runs task groups");
     }
 
     @Test

@@ -1,25 +1,33 @@
 package io.slipway.mesosapi.json;
 
 import io.slipway.mesosapi.AgentId;
+import io.slipway.mesosapi.Bytes;
 import io.slipway.mesosapi.Call;
+import io.slipway.mesosapi.CheckInfo;
+import io.slipway.mesosapi.CheckResults;
 import io.slipway.mesosapi.CommandInfo;
 import io.slipway.mesosapi.CommandSecrets;
 import io.slipway.mesosapi.ContainerId;
 import io.slipway.mesosapi.ContainerInfo;
 import io.slipway.mesosapi.DiscoveryInfo;
 import io.slipway.mesosapi.Event;
+import io.slipway.mesosapi.ExecutorId;
+import io.slipway.mesosapi.ExecutorInfo;
 import io.slipway.mesosapi.Filters;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.FrameworkInfo;
 import io.slipway.mesosapi.HealthCheck;
 import io.slipway.mesosapi.HealthReport;
 import io.slipway.mesosapi.KillPolicy;
+import io.slipway.mesosapi.LinuxInfo;
 import io.slipway.mesosapi.Offer;
 import io.slipway.mesosapi.OfferId;
 import io.slipway.mesosapi.PersistentVolume;
+import io.slipway.mesosapi.ReadinessInfo;
 import io.slipway.mesosapi.TaskGroup;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskInfo;
+import io.slipway.mesosapi.TaskOptions;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.TaskStatus;
 import io.slipway.mesosapi.agent.AgentInfo;
@@ -111,7 +119,7 @@ final class RandomMessages {
 
     private Call.Operation operation() {
         List<TaskInfo> tasks = list(this::task);
-        if (tasks.isEmpty() || random.nextBoolean()) {
+        if (tasks.isEmpty() || tasks.stream().anyMatch(task -> task.executor() != null) || random.nextBoolean()) {
             return new Call.Operation.Launch(tasks);
         }
         TaskGroup group =
@@ -173,7 +181,10 @@ final class RandomMessages {
                 map(),
                 text(),
                 maybe(this::container),
-                null);
+                null,
+                options(),
+                maybe(this::executor),
+                bytes());
     }
 
     TaskStatus status() {
@@ -190,7 +201,61 @@ final class RandomMessages {
                 maybe(this::healthReport),
                 maybe(() -> random.nextInt(256)),
                 maybe(() -> new ContainerId(text())),
-                maybeEmpty());
+                new CheckResults(maybe(this::checkResult), maybe(this::readiness)),
+                new TaskStatus.Attached(maybe(() -> new ExecutorId(text())), bytes(), map()));
+    }
+
+    private Bytes bytes() {
+        byte[] bytes = new byte[random.nextInt(6)];
+        random.nextBytes(bytes);
+        return Bytes.of(bytes);
+    }
+
+    private CheckResults.Check checkResult() {
+        return new CheckResults.Check(choice(CheckResults.Kind.values()), maybe(() -> random.nextInt(2)));
+    }
+
+    private CheckResults.Readiness readiness() {
+        return new CheckResults.Readiness(
+                random.nextBoolean(), text(), maybe(() -> new CheckResults.Response(503, text(), text())));
+    }
+
+    private TaskOptions options() {
+        Duration time = Duration.ofSeconds(1 + random.nextInt(99));
+        HealthCheck.Probe probe = choice(new HealthCheck.Probe[] {
+            new HealthCheck.Tcp(1),
+            new HealthCheck.Command(text()),
+            new HealthCheck.Http("https", null, 2, text(), false, true)
+        });
+        return new TaskOptions(
+                maybe(() -> new CheckInfo(probe, time, time.plusSeconds(1), time.plusSeconds(2))),
+                maybe(() -> new ReadinessInfo(
+                        new HealthCheck.Http("http", null, 3, text(), false),
+                        Set.of(200, 204),
+                        time,
+                        time.plusSeconds(1),
+                        random.nextBoolean())),
+                maybe(() -> random.nextBoolean() ? 1.5 : Double.POSITIVE_INFINITY),
+                maybe(() -> 64.0 + random.nextInt(9)),
+                random.nextBoolean(),
+                linux(maybe(() -> linux(null))));
+    }
+
+    private LinuxInfo linux(LinuxInfo parent) {
+        return new LinuxInfo(
+                maybe(this::text), random.nextBoolean(), random.nextBoolean(), maybe(() -> random.nextInt(99)), parent);
+    }
+
+    private ExecutorInfo executor() {
+        return new ExecutorInfo(
+                new ExecutorId(text()),
+                maybeEmpty(),
+                command(),
+                resources(),
+                maybe(this::container),
+                bytes(),
+                map(),
+                Duration.ofSeconds(7));
     }
 
     FrameworkInfo framework() {

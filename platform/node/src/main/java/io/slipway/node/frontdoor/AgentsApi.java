@@ -15,6 +15,13 @@ public record AgentsApi(AgentRoutes agents) implements HttpHandler {
             .serves("GET", "/agent/*/files/browse", Need.FILES, "files of tasks")
             .serves("GET", "/agent/*/files/read", Need.FILES, "files of tasks")
             .serves("GET", "/agent/*/files/download", Need.FILES, "files of tasks")
+            .serves("POST", "/agent/*/api/v1", Need.CALL, "an agent's calls: GET_* read, the rest is for operators")
+            .serves(
+                    "POST",
+                    "/agent/*/slave(1)/api/v1",
+                    Need.CALL,
+                    "an agent's calls: GET_* read, the rest is for operators")
+            .serves("", "/agent/*/exec/**", Need.EXEC, "commands in tasks")
             .serves("GET", "/agent/*/**", Need.VIEW, "an agent's state");
 
     private static final String PREFIX = "/agent/";

@@ -104,7 +104,8 @@ public record AgentSettings(
                         usual.logFiles()),
                 values.get(AgentKeys.SANDBOX_MAX_AGE),
                 values.get(AgentKeys.SANDBOX_MAX_NUMBER),
-                docker());
+                docker(),
+                tls.isPresent());
     }
 
     private AgentConfig.Docker docker() {

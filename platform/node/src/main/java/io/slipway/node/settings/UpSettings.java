@@ -102,6 +102,7 @@ public record UpSettings(
                 AgentConfig.Containment.DEFAULT,
                 AgentConfig.DEFAULT_SANDBOX_MAX_AGE,
                 AgentConfig.DEFAULT_SANDBOX_MAX_NUMBER,
-                AgentConfig.Docker.DEFAULT);
+                AgentConfig.Docker.DEFAULT,
+                auth);
     }
 }

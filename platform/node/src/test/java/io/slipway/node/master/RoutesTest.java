@@ -2,6 +2,7 @@ package io.slipway.node.master;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.agent.exec.ExecSessions;
 import io.slipway.agent.http.AgentApi;
 import io.slipway.agent.http.FilesApi;
 import io.slipway.agent.sandbox.Sandboxes;
@@ -68,13 +69,20 @@ class RoutesTest {
     }
 
     private static HttpHandler master() {
-        Endpoint endpoint = new Endpoint("c", "h", 1, "0", Map.of(), Map.of());
+        Endpoint endpoint = new Endpoint("c", "h", 1, "0", Map.of());
         return MasterHttp.handler((MasterAccess) null, endpoint, Ids.secure());
     }
 
     private static Router agent() {
         FilesApi files = new FilesApi((Sandboxes) null, null, () -> null);
-        return (Router) new AgentApi(() -> null, files, Runnable::run, Clock.system(), new Metrics()).handler();
+        return (Router) new AgentApi(
+                        () -> null,
+                        files,
+                        new ExecSessions(null, Ids.secure()),
+                        Runnable::run,
+                        Clock.system(),
+                        new Metrics())
+                .handler();
     }
 
     private static CosmosHandler packages() {

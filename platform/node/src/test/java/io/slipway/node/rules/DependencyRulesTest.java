@@ -41,16 +41,17 @@ class DependencyRulesTest {
             may("endpoints", "marathonapi"),
             may("placement", "resources mesosapi marathonapi"),
             may("framework", "http json runtime mesosapi"),
+            may("mesoswire", "json http"),
             may("events", "json http runtime"),
             may("membership", "json http replication runtime"),
             may("admission", "json membership certificates http replication runtime"),
             may("jobs", "placement framework replication http runtime resources json mesosapi marathonapi"),
             may("allocator", "resources"),
-            may("master", "allocator replication http runtime resources " + API),
+            may("master", "mesoswire allocator replication http runtime resources " + API),
             may("scheduler", "endpoints placement framework replication http runtime resources " + API),
-            may("agent", "artifacts http runtime resources " + API),
+            may("agent", "mesoswire artifacts http runtime resources " + API),
             may("packages", "artifacts replication http runtime resources " + API),
-            may("access", "replication http runtime resources " + API),
+            may("access", "mesoswire replication http runtime resources " + API),
             may("routing", "endpoints http runtime " + API),
             may("services", "endpoints membership replication http runtime " + API),
             may("client", "http runtime resources " + API),
@@ -200,6 +201,8 @@ class DependencyRulesTest {
     @Test
     void everyLibraryLivesInItsRoom() {
         room("org.apache.ratis..", "io.slipway.replication.raft..");
+        room("org.apache.mesos..", "io.slipway.mesoswire..");
+        room("com.google.protobuf..", "io.slipway.mesoswire..");
         room("org.bouncycastle..", "io.slipway.certificates..");
         room("org.apache.sshd..", "io.slipway.installer.ssh..");
         room("org.eclipse.jetty..", "io.slipway.http.jetty..");

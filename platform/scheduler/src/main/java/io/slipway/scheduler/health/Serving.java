@@ -9,8 +9,13 @@ import io.slipway.scheduler.instance.Run;
 public final class Serving {
     private Serving() {}
 
-    /** Whether the instance runs its own task and, if the app has a health check, passes it. */
+    /** Whether the instance {@link #isHealthy is healthy} and, if it has a readiness check, has passed it. */
     public static boolean isServing(RunSpec app, Instance instance) {
+        return isHealthy(app, instance) && instance.placed().checks().isReady();
+    }
+
+    /** Whether the instance runs its own task and, if the app has a health check, passes it. */
+    public static boolean isHealthy(RunSpec app, Instance instance) {
         Run run = instance.run();
         return instance.condition() == Condition.RUNNING
                 && run != null

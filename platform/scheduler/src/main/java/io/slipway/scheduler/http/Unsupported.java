@@ -14,9 +14,6 @@ import java.util.List;
  * that would change what runs are rejected; fields that would only be ignored cause a warning.
  */
 final class Unsupported {
-    private static final List<String> WITHOUT_EFFECT =
-            List.of("check", "executorResources", "readinessChecks", "resourceLimits", "tty");
-
     private final List<Violation> violations = new ArrayList<>();
 
     private Unsupported() {}
@@ -147,13 +144,14 @@ final class Unsupported {
     static List<String> withoutEffect(List<AppUpdate> apps) {
         List<String> warnings = new ArrayList<>();
         for (AppUpdate app : apps) {
-            for (String field : WITHOUT_EFFECT) {
-                if (app.gives(field) && !isNothing(app.fields().get(field))) {
-                    warnings.add(withoutEffect("/" + field, app));
+            JsonNode fields = app.fields();
+            // A change of tty alone may be for an app that has an image.
+            boolean isProcess = !fields.path("container").hasNonNull("docker")
+                    && (fields.hasNonNull("container") || fields.hasNonNull("cmd") || fields.hasNonNull("args"));
+            for (String field : List.of("/tty", "/container/linuxInfo")) {
+                if (isProcess && !isNothing(fields.at(field))) {
+                    warnings.add(withoutEffect(field, app));
                 }
-            }
-            if (!isNothing(app.fields().path("container").path("linuxInfo"))) {
-                warnings.add(withoutEffect("/container/linuxInfo", app));
             }
         }
         return warnings;
@@ -172,7 +170,7 @@ final class Unsupported {
     }
 
     private static String withoutEffect(String path, AppUpdate app) {
-        return path + " of " + app.id() + " is stored, but has no effect in this cluster";
+        return path + " of " + app.id() + " is stored, but has no effect on a task without an image";
     }
 
     private static boolean isNothing(JsonNode value) {

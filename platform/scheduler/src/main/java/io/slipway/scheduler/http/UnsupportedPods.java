@@ -108,6 +108,11 @@ final class UnsupportedPods {
         if (hasImage && container.gpus() > 0) {
             add(path + "/resources/gpus", "GPUs are not passed into containers with an image; leave the image out");
         }
+        if (!hasImage
+                && (Boolean.TRUE.equals(container.options().tty())
+                        || container.options().linuxInfo() != null)) {
+            add(path, "tty and linuxInfo need a container image; give it one, or leave them out");
+        }
         for (int i = 0; i < container.mounts().size(); i++) {
             String given = container.mounts().get(i).path();
             if (!CommandSecrets.isFile(hasImage ? given.replaceAll("^/|/$", "") : given)) {

@@ -130,7 +130,8 @@ public record Instance(
     /** Returns a copy with a status change applied. Only valid if it has a task. */
     public Instance with(StatusChange change) {
         Run changed = placed().reported(
-                        change.startedAt(), change.healthy(), change.health(), change.message(), change.containerId());
+                        change.startedAt(), change.healthy(), change.health(), change.message(), change.containerId())
+                .with(change.checks());
         return new Instance(
                 id,
                 app,

@@ -121,11 +121,12 @@ public final class InstanceMachine {
         // A master that cannot reach an agent, or that answers task reconciliation, does not know the health.
         boolean keepsHealth = status.healthy() == null && (unreachable || condition == Condition.RUNNING);
         return run.reported(
-                started,
-                keepsHealth ? run.healthy() : status.healthy(),
-                status.check() == null ? run.health() : status.check(),
-                message(instance, status, condition),
-                status.containerId() == null ? run.containerId() : status.containerId());
+                        started,
+                        keepsHealth ? run.healthy() : status.healthy(),
+                        status.check() == null ? run.health() : status.check(),
+                        message(instance, status, condition),
+                        status.containerId() == null ? run.containerId() : status.containerId())
+                .with(status.checks().isEmpty() ? run.checks() : status.checks());
     }
 
     private static Outcome ended(Instance instance, Run run, TaskStatus status, Condition condition, Instant now) {

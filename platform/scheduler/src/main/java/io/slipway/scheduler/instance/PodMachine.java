@@ -119,8 +119,7 @@ final class PodMachine {
                 null,
                 null,
                 cause.exitCode(),
-                null,
-                "");
+                null);
         return new Failure(
                 instance.app(),
                 status.taskId(),

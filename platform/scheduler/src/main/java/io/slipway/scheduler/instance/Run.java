@@ -1,6 +1,7 @@
 package io.slipway.scheduler.instance;
 
 import io.slipway.mesosapi.AgentId;
+import io.slipway.mesosapi.CheckResults;
 import io.slipway.mesosapi.ContainerId;
 import io.slipway.mesosapi.HealthReport;
 import io.slipway.mesosapi.PersistentVolume;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param message the last reported message, such as the progress of a download
  * @param containerId its container, if known
  * @param tasks for a pod, one per container; empty for an app, which has a single task
+ * @param checks the results of the check and the readiness check of an app
  */
 public record Run(
         AgentId agentId,
@@ -43,7 +45,8 @@ public record Run(
         @Nullable HealthReport health,
         String message,
         @Nullable ContainerId containerId,
-        List<PodTask> tasks) {
+        List<PodTask> tasks,
+        CheckResults checks) {
 
     /** Copies the lists. */
     public Run {
@@ -81,7 +84,8 @@ public record Run(
                 health,
                 message,
                 containerId,
-                List.of());
+                List.of(),
+                CheckResults.NONE);
     }
 
     /** Returns a copy with these tasks. */
@@ -100,7 +104,30 @@ public record Run(
                 health,
                 message,
                 containerId,
-                others);
+                others,
+                checks);
+    }
+
+    /** Returns a copy with these results. */
+    public Run with(CheckResults results) {
+        return results.equals(checks)
+                ? this
+                : new Run(
+                        agentId,
+                        hostname,
+                        role,
+                        resources,
+                        ports,
+                        volumes,
+                        attributes,
+                        stagedAt,
+                        startedAt,
+                        healthy,
+                        health,
+                        message,
+                        containerId,
+                        tasks,
+                        results);
     }
 
     /** Whether the runs differ only in what was reported of their single task. */
@@ -137,6 +164,7 @@ public record Run(
                 report,
                 newMessage,
                 container,
-                tasks);
+                tasks,
+                checks);
     }
 }

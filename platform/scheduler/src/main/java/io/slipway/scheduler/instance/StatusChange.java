@@ -1,6 +1,7 @@
 package io.slipway.scheduler.instance;
 
 import io.slipway.marathonapi.PathId;
+import io.slipway.mesosapi.CheckResults;
 import io.slipway.mesosapi.ContainerId;
 import io.slipway.mesosapi.HealthReport;
 import java.time.Instant;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param health the details of its health check
  * @param message the last reported message
  * @param containerId its container, if known
+ * @param checks the results of its other checks
  */
 public record StatusChange(
         InstanceId id,
@@ -28,7 +30,8 @@ public record StatusChange(
         @Nullable Boolean healthy,
         @Nullable HealthReport health,
         String message,
-        @Nullable ContainerId containerId) {
+        @Nullable ContainerId containerId,
+        CheckResults checks) {
 
     /** Reads these fields from an instance that has a task. */
     public static StatusChange of(Instance instance) {
@@ -42,6 +45,7 @@ public record StatusChange(
                 run.healthy(),
                 run.health(),
                 run.message(),
-                run.containerId());
+                run.containerId(),
+                run.checks());
     }
 }

@@ -32,11 +32,12 @@ import java.util.List;
  *   <li>the app's position in {@code apps}; the id without the app's prefix, or the whole id in an array
  *   <li>index, goal, condition, version, configuration version, since, created at, incarnation, kill reason or null
  *   <li>if it has a task: the positions of its place and resources, staged at, started at or null, health or null,
- *       container or null, message, host ports, volumes, health report or null; for a pod also an array of its tasks
+ *       container or null, message, host ports, volumes, health report or null; the tasks of a pod; the results of
+ *       other checks. The last two are left out if they are empty
  * </ol>
  *
  * <p>Status changes have the same format, with rows of app, id, condition, since, started at, health, container,
- * message and health report.
+ * message, health report and, if there are any, the results of other checks.
  *
  * <p>Times are milliseconds from {@code base}. Columns added by later versions are ignored.
  */
@@ -130,13 +131,14 @@ final class InstanceRows {
         }
         out.writeEndArray();
         row.health(run.health());
-        if (!run.tasks().isEmpty()) {
+        if (!run.tasks().isEmpty() || !run.checks().isEmpty()) {
             out.writeStartArray();
             for (PodTask task : run.tasks()) {
                 out.writeTree(InstanceJson.podTask(task));
             }
             out.writeEndArray();
         }
+        row.checks(run.checks());
     }
 
     /** Writes the fields into an open object. */
@@ -158,6 +160,7 @@ final class InstanceRows {
             row.container(one.containerId());
             out.writeString(one.message());
             row.health(one.health());
+            row.checks(one.checks());
             out.writeEndArray();
         }
         out.writeEndArray();
@@ -187,7 +190,17 @@ final class InstanceRows {
             String message = row.text();
             HealthReport health = row.health();
             row.goesOn();
-            return new StatusChange(id, row.app(app), condition, since, startedAt, healthy, health, message, container);
+            return new StatusChange(
+                    id,
+                    row.app(app),
+                    condition,
+                    since,
+                    startedAt,
+                    healthy,
+                    health,
+                    message,
+                    container,
+                    row.presentChecks());
         });
     }
 
@@ -250,6 +263,9 @@ final class InstanceRows {
             HealthReport health = row.health();
             boolean more = row.goesOn();
             List<PodTask> tasks = more && pods ? row.presentTrees(InstanceJson::podTask) : List.of();
+            if (more && !pods) {
+                row.skipPresent();
+            }
             return new Run(
                     place.agentId(),
                     place.hostname(),
@@ -264,7 +280,8 @@ final class InstanceRows {
                     health,
                     message,
                     container,
-                    tasks);
+                    tasks,
+                    row.presentChecks());
         }
     }
 }

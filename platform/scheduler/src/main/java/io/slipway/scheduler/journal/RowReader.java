@@ -4,8 +4,10 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.marathonapi.PathId;
+import io.slipway.mesosapi.CheckResults;
 import io.slipway.mesosapi.ContainerId;
 import io.slipway.mesosapi.HealthReport;
+import io.slipway.mesosapi.json.MesosJson;
 import io.slipway.scheduler.instance.InstanceId;
 import java.io.IOException;
 import java.time.Instant;
@@ -171,6 +173,22 @@ final class RowReader {
             list.add(element.read());
         } while (in.nextToken() != JsonToken.END_ARRAY);
         return list;
+    }
+
+    /** Moves from the value that has already been read to the next one, if any. */
+    void skipPresent() throws IOException {
+        in.skipChildren();
+        in.nextToken();
+    }
+
+    /** The results of checks, if that is the value which has already been read. Then moves to the next one, if any. */
+    CheckResults presentChecks() throws IOException {
+        if (in.currentToken() != JsonToken.START_OBJECT) {
+            return CheckResults.NONE;
+        }
+        CheckResults results = MesosJson.checkResults(in.<JsonNode>readValueAsTree());
+        in.nextToken();
+        return results;
     }
 
     /** Builds a JSON tree only if there is a report. */

@@ -3,8 +3,10 @@ package io.slipway.scheduler.journal;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.marathonapi.PathId;
+import io.slipway.mesosapi.CheckResults;
 import io.slipway.mesosapi.ContainerId;
 import io.slipway.mesosapi.HealthReport;
+import io.slipway.mesosapi.json.MesosJson;
 import io.slipway.scheduler.instance.InstanceId;
 import java.io.IOException;
 import java.time.Instant;
@@ -85,6 +87,13 @@ final class RowWriter {
 
     void container(@Nullable ContainerId container) throws IOException {
         out.writeString(container == null ? null : container.value());
+    }
+
+    /** The last value of a row, which is left out if it is empty. */
+    void checks(CheckResults results) throws IOException {
+        if (!results.isEmpty()) {
+            out.writeTree(MesosJson.checkResults(results));
+        }
     }
 
     void health(@Nullable HealthReport health) throws IOException {

@@ -6,6 +6,7 @@ import io.slipway.marathonapi.PodContainer;
 import io.slipway.marathonapi.PodDefinition;
 import io.slipway.marathonapi.PodDefinition.PodVolume;
 import io.slipway.marathonapi.Timestamps;
+import io.slipway.mesosapi.Bytes;
 import io.slipway.mesosapi.CommandInfo;
 import io.slipway.mesosapi.CommandSecrets;
 import io.slipway.mesosapi.ContainerInfo;
@@ -28,6 +29,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -105,7 +107,20 @@ final class PodTaskFactory {
                 labels,
                 spec.role(),
                 containerInfo(container, spec.ports()),
-                null);
+                null,
+                Options.of(pod, container, reachable(container, ports)),
+                null,
+                Bytes.NONE);
+    }
+
+    /** For each endpoint the port of the host, which the agent translates, or without one that of the container. */
+    private static List<Integer> reachable(PodContainer container, List<Integer> ports) {
+        return IntStream.range(0, ports.size())
+                .mapToObj(i -> ports.get(i) > 0
+                        ? ports.get(i)
+                        : Objects.requireNonNullElse(
+                                container.endpoints().get(i).containerPort(), 0))
+                .toList();
     }
 
     private CommandInfo command(PodContainer container, TaskId id, Map<String, String> shared) {
@@ -283,10 +298,7 @@ final class PodTaskFactory {
         List<String> names =
                 container.endpoints().stream().map(PodContainer.Endpoint::name).toList();
         int index = names.indexOf(check.endpoint());
-        // The agent translates a host port to the container's.
-        int port = ports.get(index) > 0
-                ? ports.get(index)
-                : Objects.requireNonNullElse(container.endpoints().get(index).containerPort(), 0);
+        int port = reachable(container, ports).get(index);
         if (check.protocol() == PodContainer.HealthCheck.Protocol.TCP) {
             return new HealthCheck.Tcp(port);
         }

@@ -6,6 +6,7 @@ import io.slipway.marathonapi.EnvValue;
 import io.slipway.marathonapi.Fetch;
 import io.slipway.marathonapi.PortRequest;
 import io.slipway.marathonapi.Volume;
+import io.slipway.mesosapi.Bytes;
 import io.slipway.mesosapi.CommandInfo;
 import io.slipway.mesosapi.CommandSecrets;
 import io.slipway.mesosapi.ContainerInfo;
@@ -56,6 +57,7 @@ public final class TaskFactory {
 
     /** Creates the task for {@code spec}. */
     public TaskInfo task(TaskSpec spec) {
+        List<Integer> reachable = reachablePorts(spec);
         return new TaskInfo(
                 name,
                 spec.taskId(),
@@ -63,13 +65,16 @@ public final class TaskFactory {
                 spec.resources(),
                 command(spec),
                 volumes(spec),
-                HealthChecks.of(app, reachablePorts(spec)).orElse(null),
+                HealthChecks.of(app, reachable).orElse(null),
                 killPolicy,
                 portless == null ? discovery(spec) : portless,
                 app.labels(),
                 spec.role(),
                 AppContainer.of(app, spec.ports()),
-                null);
+                null,
+                Options.of(app, reachable),
+                null,
+                Bytes.NONE);
     }
 
     /** For each port that of the host, or without one that of the container. */

@@ -360,12 +360,14 @@ public final class DeploymentReconciler {
             surplus -= dismissIdle(app, fresh, returning, surplus);
         }
         Set<InstanceId> serving = serving(app, old);
+        // As in Marathon, only new instances must be ready: an old one may have a readiness check that is wrong.
+        int healthy = healthy(app, old);
         Set<InstanceId> freshServing = serving(app, fresh);
         ReplaceRules rules = ReplaceRules.of(
                 app,
                 new ReplaceRules.Count(
-                        serving.size(),
-                        old.size() - serving.size(),
+                        healthy,
+                        old.size() - healthy,
                         freshServing.size(),
                         fresh.size() - freshServing.size(),
                         leaving));
@@ -423,15 +425,24 @@ public final class DeploymentReconciler {
         return instance.configVersion().equals(app.versionInfo().lastConfigChangeAt());
     }
 
-    /** Checks the health with the version that the instance runs, which may have had other health checks or none. */
     private boolean isServing(RunSpec app, Instance instance) {
-        RunSpec own = isCurrent(app, instance)
+        return Serving.isServing(own(app, instance), instance);
+    }
+
+    /** The version that the instance runs, which may have had other health checks or none. */
+    private RunSpec own(RunSpec app, Instance instance) {
+        return isCurrent(app, instance)
                 ? app
                 : core.trees().versions(app.id()).stream()
                         .filter(version -> version.version().equals(instance.version()))
                         .findFirst()
                         .orElse(app);
-        return Serving.isServing(own, instance);
+    }
+
+    private int healthy(RunSpec app, List<Instance> instances) {
+        return (int) instances.stream()
+                .filter(instance -> Serving.isHealthy(own(app, instance), instance))
+                .count();
     }
 
     private Set<InstanceId> serving(RunSpec app, List<Instance> instances) {

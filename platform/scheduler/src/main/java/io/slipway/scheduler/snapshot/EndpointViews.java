@@ -61,7 +61,7 @@ public final class EndpointViews {
             return Endpoint.State.STOPPING;
         }
         if (app.healthChecks().isEmpty() || Boolean.TRUE.equals(run.healthy())) {
-            return Endpoint.State.READY;
+            return run.checks().isReady() ? Endpoint.State.READY : Endpoint.State.UNCHECKED;
         }
         return run.healthy() == null ? Endpoint.State.UNCHECKED : Endpoint.State.UNHEALTHY;
     }

@@ -122,7 +122,12 @@ public record SchedulerSnapshot(
 
     @Override
     public List<ReadinessResult> readiness(PathId app) {
-        return List.of();
+        boolean deploying =
+                active.stream().anyMatch(deployment -> deployment.affected().contains(app));
+        return root().app(app)
+                .filter(found -> deploying)
+                .map(found -> TaskViews.readiness(found, instances.getOrDefault(app, List.of())))
+                .orElse(List.of());
     }
 
     @Override
@@ -135,7 +140,10 @@ public record SchedulerSnapshot(
                         deployment.version(),
                         deployment.affected(),
                         deployment.describe(),
-                        deployment.describeCurrent(),
+                        deployment.describeCurrent().stream()
+                                .map(one -> new DeploymentInfo.Action(
+                                        one.action(), one.app(), one.pod(), readiness(one.app())))
+                                .toList(),
                         Math.min(
                                 deployment.currentStep() + 1, deployment.steps().size()),
                         WaitReasons.deployment(deployment, instances, waiting)))

@@ -2,9 +2,12 @@ package io.slipway.scheduler.snapshot;
 
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.AppHealthCheck;
+import io.slipway.marathonapi.CheckResult;
 import io.slipway.marathonapi.Health;
+import io.slipway.marathonapi.ReadinessResult;
 import io.slipway.marathonapi.Task;
 import io.slipway.marathonapi.TaskFailure;
+import io.slipway.mesosapi.CheckResults;
 import io.slipway.mesosapi.HealthReport;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.resources.Value;
@@ -15,7 +18,9 @@ import io.slipway.scheduler.instance.InstanceId;
 import io.slipway.scheduler.instance.Run;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -56,7 +61,35 @@ public final class TaskViews {
                         .map(TaskViews::failure)
                         .toList(),
                 instance.isPaused(),
-                instance.condition().isUnreachable() ? instance.since() : null);
+                instance.condition().isUnreachable() ? instance.since() : null,
+                checkResult(run));
+    }
+
+    private static @Nullable CheckResult checkResult(Run run) {
+        CheckResults.Check check = run.checks().check();
+        return check == null ? null : new CheckResult(check.kind().name().toLowerCase(Locale.ROOT), check.code());
+    }
+
+    /** The results of the instances that run the present definition. */
+    static List<ReadinessResult> readiness(AppDefinition app, List<Instance> instances) {
+        List<ReadinessResult> results = new ArrayList<>();
+        for (Instance instance : app.readinessChecks().isEmpty() ? List.<Instance>of() : instances) {
+            CheckResults.Readiness found = instance.condition() == Condition.RUNNING
+                    ? instance.placed().checks().readiness()
+                    : null;
+            if (found != null
+                    && instance.configVersion().equals(app.versionInfo().lastConfigChangeAt())) {
+                CheckResults.Response last = found.response();
+                results.add(new ReadinessResult(
+                        app.readinessChecks().get(0).name(),
+                        instance.taskId().value(),
+                        found.ready(),
+                        last == null
+                                ? null
+                                : new ReadinessResult.Response(last.status(), last.contentType(), last.body())));
+            }
+        }
+        return results;
     }
 
     /**

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -148,6 +149,7 @@ final class WaitReasons {
         int old = 0;
         int unhealthy = 0;
         int paused = 0;
+        List<String> unready = new ArrayList<>();
         Map<Condition, Integer> others = new TreeMap<>();
         for (Instance instance : present) {
             if (!instance.goal().stays() || instance.isToBeKilled()) {
@@ -158,6 +160,9 @@ final class WaitReasons {
                 old++;
             } else if (Serving.isServing(app, instance)) {
                 serving++;
+            } else if (Serving.isHealthy(app, instance)) {
+                unready.add(Objects.requireNonNull(instance.placed().checks().readiness())
+                        .words());
             } else if (instance.condition() == Condition.RUNNING) {
                 unhealthy++;
             } else {
@@ -167,6 +172,9 @@ final class WaitReasons {
         List<String> parts = new ArrayList<>();
         parts.add(serving + " of " + app.instances() + " instances serve");
         add(parts, unhealthy, "run but do not pass their health check yet");
+        if (!unready.isEmpty()) {
+            add(parts, unready.size(), "run but do not pass their readiness check yet (" + unready.get(0) + ")");
+        }
         others.forEach((condition, count) -> add(parts, count, phrase(condition)));
         boolean byPlan = ServiceLabels.isUpdatedByPlan(app);
         add(parts, old, "run an older version" + (byPlan ? " until the service's plan 'update' restarts them" : ""));

@@ -85,8 +85,7 @@ final class ScriptedMaster implements SchedulerGateway {
                         healthy,
                         report,
                         null,
-                        null,
-                        ""));
+                        null));
             }
         }
     }
@@ -112,8 +111,7 @@ final class ScriptedMaster implements SchedulerGateway {
                             null,
                             null,
                             exitCode,
-                            null,
-                            ""));
+                            null));
         }
     }
 

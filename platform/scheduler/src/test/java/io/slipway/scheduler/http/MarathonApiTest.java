@@ -231,8 +231,8 @@ class MarathonApiTest extends MarathonApiCalls {
         assertThat(all(response, "X-Slipway-Warning"))
                 .containsExactly(
                         "/tty is given twice in line 1; the last one counts",
-                        "/tty of /a is stored, but has no effect in this cluster",
-                        "/container/linuxInfo of /a is stored, but has no effect in this cluster");
+                        "/tty of /a is stored, but has no effect on a task without an image",
+                        "/container/linuxInfo of /a is stored, but has no effect on a task without an image");
     }
 
     @Test
@@ -371,6 +371,7 @@ class MarathonApiTest extends MarathonApiCalls {
                 "serving",
                 List.of(),
                 false,
+                null,
                 null);
     }
 

@@ -186,25 +186,12 @@ class InstanceMachineTest {
                 healthy,
                 report,
                 null,
-                null,
-                "");
+                null);
     }
 
     private static TaskStatus exited(TaskStatus status, int code) {
         return new TaskStatus(
-                status.taskId(),
-                status.state(),
-                status.source(),
-                null,
-                "",
-                null,
-                NOW,
-                null,
-                null,
-                null,
-                code,
-                null,
-                "");
+                status.taskId(), status.state(), status.source(), null, "", null, NOW, null, null, null, code, null);
     }
 
     private static Instance changed(Instance instance, TaskStatus status) {

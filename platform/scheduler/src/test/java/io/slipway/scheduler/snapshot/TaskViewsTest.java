@@ -9,6 +9,7 @@ import io.slipway.marathonapi.Health;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.VersionInfo;
 import io.slipway.mesosapi.AgentId;
+import io.slipway.mesosapi.CheckResults;
 import io.slipway.mesosapi.HealthReport;
 import io.slipway.resources.Attributes;
 import io.slipway.resources.Resources;
@@ -67,8 +68,8 @@ class TaskViewsTest {
                 "",
                 null);
         Instance launched = InstanceMachine.launched(Instance.scheduled(id, WEB, NOW, NOW, 0, NOW), run, NOW, NOW, NOW);
-        Instance instance =
-                launched.with(new StatusChange(id, WEB, condition, NOW, NOW, report.alive(), report, "", null));
+        Instance instance = launched.with(
+                new StatusChange(id, WEB, condition, NOW, NOW, report.alive(), report, "", null, CheckResults.NONE));
         return TaskViews.task(instance, APP, List.of(), NOW.plusSeconds(seconds))
                 .healthCheckResults();
     }

@@ -3,17 +3,21 @@ package io.slipway.agent.container.docker;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.agent.container.CommandOutcome;
+import io.slipway.agent.container.Exec;
 import io.slipway.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Runs commands inside a container. Blocks. */
 record ContainerExec(Engine engine, Started container) {
     private static final int REPORTED_CHARACTERS = 500;
+    private static final int EXIT_POLL_MS = 50;
 
     /** @throws EngineException if the engine does not answer, which says nothing about the task */
     CommandOutcome run(String command, Duration timeout) throws EngineException {
@@ -50,6 +54,78 @@ record ContainerExec(Engine engine, Started container) {
             kill(engine.get(exec + "/json"));
             return new CommandOutcome(null, "did not end within " + timeout.toMillis() + " ms");
         }
+    }
+
+    /** Runs somebody's command, and returns its exit code. */
+    int run(Exec exec) throws IOException, InterruptedException {
+        Exec.Terminal size = exec.terminal();
+        ObjectNode request = Json.object()
+                .put("AttachStdin", true)
+                .put("AttachStdout", true)
+                .put("AttachStderr", true)
+                .put("Tty", size != null);
+        request.set("Cmd", Json.texts(exec.command()));
+        String path = "/exec/"
+                + engine.send(Engine.Call.post("/containers/" + container.id() + "/exec", request))
+                        .path("Id")
+                        .asText();
+        try (EngineStream stream = engine.takeOver(
+                path + "/start", Json.object().put("Detach", false).put("Tty", size != null))) {
+            Thread feeding = Exec.copying(() -> feed(exec, path, stream));
+            try {
+                copy(stream, exec);
+            } finally {
+                feeding.interrupt();
+            }
+            return exitCode(path);
+        } catch (IOException | InterruptedException e) {
+            boolean interrupted = Thread.interrupted();
+            kill(engine.get(path + "/json"));
+            if (interrupted) {
+                throw new InterruptedException("the command was cancelled");
+            }
+            throw e;
+        }
+    }
+
+    private void feed(Exec exec, String path, EngineStream stream) throws IOException, InterruptedException {
+        Exec.Terminal size = exec.terminal();
+        if (size != null) {
+            JsonNode unused =
+                    engine.send(Engine.Call.of("POST", path + "/resize?h=" + size.rows() + "&w=" + size.columns()));
+        }
+        for (byte[] piece = exec.input().next();
+                piece.length > 0;
+                piece = exec.input().next()) {
+            stream.write(piece);
+        }
+        if (size == null) { // with a terminal, the engine would end the output too
+            stream.endInput();
+        }
+    }
+
+    private static void copy(InputStream stream, Exec exec) throws IOException, InterruptedException {
+        if (exec.terminal() != null) {
+            byte[] buffer = new byte[1 << 16];
+            for (int got = stream.read(buffer); got >= 0; got = stream.read(buffer)) {
+                exec.output().write(false, Arrays.copyOf(buffer, got));
+            }
+            return;
+        }
+        Frames frames = new Frames(stream, false);
+        for (Frames.Frame frame = frames.next(); frame != null; frame = frames.next()) {
+            exec.output().write(frame.error(), frame.bytes());
+        }
+    }
+
+    /** The streams can end before the command. */
+    private int exitCode(String path) throws EngineException, InterruptedException {
+        JsonNode state = engine.get(path + "/json");
+        while (state.path("Running").asBoolean()) {
+            TimeUnit.MILLISECONDS.sleep(EXIT_POLL_MS);
+            state = engine.get(path + "/json");
+        }
+        return state.path("ExitCode").asInt();
     }
 
     /** Engines have no request for it. */

@@ -15,11 +15,12 @@ import io.slipway.mesosapi.ContainerInfo.Source;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Function;
 
 /**
  * The request that creates a task's container, with the defaults of Mesos: the network of the host, and the sandbox at
- * {@link ImageSpec#SANDBOX}. Pure.
+ * {@link ImageSpec#SANDBOX}.
  *
  * @param inSandbox the path on the host for one that is relative to the sandbox
  */
@@ -31,7 +32,6 @@ record ContainerRequest(
     /** The label with the container's own id. */
     static final String CONTAINER_LABEL = "slipway.container";
 
-    private static final long CPU_PERIOD_US = 100_000;
     private static final String NOBODY = "65534";
 
     /** The name of a container in the engine. */
@@ -68,6 +68,10 @@ record ContainerRequest(
         ObjectNode host = request.putObject("HostConfig").put("Privileged", container.privileged());
         // A shell that is the first process of a container ignores SIGTERM.
         host.put("Init", image.entrypoint() != null);
+        if (image.options().terminal()) {
+            request.put("Tty", true).put("OpenStdin", true);
+        }
+        KernelSettings.add(image, settings.profiles(), host);
         addLimits(host);
         addNetwork(request);
         addMounts(host);
@@ -85,16 +89,21 @@ record ContainerRequest(
             request.put("Hostname", image.container().hostname());
         }
         addNetwork(request);
+        KernelSettings.addToHolder(image, request.withObject("/HostConfig"));
         request.withObject("/Labels").put(AGENT_LABEL, settings.agent()).put(CONTAINER_LABEL, id.value());
         return request;
     }
 
-    /** Changes a request to use the network of another container. Engines refuse ports and a host name then. */
-    static void join(ObjectNode request, String holder) {
-        request.remove(List.of("Hostname", "ExposedPorts"));
-        request.withObject("/HostConfig")
-                .put("NetworkMode", "container:" + holder)
-                .remove("PortBindings");
+    /** Changes a request to use the namespaces of its holder. Engines refuse ports and a host name with its network. */
+    void join(ObjectNode request, String holder) {
+        ObjectNode host = request.withObject("/HostConfig");
+        if (GroupNetworks.hasOwnNetwork(image)) {
+            request.remove(List.of("Hostname", "ExposedPorts"));
+            host.put("NetworkMode", "container:" + holder).remove("PortBindings");
+        }
+        if (KernelSettings.sharesHolder(image)) {
+            host.put("IpcMode", "container:" + holder);
+        }
     }
 
     private void addLimits(ObjectNode host) {
@@ -105,13 +114,35 @@ record ContainerRequest(
         host.put("CpuShares", Math.max(2, limits.cpuMilli() * 1024 / 1000));
         host.put("Memory", limits.memoryBytes());
         host.put("PidsLimit", settings.limits().maxProcesses());
-        if (settings.limits().capCpu()) {
-            capCpu(host, limits.cpuMilli());
-        }
+        limits.cpuQuotaUs(settings.limits().capCpu()).ifPresent(quota -> putQuota(host, quota));
+    }
+
+    /** The request that raises those limits of a container which are set and lower. */
+    static ObjectNode raised(JsonNode host, ContainerLimits limits) {
+        ObjectNode update = Json.object();
+        Map.of(
+                        "Memory",
+                        limits.memoryBytes(),
+                        "MemorySwap",
+                        limits.memoryBytes(),
+                        "CpuShares",
+                        limits.cpuMilli() * 1024 / 1000,
+                        "CpuQuota",
+                        limits.cpuQuotaUs(true).orElse(0))
+                .forEach((name, wanted) -> {
+                    if (host.path(name).asLong() > 0 && host.path(name).asLong() < wanted) {
+                        update.put(name, wanted);
+                    }
+                });
+        return update;
     }
 
     static void capCpu(ObjectNode host, long cpuMilli) {
-        host.put("CpuPeriod", CPU_PERIOD_US).put("CpuQuota", Math.max(1000, cpuMilli * CPU_PERIOD_US / 1000));
+        putQuota(host, new ContainerLimits(cpuMilli, 0).cpuQuotaUs(true).orElseThrow());
+    }
+
+    private static void putQuota(ObjectNode host, long quotaUs) {
+        host.put("CpuPeriod", ContainerLimits.CPU_PERIOD_US).put("CpuQuota", quotaUs);
     }
 
     private void addNetwork(ObjectNode request) {

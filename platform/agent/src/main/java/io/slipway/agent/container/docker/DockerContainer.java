@@ -5,8 +5,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.agent.container.CommandOutcome;
 import io.slipway.agent.container.Container;
 import io.slipway.agent.container.ContainerExit;
+import io.slipway.agent.container.ContainerLimits;
 import io.slipway.agent.container.ContainerSpec;
 import io.slipway.agent.container.ContainerUsage;
+import io.slipway.agent.container.Exec;
 import io.slipway.json.Json;
 import io.slipway.mesosapi.ContainerId;
 import io.slipway.mesosapi.ContainerInfo.PortMapping;
@@ -291,6 +293,27 @@ final class DockerContainer implements Container {
             }
         });
         return outcome;
+    }
+
+    @Override
+    public int exec(Exec exec) throws IOException, InterruptedException {
+        return new ContainerExec(engine, started).run(exec);
+    }
+
+    @Override
+    public CompletableFuture<Void> raise(ContainerLimits limits) {
+        CompletableFuture<Void> raised = new CompletableFuture<>();
+        engine.run(() -> {
+            try {
+                ObjectNode update =
+                        ContainerRequest.raised(engine.get(path + "/json").path("HostConfig"), limits);
+                JsonNode unused = update.isEmpty() ? update : engine.send(Engine.Call.post(path + "/update", update));
+                raised.complete(null);
+            } catch (EngineException e) {
+                raised.completeExceptionally(e);
+            }
+        });
+        return raised;
     }
 
     @Override

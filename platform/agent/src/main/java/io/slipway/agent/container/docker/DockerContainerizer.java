@@ -120,7 +120,7 @@ public final class DockerContainerizer implements Containerizer {
         if (holder.isPresent()) {
             networks.use(spec.id(), holder.get());
             JsonNode running = networks.provide(holder.get(), requests.holder(holder.get()));
-            ContainerRequest.join(request, running.path("Id").asText());
+            requests.join(request, running.path("Id").asText());
         }
         ContainerRecords records = new ContainerRecords(spec.records());
         ContainerOutput output = new ContainerOutput(spec.sandbox(), settings.limits(), records);

@@ -23,6 +23,11 @@ public record DockerSettings(
         @Nullable Path logins,
         Duration pullStall,
         Limits limits) {
+    /** The folder with the seccomp profiles that tasks can name. */
+    Path profiles() {
+        return state.resolveSibling("seccomp");
+    }
+
     /**
      * The limits that are the same for all containers.
      *

@@ -177,6 +177,11 @@ final class Engine implements AutoCloseable {
         }
     }
 
+    /** Sends a request whose connection then carries the streams of a command. */
+    EngineStream takeOver(String path, JsonNode json) throws IOException {
+        return EngineStream.open(socket, version() + path, json);
+    }
+
     private String version() throws IOException {
         String known = version;
         if (known.isEmpty()) {

@@ -30,11 +30,16 @@ final class GroupNetworks {
         this.engine = engine;
     }
 
-    /** Empty for a task on the network of the host, or on one of its own. */
-    static Optional<ContainerId> holderOf(ImageSpec image) {
+    /** Whether it is not on the network of the host. */
+    static boolean hasOwnNetwork(ImageSpec image) {
         Network network = image.container().network();
+        return network != null && network.mode() != Network.Mode.HOST;
+    }
+
+    /** Empty for a task that shares neither a network nor an IPC namespace with its group. */
+    static Optional<ContainerId> holderOf(ImageSpec image) {
         String group = image.group();
-        return group == null || network == null || network.mode() == Network.Mode.HOST
+        return group == null || !(hasOwnNetwork(image) || KernelSettings.sharesHolder(image))
                 ? Optional.empty()
                 : Optional.of(
                         new ContainerId("group-" + UUID.nameUUIDFromBytes(group.getBytes(StandardCharsets.UTF_8))));

@@ -1,6 +1,7 @@
 package io.slipway.agent.container.process;
 
 import io.slipway.agent.container.ContainerExit.OutOfMemory;
+import io.slipway.agent.container.ContainerLimits;
 import io.slipway.agent.container.ContainerUsage;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,6 +26,9 @@ interface Cgroup {
     /** Its resource usage; null when the machine does not count it. */
     @Nullable
     ContainerUsage usage();
+
+    /** Raises the limits that it has. */
+    void raise(ContainerLimits limits) throws IOException;
 
     /** Removes it. Fails while a process is in it. */
     void remove() throws IOException;

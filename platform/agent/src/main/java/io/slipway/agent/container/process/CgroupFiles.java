@@ -90,4 +90,12 @@ final class CgroupFiles {
             return; // EBUSY means the same
         }
     }
+
+    /** Writes a number if the file has a smaller one. A file that is missing or has no limit stays as it is. */
+    static void raise(Path folder, String name, long value) throws IOException {
+        long present = number(folder.resolve(name));
+        if (present > 0 && present < value) {
+            write(folder, name, Long.toString(value));
+        }
+    }
 }

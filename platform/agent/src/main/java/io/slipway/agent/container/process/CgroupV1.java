@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -20,9 +21,7 @@ import org.jspecify.annotations.Nullable;
  * limit, swap included.
  */
 final class CgroupV1 implements Cgroup {
-    private static final long CFS_PERIOD_US = 100_000;
     private static final long MIN_SHARES = 2;
-    private static final long MIN_QUOTA_US = 1000;
     private static final int FREEZE_POLLS = 200;
     private static final double TICKS_PER_SECOND = 100;
 
@@ -46,10 +45,10 @@ final class CgroupV1 implements Cgroup {
         @Nullable Path cpu = folders.get("cpu");
         if (cpu != null) {
             CgroupFiles.write(cpu, "cpu.shares", Long.toString(Math.max(MIN_SHARES, limits.cpuMilli() * 1024 / 1000)));
-            if (capCpu) {
-                CgroupFiles.writeIfThere(cpu, "cpu.cfs_period_us", Long.toString(CFS_PERIOD_US));
-                long quota = Math.max(MIN_QUOTA_US, limits.cpuMilli() * CFS_PERIOD_US / 1000);
-                CgroupFiles.writeIfThere(cpu, "cpu.cfs_quota_us", Long.toString(quota));
+            OptionalLong quota = limits.cpuQuotaUs(capCpu);
+            if (quota.isPresent()) {
+                CgroupFiles.writeIfThere(cpu, "cpu.cfs_period_us", Long.toString(ContainerLimits.CPU_PERIOD_US));
+                CgroupFiles.writeIfThere(cpu, "cpu.cfs_quota_us", Long.toString(quota.getAsLong()));
             }
         }
         @Nullable Path pids = folders.get("pids");
@@ -154,6 +153,20 @@ final class CgroupV1 implements Cgroup {
         }
         if (!failures.isEmpty()) {
             throw failures.get(0);
+        }
+    }
+
+    @Override
+    public void raise(ContainerLimits limits) throws IOException {
+        @Nullable Path memory = folders.get("memory");
+        if (memory != null) { // the limit with swap must never be the smaller one
+            CgroupFiles.raise(memory, "memory.memsw.limit_in_bytes", limits.memoryBytes());
+            CgroupFiles.raise(memory, "memory.limit_in_bytes", limits.memoryBytes());
+        }
+        @Nullable Path cpu = folders.get("cpu");
+        if (cpu != null) {
+            CgroupFiles.raise(cpu, "cpu.shares", limits.cpuMilli() * 1024 / 1000);
+            CgroupFiles.raise(cpu, "cpu.cfs_quota_us", limits.cpuQuotaUs(true).orElse(0));
         }
     }
 }

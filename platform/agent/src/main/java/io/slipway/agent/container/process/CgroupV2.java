@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,8 +17,6 @@ import org.jspecify.annotations.Nullable;
  * limit without swap. When a task reaches it, the kernel kills the whole cgroup ({@code memory.oom.group}).
  */
 final class CgroupV2 implements Cgroup {
-    private static final long CPU_PERIOD_US = 100_000;
-    private static final long MIN_QUOTA_US = 1000;
     private static final double MICROS_PER_SECOND = 1e6;
 
     private final Path folder;
@@ -35,9 +34,9 @@ final class CgroupV2 implements Cgroup {
             CgroupFiles.writeIfThere(folder, "memory.oom.group", "1");
         }
         CgroupFiles.writeIfThere(folder, "cpu.weight", Long.toString(weight(limits.cpuMilli())));
-        if (capCpu) {
-            long quota = Math.max(MIN_QUOTA_US, limits.cpuMilli() * CPU_PERIOD_US / 1000);
-            CgroupFiles.writeIfThere(folder, "cpu.max", quota + " " + CPU_PERIOD_US);
+        OptionalLong quota = limits.cpuQuotaUs(capCpu);
+        if (quota.isPresent()) {
+            CgroupFiles.writeIfThere(folder, "cpu.max", quota.getAsLong() + " " + ContainerLimits.CPU_PERIOD_US);
         }
         CgroupFiles.writeIfThere(folder, "pids.max", Long.toString(maxProcesses));
     }
@@ -107,5 +106,17 @@ final class CgroupV2 implements Cgroup {
     @Override
     public void remove() throws IOException {
         CgroupFiles.remove(folder);
+    }
+
+    @Override
+    public void raise(ContainerLimits limits) throws IOException {
+        CgroupFiles.raise(folder, "memory.max", limits.memoryBytes());
+        CgroupFiles.raise(folder, "cpu.weight", weight(limits.cpuMilli()));
+        Path cap = folder.resolve("cpu.max");
+        String quota = Files.exists(cap) ? Files.readString(cap).split(" ", 2)[0] : "max";
+        long wanted = limits.cpuQuotaUs(true).orElse(0);
+        if (quota.matches("[0-9]+") && Long.parseLong(quota) < wanted) {
+            CgroupFiles.write(folder, "cpu.max", wanted + " " + ContainerLimits.CPU_PERIOD_US);
+        }
     }
 }

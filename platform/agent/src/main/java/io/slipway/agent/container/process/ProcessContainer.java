@@ -4,8 +4,10 @@ import io.slipway.agent.container.CommandOutcome;
 import io.slipway.agent.container.Container;
 import io.slipway.agent.container.ContainerExit;
 import io.slipway.agent.container.ContainerExit.OutOfMemory;
+import io.slipway.agent.container.ContainerLimits;
 import io.slipway.agent.container.ContainerSpec;
 import io.slipway.agent.container.ContainerUsage;
+import io.slipway.agent.container.Exec;
 import io.slipway.mesosapi.ContainerId;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -163,6 +165,27 @@ final class ProcessContainer implements Container {
     @Override
     public CompletableFuture<CommandOutcome> execute(String command, Duration timeout) {
         return new ContainerCommand(runtime, spec, command, timeout).run();
+    }
+
+    @Override
+    public int exec(Exec exec) throws IOException, InterruptedException {
+        return new ProcessExec(runtime, spec).run(exec);
+    }
+
+    @Override
+    public CompletableFuture<Void> raise(ContainerLimits limits) {
+        CompletableFuture<Void> raised = new CompletableFuture<>();
+        runtime.run(() -> {
+            try {
+                if (processes.cgroup() != null) {
+                    processes.cgroup().raise(limits);
+                }
+                raised.complete(null);
+            } catch (IOException e) {
+                raised.completeExceptionally(e);
+            }
+        });
+        return raised;
     }
 
     /** Checks the container as soon as a thread is free. */

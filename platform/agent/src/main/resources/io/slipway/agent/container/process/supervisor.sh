@@ -88,11 +88,18 @@ become() { # PROGRAM...: replaces this process by the program, with the task's u
     exec "$@"
 }
 
+read_secrets() { # SECRETS: a number says how many bytes of stdin they are; the rest is for the program
+    case $1 in
+        bytes=*) dd bs=1 count="${1#bytes=}" 2>/dev/null ;;
+        *) cat <&5 ;;
+    esac
+}
+
 finish() { # SECRETS PROGRAM...: the rest of become, after switching users
     environment=$(cat <&4)
     if [ -n "$1" ]; then
         environment=$environment'
-'$(cat <&5)
+'$(read_secrets "$1")
         if [ "${environment##*
 }" != '#end' ]; then
             printf 'slipway: the agent exited before it had sent the secrets\n' >&2
@@ -154,13 +161,19 @@ shift
 case $mode in
     pump) pump "$@" ;;
     finish) finish "$@" ;;
-    supervise | start | check)
+    supervise | start | check | exec)
         control=$1
         shift
         . "$control/settings"
         case $mode in
             check)
                 keep_secrets
+                join_cgroups && cd "$sandbox" && become "$@"
+                exit 125
+                ;;
+            exec) # BYTES PROGRAM...: as check, but the program reads stdin after so many bytes of secrets
+                if [ "$1" -gt 0 ]; then secrets=bytes=$1; else secrets=; fi
+                shift
                 join_cgroups && cd "$sandbox" && become "$@"
                 exit 125
                 ;;

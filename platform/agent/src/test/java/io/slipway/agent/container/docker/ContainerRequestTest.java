@@ -16,6 +16,7 @@ import io.slipway.mesosapi.ContainerInfo.Network;
 import io.slipway.mesosapi.ContainerInfo.Parameter;
 import io.slipway.mesosapi.ContainerInfo.Source;
 import io.slipway.mesosapi.TaskId;
+import io.slipway.mesosapi.TaskOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -38,7 +39,7 @@ class ContainerRequestTest {
                 List.of(new ContainerInfo.PortMapping(31000, 80, "tcp")),
                 mounts,
                 null);
-        ImageSpec image = new ImageSpec("web", info, null, new TaskId("web.1"), null);
+        ImageSpec image = new ImageSpec("web", info, null, new TaskId("web.1"), null, TaskOptions.NONE);
         ContainerSpec spec = new ContainerSpec(
                 new ContainerId("c1"),
                 Path.of("/records"),

@@ -1,0 +1,139 @@
+package io.slipway.agent.exec;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.agent.container.Container;
+import io.slipway.agent.container.Exec;
+import io.slipway.http.HttpRequest;
+import io.slipway.http.HttpResponse;
+import io.slipway.http.Router;
+import io.slipway.json.Json;
+import io.slipway.json.JsonException;
+import io.slipway.json.JsonPart;
+import io.slipway.mesosapi.TaskId;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/**
+ * {@code /exec}: commands in tasks, with requests and responses that end, so that they pass every master and proxy. All
+ * have the parameter {@code task}. Thread-safe.
+ *
+ * @param containers finds the container of a task that runs
+ */
+public record ExecApi(ExecSessions sessions, Function<TaskId, CompletableFuture<Optional<Container>>> containers) {
+    /** How long a request for output waits for some. */
+    private static final long WAIT_MS = 5000;
+
+    private static final int MAX_SIZE = 10_000;
+
+    /** Adds its routes. */
+    public void register(Router router) {
+        router.on("POST", "/exec", (request, path) -> start(request))
+                .on(
+                        "GET",
+                        "/exec/{id}",
+                        (request, path) -> with(request, path.get("id"), session -> output(request, session)))
+                .on(
+                        "POST",
+                        "/exec/{id}",
+                        (request, path) -> with(request, path.get("id"), session -> input(request, session)))
+                .on(
+                        "DELETE",
+                        "/exec/{id}",
+                        (request, path) -> with(request, path.get("id"), session -> {
+                            sessions.stop(path.get("id"));
+                            return done(HttpResponse.empty(204));
+                        }));
+    }
+
+    private CompletionStage<HttpResponse> start(HttpRequest request) {
+        TaskId task = task(request);
+        try {
+            JsonPart body = JsonPart.root(Json.parse(request.body()));
+            List<String> command = body.list("command", JsonPart::text);
+            if (command.isEmpty()
+                    || command.get(0).isEmpty()
+                    || command.stream().anyMatch(word -> word.indexOf(0) >= 0)) {
+                throw body.wrong("'command' must be a program with its arguments, such as [\"ls\", \"-l\"]");
+            }
+            Exec.Terminal terminal = body.maybe(
+                    "terminal", size -> new Exec.Terminal(size(size.get("rows")), size(size.get("columns"))));
+            return containers
+                    .apply(task)
+                    .thenApply(found -> found.isEmpty()
+                            ? HttpResponse.message(404, "this agent runs no task '" + task + "'")
+                            : started(sessions.start(task, found.get(), command, terminal)));
+        } catch (JsonException e) {
+            return done(HttpResponse.message(400, String.valueOf(e.getMessage())));
+        }
+    }
+
+    private static int size(JsonPart number) {
+        if (number.wholeInt() < 1 || number.wholeInt() > MAX_SIZE) {
+            throw number.wrong("expected 1 to " + MAX_SIZE);
+        }
+        return number.wholeInt();
+    }
+
+    private static HttpResponse started(Optional<String> id) {
+        return id.isEmpty()
+                ? HttpResponse.message(
+                        429, "this agent runs " + ExecSessions.MAX + " commands already; try again when one has ended")
+                : HttpResponse.json(201, Json.bytes(Json.object().put("id", id.get())));
+    }
+
+    private static TaskId task(HttpRequest request) {
+        return new TaskId(
+                request.query().first("task").filter(id -> !id.isEmpty()).orElse("none"));
+    }
+
+    private CompletionStage<HttpResponse> with(
+            HttpRequest request, String id, Function<ExecSession, CompletionStage<HttpResponse>> answer) {
+        return sessions.use(task(request), id)
+                .map(answer)
+                .orElseGet(() -> done(HttpResponse.message(
+                        404,
+                        "the command is gone: it was stopped, its agent was restarted,"
+                                + " or nobody read its output for a minute")));
+    }
+
+    private static CompletionStage<HttpResponse> output(HttpRequest request, ExecSession session) {
+        String from = request.query().first("from").orElse("0");
+        if (!from.matches("[0-9]{1,18}")) {
+            return done(HttpResponse.message(400, "from '" + from + "': expected 'next' of the last response, or 0"));
+        }
+        return session.confirm(Long.parseLong(from))
+                .completeOnTimeout(null, WAIT_MS, TimeUnit.MILLISECONDS)
+                .thenApplyAsync(news -> HttpResponse.json(200, Json.bytes(json(session.read()))));
+    }
+
+    private static ObjectNode json(ExecSession.Read read) {
+        ObjectNode json = Json.object().put("next", read.next());
+        json.set(
+                "output",
+                Json.array(
+                        read.pieces(),
+                        piece -> Json.object()
+                                .put("stream", piece.error() ? "stderr" : "stdout")
+                                .put("data", Base64.getEncoder().encodeToString(piece.bytes()))));
+        ExecSession.End end = read.end();
+        return end == null
+                ? json
+                : end.problem().isEmpty() ? json.put("exitCode", end.code()) : json.put("problem", end.problem());
+    }
+
+    private static CompletionStage<HttpResponse> input(HttpRequest request, ExecSession session) {
+        return done(
+                session.offer(request.body())
+                        ? HttpResponse.empty(204)
+                        : HttpResponse.message(429, "the command has not read its earlier input yet; send this again"));
+    }
+
+    private static CompletionStage<HttpResponse> done(HttpResponse response) {
+        return CompletableFuture.completedStage(response);
+    }
+}

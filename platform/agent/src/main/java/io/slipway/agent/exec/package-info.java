@@ -1,0 +1,5 @@
+/** Commands that people run in tasks. */
+@NullMarked
+package io.slipway.agent.exec;
+
+import org.jspecify.annotations.NullMarked;

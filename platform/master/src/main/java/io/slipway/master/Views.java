@@ -1,0 +1,141 @@
+package io.slipway.master;
+
+import io.slipway.master.agents.Agent;
+import io.slipway.master.frameworks.Framework;
+import io.slipway.master.offers.OpenOffer;
+import io.slipway.master.tasks.Task;
+import io.slipway.master.view.AgentView;
+import io.slipway.master.view.FrameworkView;
+import io.slipway.master.view.MasterView;
+import io.slipway.master.view.ResourceSum;
+import io.slipway.mesosapi.AgentId;
+import io.slipway.mesosapi.FrameworkId;
+import io.slipway.resources.Resources;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Takes snapshots of the master's state. */
+final class Views {
+    private final State state;
+    private final Offering offering;
+    private final Drains drains;
+    private final MachineMaintenance maintenance;
+
+    Views(State state, Offering offering, Drains drains, MachineMaintenance maintenance) {
+        this.state = state;
+        this.offering = offering;
+        this.drains = drains;
+        this.maintenance = maintenance;
+    }
+
+    MasterView all(Moment moment) {
+        Map<AgentId, ResourceSum> used = new HashMap<>();
+        for (Framework framework : state.frameworks.all()) {
+            for (Task task : state.tasks.present(framework.id())) {
+                if (!task.state().terminal()) {
+                    used.computeIfAbsent(task.agentId(), unused -> new ResourceSum())
+                            .add(task.info().resources());
+                }
+            }
+        }
+        Map<AgentId, ResourceSum> offered = new HashMap<>();
+        Map<FrameworkId, List<OpenOffer>> held = new HashMap<>();
+        for (OpenOffer open : state.offers.all()) {
+            held.computeIfAbsent(open.offer().frameworkId(), unused -> new ArrayList<>())
+                    .add(open);
+            offered.computeIfAbsent(open.offer().agentId(), unused -> new ResourceSum())
+                    .add(open.offer().resources());
+        }
+        return new MasterView(
+                state.masterId,
+                state.begin.now(),
+                moment.now(),
+                state.agents.registered().stream()
+                        .map(agent -> view(agent, used, offered, drains.waitReasons(agent.id(), moment)))
+                        .toList(),
+                state.agents.awaited(),
+                List.copyOf(state.registry.unreachable().values()),
+                state.frameworks.all().stream()
+                        .map(framework -> view(framework, held))
+                        .toList(),
+                state.frameworks.ended().stream()
+                        .map(framework -> view(framework, held))
+                        .toList(),
+                state.tasksEnded,
+                state.quotas,
+                state.weights,
+                state.maintenance,
+                maintenance.answers());
+    }
+
+    /** An agent as if nothing of it were used or offered. */
+    AgentView withoutUse(Agent agent) {
+        return view(agent, Map.of(), Map.of(), List.of());
+    }
+
+    /** A framework without its tasks and offers. */
+    static FrameworkView withoutUse(Framework framework) {
+        return new FrameworkView(
+                framework.id(),
+                framework.info(),
+                framework.isConnected(),
+                framework.isRecovered(),
+                framework.registeredAt(),
+                framework.reregisteredAt(),
+                framework.disconnectedAt(),
+                framework.suppressed(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of());
+    }
+
+    private AgentView view(
+            Agent agent, Map<AgentId, ResourceSum> used, Map<AgentId, ResourceSum> offered, List<String> drainWaits) {
+        return new AgentView(
+                agent.id(),
+                agent.info(),
+                agent.isConnected(),
+                agent.registeredAt(),
+                agent.reregisteredAt(),
+                offering.whyNotOffered(agent),
+                state.deactivations.get(agent.id()),
+                drainWaits,
+                total(used.get(agent.id())),
+                total(offered.get(agent.id())),
+                state.allocator.free(agent.id().value()));
+    }
+
+    private static Resources total(@Nullable ResourceSum sum) {
+        return sum == null ? Resources.EMPTY : sum.total();
+    }
+
+    private FrameworkView view(Framework framework, Map<FrameworkId, List<OpenOffer>> held) {
+        FrameworkId id = framework.id();
+        return new FrameworkView(
+                id,
+                framework.info(),
+                framework.isConnected(),
+                framework.isRecovered(),
+                framework.registeredAt(),
+                framework.reregisteredAt(),
+                framework.disconnectedAt(),
+                framework.suppressed(),
+                state.tasks.present(id).stream()
+                        .filter(task -> !task.info().runsExecutor())
+                        .toList(),
+                state.tasks.unreachable(id).stream()
+                        .filter(task -> !task.info().runsExecutor())
+                        .toList(),
+                state.tasks.completed(id),
+                held.getOrDefault(id, List.of()),
+                state.tasks.present(id).stream()
+                        .filter(task ->
+                                task.info().runsExecutor() && !task.state().terminal())
+                        .toList());
+    }
+}
