@@ -80,7 +80,9 @@ class JenkinsSystemTest {
                 List.of("demo", "ci", "--home", folder.resolve("home").toString()));
         arguments.addAll(List.of(options));
         return Slipway.run(
-                Map.of("SLIPWAY_URL", slipway.url()), Duration.ofMinutes(15), arguments.toArray(String[]::new));
+                Map.of("SLIPWAY_URL", slipway.url(), "DOCKER_HOST", "unix://" + engine.socket()),
+                Duration.ofMinutes(15),
+                arguments.toArray(String[]::new));
     }
 
     @AfterAll
@@ -159,10 +161,8 @@ class JenkinsSystemTest {
 
     private String templates() {
         String small = ", \"cpus\": 0.25, \"mem\": 192, \"idle_minutes\": 0.1";
-        String docker = "unix://" + engine.folder().resolve("docker.sock");
         return "[{\"name\": \"linux\"" + small + "}, {\"name\": \"once\", \"one_shot\": true" + small + "},"
-                + " {\"name\": \"boxed\", \"image\": \"" + AgentImage.NAME + "\""
-                + ", \"env\": {\"DOCKER_HOST\": \"" + docker + "\"}" + small + "}]";
+                + " {\"name\": \"boxed\", \"image\": \"" + AgentImage.NAME + "\"" + small + "}]";
     }
 
     /** Hudson has no other kind. */
@@ -210,10 +210,12 @@ class JenkinsSystemTest {
         jenkins.create("boxed-long", "boxed", "sleep 900");
         jenkins.build("boxed-long");
         String agent = jenkins.awaitBegin("boxed-long", 1, SOON);
-        assertThat(engine.docker("ps", "--format", "{{.Names}}").strip()).isEqualTo(agent);
-        TaskProcesses.kill(agent, "docker");
+        engine.docker(
+                "kill",
+                engine.docker("ps", "--quiet", "--filter", "label=MESOS_TASK_ID=" + agent)
+                        .strip());
         Slipway.await(
-                "the container to end with its client",
+                "the container to be removed",
                 SOON,
                 () -> engine.docker("ps", "--all", "--quiet").isEmpty() ? true : null);
         assertThat(jenkins.awaitBuild("boxed-long", 1, SOON).path("result").asText())

@@ -1,6 +1,7 @@
 package io.slipway.universe.jenkins;
 
 import io.slipway.mesosapi.CommandInfo;
+import io.slipway.mesosapi.ContainerInfo;
 import io.slipway.mesosapi.Offer;
 import io.slipway.mesosapi.PersistentVolume;
 import io.slipway.mesosapi.TaskId;
@@ -17,8 +18,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates the tasks of build agents. The cluster's agent fetches the controller's own agent program and its credential,
@@ -29,7 +31,13 @@ import java.util.stream.Collectors;
  * @param pool the address of the pool's own API
  */
 record AgentTasks(String frontDoor, String pool) {
-    static final String CREDENTIAL = ".credential";
+    private static final String CREDENTIAL = ".credential";
+    private static final String LOGIN = ".docker/config.json";
+    private static final String SANDBOX_IN_IMAGE = "/mnt/mesos/sandbox";
+
+    /** An image has its own working folder. Builds must not see the login that has pulled it. */
+    private static final String ENTER_SANDBOX = "cd \"$MESOS_SANDBOX\" && rm -f " + LOGIN + " || exit 1\n";
+
     private static final String GUARD = "guard.jar";
     private static final long HEAP_MIN_MB = 64;
     private static final long HEAP_MAX_MB = 512;
@@ -61,9 +69,13 @@ record AgentTasks(String frontDoor, String pool) {
             String file = tool.replaceFirst("[?#].*", "").replaceFirst(".*/", "");
             uris.add(new CommandInfo.Uri(tool, false, true, true, "tools/" + file, null));
         }
+        login(setup).ifPresent(uris::add);
         Map<String, String> environment = new LinkedHashMap<>();
         environment.put("SLIPWAY_URL", frontDoor);
         environment.put("JENKINS_AGENT_TEMPLATE", template.name());
+        if (!setup.image().isEmpty()) {
+            environment.put("HOME", SANDBOX_IN_IMAGE);
+        }
         environment.putAll(setup.env());
         List<PersistentVolume> volumes = setup.cacheMb() == 0
                 ? List.of()
@@ -77,7 +89,7 @@ record AgentTasks(String frontDoor, String pool) {
                         uris,
                         environment,
                         true,
-                        command(pendingAgent, program, self, environment.keySet()),
+                        (setup.image().isEmpty() ? "" : ENTER_SANDBOX) + start(template, program, self),
                         List.of(),
                         null),
                 volumes,
@@ -85,7 +97,32 @@ record AgentTasks(String frontDoor, String pool) {
                 null,
                 null,
                 labels(pendingAgent),
-                offer.role());
+                offer.role(),
+                container(setup),
+                null);
+    }
+
+    /** On the network of the host, with the user of the image. */
+    private static @Nullable ContainerInfo container(Template.Setup setup) {
+        return setup.image().isEmpty()
+                ? null
+                : new ContainerInfo(
+                        ContainerInfo.Type.DOCKER,
+                        setup.image(),
+                        false,
+                        false,
+                        List.of(),
+                        null,
+                        List.of(),
+                        List.of(),
+                        null);
+    }
+
+    /** The logins of the Docker client in {@code DOCKER_CONFIG}, put where the cluster's agent looks for them. */
+    private static Optional<CommandInfo.Uri> login(Template.Setup setup) {
+        return Optional.ofNullable(setup.env().get("DOCKER_CONFIG"))
+                .filter(folder -> !setup.image().isEmpty() && folder.startsWith("/"))
+                .map(folder -> new CommandInfo.Uri(folder + "/config.json", false, false, false, LOGIN, null));
     }
 
     /** What an agent needs of the machine that it is launched on. */
@@ -95,7 +132,7 @@ record AgentTasks(String frontDoor, String pool) {
         return new PendingTask(
                 agent.name(),
                 new Size(size.cpus(), size.memMb(), size.diskMb() + setup.cacheMb()),
-                setup.machine(),
+                setup.required(),
                 setup.image().isEmpty() ? setup.jdk() : null); // an image has its own Java
     }
 
@@ -109,14 +146,6 @@ record AgentTasks(String frontDoor, String pool) {
         labels.put("JENKINS_CONTROLLER", pendingAgent.controller());
         labels.put("JENKINS_TEMPLATE", pendingAgent.template().name());
         return labels;
-    }
-
-    private static String command(PendingAgent pendingAgent, AgentProgram program, String self, Set<String> variables) {
-        Template template = pendingAgent.template();
-        String start = start(template, program, self);
-        return template.setup().image().isEmpty()
-                ? start
-                : ContainerScript.of(pendingAgent.name(), template, variables, start);
     }
 
     private static String start(Template template, AgentProgram program, String self) {
@@ -153,7 +182,7 @@ record AgentTasks(String frontDoor, String pool) {
                 : quoted(text);
     }
 
-    static String quoted(String text) {
+    private static String quoted(String text) {
         return text.matches("[A-Za-z0-9@%+=:,./_-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 }

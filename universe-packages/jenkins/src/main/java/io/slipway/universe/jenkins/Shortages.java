@@ -64,7 +64,7 @@ final class Shortages {
                 .toList();
         if (suitable.isEmpty()) {
             return "needs an agent with the attributes "
-                    + setup.machine().entrySet().stream()
+                    + setup.required().entrySet().stream()
                             .map(attribute -> attribute.getKey() + ":" + attribute.getValue())
                             .collect(Collectors.joining(";"))
                     + "; there is none";

@@ -13,7 +13,6 @@ import io.slipway.resources.Resources;
 import io.slipway.universe.jenkins.controller.AgentProgram;
 import io.slipway.universe.jenkins.pool.PendingAgent;
 import io.slipway.universe.jenkins.pool.Template;
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,7 +20,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -33,25 +31,6 @@ class AgentTasksTest {
     /** Prints its arguments and reads the credential without file descriptor 3, like an agent that restarts itself. */
     private static final String FAKE_JAVA =
             "#!/bin/sh\nfor a; do echo \"$a\"; done\ncat \"${a#@}\" 3<&-\necho \"$PATH\"\necho \"$SLIPWAY_CACHE\"\n";
-
-    /** Forwards its input like Docker's client. Its end is the only thing that stops the process in the container. */
-    private static final String FAKE_DOCKER = """
-            #!/bin/sh
-            for a; do echo "$a"; done
-            while [ "$1" != -c ]; do shift; done
-            script=$2 size=$4
-            mkfifo input
-            /bin/sh -c "$script" agent "$size" <input &
-            container=$!
-            exec 6>input
-            exec 7<&0
-            cat <&7 >&6 &
-            client=$!
-            echo client $client
-            exec 6>&-
-            wait $container
-            kill $client 2>/dev/null
-            """;
 
     private static final String[] ARGUMENTS = {
         "-Dx=y", "-Dc=d", "-jar", "agent.jar", "-url", "http://ci/", "-name", "it's", "-secret", "@/dev/fd/3", "s3cret"
@@ -70,7 +49,7 @@ class AgentTasksTest {
                 Set.of("maven"),
                 new Template.Size(1, 2048, 0),
                 new Template.Setup(
-                        Map.of("A", "b"),
+                        Map.of("A", "b", "DOCKER_CONFIG", "/etc/client"),
                         512,
                         List.of("https://files.example/maven-3.9.zip?x=1"),
                         "21-",
@@ -153,55 +132,19 @@ class AgentTasksTest {
         assertThat(sandbox.resolve(".credential")).doesNotExist();
     }
 
-    /** Also uses a fake Docker client that runs the container's command directly. */
     @Test
-    void runsInAContainer() throws Exception {
+    void anImageIsRunByTheClustersAgentAndBuildsDoNotSeeItsLogin() throws Exception {
+        TaskInfo task = task(false, "registry.example/maven:3.9");
         program("jdk/bin/java", FAKE_JAVA);
-        program("bin/docker", FAKE_DOCKER);
+        program(".docker/config.json", "{}");
 
-        String printed = printed(start(task(false, "registry.example/maven:3.9")));
-
-        assertThat(printed.lines())
-                .startsWith("run", "--rm", "--interactive", "--name", "slipway-linux-1", "--network", "host")
-                .containsSequence("--cpus", "1.0", "--memory", "2048m")
-                .containsSequence("--volume", sandbox + ":" + sandbox)
-                .containsSequence("--env", "A")
-                .containsSequence("--entrypoint", "/bin/sh", "registry.example/maven:3.9", "-c")
-                .containsSequence(ARGUMENTS);
-        assertThat(sandbox.resolve(".credential")).doesNotExist();
-    }
-
-    @Test
-    void containerEndsWithItsTask() throws Exception {
-        program("jdk/bin/java", "#!/bin/sh\necho agent $$\nexec sleep 600\n");
-        program("bin/docker", FAKE_DOCKER);
-
-        Process task = start(task(false, "maven:3"));
-        Map<String, ProcessHandle> processes = new HashMap<>();
-        BufferedReader printed = task.inputReader();
-        while (processes.size() < 2) {
-            String[] words = printed.readLine().split(" ");
-            if (words.length == 2 && Set.of("agent", "client").contains(words[0]) && words[1].matches("\\d{2,}")) {
-                processes.put(
-                        words[0], ProcessHandle.of(Long.parseLong(words[1])).orElseThrow());
-            }
-        }
-        processes.get("client").destroyForcibly();
-
-        processes.get("agent").onExit().get(30, TimeUnit.SECONDS);
-        assertThat(task.waitFor(30, TimeUnit.SECONDS)).isTrue();
-    }
-
-    @Test
-    void reportsMissingDocker() throws Exception {
-        for (String needed : List.of("sh", "rm")) {
-            program("bin/" + needed, "#!/bin/sh\nexec /bin/" + needed + " \"$@\"\n");
-        }
-        Process process = start(task(false, "maven:3"), sandbox.resolve("bin").toString());
-
-        assertThat(printed(process)).contains("its machine has no docker").contains("the template's 'attributes'");
-        assertThat(process.exitValue()).isEqualTo(127);
-        assertThat(sandbox.resolve(".credential")).doesNotExist();
+        assertThat(task.container().image()).isEqualTo("registry.example/maven:3.9");
+        assertThat(task.labels()).doesNotContainKey(TaskInfo.JDK_LABEL);
+        assertThat(task.command().uris())
+                .contains(new CommandInfo.Uri(
+                        "/etc/client/config.json", false, false, false, ".docker/config.json", null));
+        assertThat(printed(start(task)).lines()).containsSequence(ARGUMENTS);
+        assertThat(sandbox.resolve(".docker/config.json")).doesNotExist();
     }
 
     private void program(String name, String script) throws IOException {
@@ -212,17 +155,13 @@ class AgentTasksTest {
     }
 
     private Process start(TaskInfo task) throws IOException {
-        return start(task, sandbox.resolve("bin") + ":" + System.getenv("PATH"));
-    }
-
-    private Process start(TaskInfo task, String path) throws IOException {
         Files.writeString(sandbox.resolve(".credential"), "s3cret\n");
         ProcessBuilder builder = new ProcessBuilder(
                         "/bin/sh", "-c", String.valueOf(task.command().value()))
                 .directory(sandbox.toFile())
                 .redirectErrorStream(true);
         builder.environment().put("JAVA_HOME", sandbox.resolve("jdk").toString());
-        builder.environment().put("PATH", path);
+        builder.environment().put("MESOS_SANDBOX", sandbox.toString());
         return builder.start();
     }
 

@@ -116,8 +116,8 @@ class ShortagesTest {
             value = {
                 "docker | yes  | ''",
                 "jdk    | 25   | ''",
-                "docker | no   | needs an agent with the attributes docker:no; there is none",
-                "zone   | west | needs an agent with the attributes zone:west; there is none"
+                "docker | no   | needs an agent with the attributes docker:no;container-engine:docker; there is none",
+                "zone   | west | needs an agent with the attributes zone:west;container-engine:docker; there is none"
             })
     void reportsMissingAttributes(String name, String value, String expected) {
         Template template = new Template(
@@ -132,7 +132,8 @@ class ShortagesTest {
                 1,
                 1,
                 false);
-        String machines = "[{'resources':{'cpus':8,'mem':4096},'attributes':{'docker':'yes','jdk':'{17, 25}'}}]";
+        String machines =
+                "[{'resources':{'cpus':8,'mem':4096},'attributes':{'container-engine':'docker','docker':'yes','jdk':'{17, 25}'}}]";
 
         assertThat(Shortages.oversized(template, machines(machines))).isEqualTo(expected);
     }

@@ -1,6 +1,7 @@
 package io.slipway.universe.jenkins.pool;
 
 import io.slipway.marathonapi.JdkRange;
+import io.slipway.mesosapi.TaskInfo;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -106,6 +107,15 @@ public record Template(
             machine = java.util.Collections.unmodifiableMap(new LinkedHashMap<>(machine));
         }
 
+        /** The attributes that its machine must have, with the engine for an image. */
+        public Map<String, String> required() {
+            Map<String, String> all = new LinkedHashMap<>(machine);
+            if (!image.isEmpty()) {
+                all.put(TaskInfo.ENGINE_ATTRIBUTE, "docker");
+            }
+            return all;
+        }
+
         /**
          * Whether a machine has the required attributes.
          *
@@ -113,7 +123,7 @@ public record Template(
          *     machine lacks it
          */
         public boolean matches(UnaryOperator<String> attributes) {
-            return machine.entrySet().stream().allMatch(required -> {
+            return required().entrySet().stream().allMatch(required -> {
                 String value = attributes.apply(required.getKey());
                 return value.equals(required.getValue())
                         || List.of(value.replaceAll("^\\{|}$", "").split(", *")).contains(required.getValue());
