@@ -110,7 +110,7 @@ public final class LeaderForwarder implements HttpHandler {
 
     @Override
     public CompletionStage<? extends HttpResponse> handle(HttpRequest request) {
-        Follower rule = paths.follower(request);
+        Follower rule = RequestKind.rule(paths, request);
         if (rule == Follower.HERE) {
             return local.handle(request);
         }

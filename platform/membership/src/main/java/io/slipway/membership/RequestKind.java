@@ -1,6 +1,11 @@
 package io.slipway.membership;
 
 import io.slipway.http.HttpRequest;
+import io.slipway.http.paths.Follower;
+import io.slipway.http.paths.PathTable;
+import io.slipway.json.Json;
+import io.slipway.json.JsonException;
+import java.util.Arrays;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
@@ -8,7 +13,31 @@ import java.util.regex.Pattern;
 final class RequestKind {
     private static final Pattern SCHEDULER_API = Pattern.compile("/mesos(/master)?/api/v1/scheduler");
 
+    private static final Pattern OPERATOR_API = Pattern.compile("/mesos(/master)?/api/v1");
+
+    /** The operator's call {@code SUBSCRIBE} in protobuf: field 1, the type, is 18. It has no other fields. */
+    private static final byte[] SUBSCRIBE = {0x08, 18};
+
+    private static final int MAX_SUBSCRIBE_BYTES = 256;
+
     private RequestKind() {}
+
+    /** What a follower does with it. A stream cannot be forwarded, and the operator's has the path of other calls. */
+    static Follower rule(PathTable paths, HttpRequest request) {
+        return OPERATOR_API.matcher(request.path()).matches() && isSubscription(request.body())
+                ? Follower.REDIRECT
+                : paths.follower(request);
+    }
+
+    private static boolean isSubscription(byte[] body) {
+        try {
+            return Arrays.equals(body, SUBSCRIBE)
+                    || (body.length <= MAX_SUBSCRIBE_BYTES
+                            && Json.parse(body).path("type").asText().equals("SUBSCRIBE"));
+        } catch (JsonException e) {
+            return false;
+        }
+    }
 
     /** Whether it is a call of a framework to its master. */
     static boolean isSchedulerCall(HttpRequest request) {

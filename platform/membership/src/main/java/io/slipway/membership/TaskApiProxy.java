@@ -78,7 +78,7 @@ public final class TaskApiProxy implements HttpHandler {
         if (streams && RequestKind.isSchedulerCall(request)) {
             return forwardStream(request, candidates, 0, NO_MASTER);
         }
-        Follower rule = paths.follower(request);
+        Follower rule = RequestKind.rule(paths, request);
         return forward(Idempotency.withKey(request, ids), rule, candidates, 0, NO_MASTER, false);
     }
 
