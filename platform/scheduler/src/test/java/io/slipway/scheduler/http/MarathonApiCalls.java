@@ -48,7 +48,11 @@ abstract class MarathonApiCalls {
     }
 
     HttpResponse.Full call(HttpRequest request) {
-        return (HttpResponse.Full) api.handle(request).toCompletableFuture().join();
+        return (HttpResponse.Full) respond(request);
+    }
+
+    HttpResponse respond(HttpRequest request) {
+        return api.handle(request).toCompletableFuture().join();
     }
 
     static JsonNode body(HttpResponse.Full response) {
