@@ -91,7 +91,6 @@
         <dependency>
             <groupId>org.apache.mesos</groupId>
             <artifactId>mesos</artifactId>
-            <version>0.21.0</version>
         </dependency>
         <dependency>
             <groupId>org.junit.jupiter</groupId>
