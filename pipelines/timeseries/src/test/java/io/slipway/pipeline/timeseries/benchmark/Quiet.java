@@ -4,7 +4,10 @@ import io.slipway.pipeline.timeseries.testing.Await;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
-/** Waits until the servers that this process started are idle. */
+/**
+ * Waits until the servers that this process started are idle. Collects its own garbage first: with all rows in its heap
+ * that stops it for seconds, which no program of the pipeline has to.
+ */
 final class Quiet {
     private static final Duration LOOK = Duration.ofMillis(500);
     private static final Duration IDLE = Duration.ofMillis(100);
@@ -12,6 +15,7 @@ final class Quiet {
     private Quiet() {}
 
     static void await() {
+        System.gc();
         Await.until("Kafka and Cassandra are idle", Duration.ofMinutes(2), () -> {
             Duration before = used();
             long end = System.nanoTime() + LOOK.toNanos();
