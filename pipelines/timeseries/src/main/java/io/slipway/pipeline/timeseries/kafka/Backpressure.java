@@ -15,9 +15,6 @@ final class Backpressure {
     /** The same while the store is busy. */
     private static final long LINGER_BUSY_MS = 1000;
 
-    /** The same while many messages are unread: more rows come at once, and all of them are late already. */
-    private static final long LINGER_BEHIND_MS = 5000;
-
     private final long maxBytes;
     private boolean paused;
 
@@ -33,16 +30,12 @@ final class Backpressure {
 
     /**
      * How long a row waits for others of the same partition. Larger batches increase the throughput, so rows wait
-     * longer while the store is busy or the sink is behind. The store never waits for rows that have not been sent.
+     * longer while the store is busy, but the store never waits for rows.
      *
      * @param inFlight batches that the store is writing
      * @param maxInFlight the maximum number of them
-     * @param behind whether the topic has more unread messages than one poll returns
      */
-    static long lingerMs(int inFlight, int maxInFlight, boolean behind) {
-        if (behind) {
-            return LINGER_BEHIND_MS;
-        }
+    static long lingerMs(int inFlight, int maxInFlight) {
         return inFlight * 4 < maxInFlight ? LINGER_MS : LINGER_BUSY_MS;
     }
 

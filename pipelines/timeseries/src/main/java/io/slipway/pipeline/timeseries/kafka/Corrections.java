@@ -18,15 +18,12 @@ final class Corrections {
     private static final long POLL_INTERVAL_MS = 200;
     private static final long RETRY_INTERVAL_MS = 5000;
 
-    /** A backlog that has shrunk is not stored yet, and often grows again. */
-    private static final long AFTER_BUSY_MS = 1000;
-
     private final PointStore store;
     private final InstantSource clock;
     private final PendingChecks pending = new PendingChecks();
     private final LongAdder removed = new LongAdder();
     private final Thread thread = new Thread(this::run, "corrections");
-    private volatile long busyUntilMs;
+    private volatile boolean busy;
 
     Corrections(PointStore store, InstantSource clock) {
         this.store = store;
@@ -42,9 +39,9 @@ final class Corrections {
         thread.interrupt();
     }
 
-    /** Pauses checks, because the sink is busy. */
-    void onBusy(long nowMs) {
-        busyUntilMs = nowMs + AFTER_BUSY_MS;
+    /** Pauses checks while the sink is busy. */
+    void setBusy(boolean isBusy) {
+        busy = isBusy;
     }
 
     /** Whether points of {@code metric} may correct earlier ones. */
@@ -82,7 +79,7 @@ final class Corrections {
     private void run() {
         try {
             while (true) {
-                PendingChecks.Key place = clock.millis() < busyUntilMs ? null : pending.due(clock.millis());
+                PendingChecks.Key place = busy ? null : pending.due(clock.millis());
                 if (place == null) {
                     Thread.sleep(POLL_INTERVAL_MS);
                 } else {

@@ -60,8 +60,6 @@ public final class Sink {
     private static final Backoff RETRY_BACKOFF = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5));
     private static final long COMMIT_INTERVAL_MS = 500;
 
-    private static final int MESSAGES_PER_POLL = 5000;
-
     /** After this number of messages, completed writes are handled and new ones started, to keep the store busy. */
     private static final int MESSAGES_PER_ROUND = 256;
 
@@ -119,7 +117,6 @@ public final class Sink {
     private final Delays delays = new Delays();
     private int inFlightBatches;
     private int inFlightLetters;
-    private long unread;
     private long committedAtMs;
     private boolean paused;
     private boolean draining;
@@ -152,8 +149,8 @@ public final class Sink {
             corrections.start();
             while (!stopping) {
                 poll(Duration.ofMillis(waitMs()));
-                updateBacklog();
                 handleCompleted();
+                updateCorrections();
                 commitIfDue();
             }
         } catch (WakeupException e) {
@@ -271,19 +268,17 @@ public final class Sink {
         // Batches that wait for a retry count, too: otherwise all rows would be sent to a store that is down.
         int busy = inFlightBatches + retries.size();
         return busy < plan.maxInFlight()
-                ? batcher.next(now, draining ? 0 : Backpressure.lingerMs(busy, plan.maxInFlight(), unread > MESSAGES_PER_POLL))
+                ? batcher.next(now, draining ? 0 : Backpressure.lingerMs(busy, plan.maxInFlight()))
                 : null;
     }
 
-    /** Counts the unread messages. Corrections wait while many rows do. */
-    private void updateBacklog() {
-        unread = 0;
+    /** Corrections wait while many rows do. */
+    private void updateCorrections() {
+        long waiting = batcher.bufferedRows();
         for (TopicPartition partition : trackers.keySet()) {
-            unread += consumer.currentLag(partition).orElse(0);
+            waiting += consumer.currentLag(partition).orElse(0);
         }
-        if (unread + batcher.bufferedRows() > (long) plan.maxInFlight() * plan.batchRows()) {
-            corrections.onBusy(clock.millis());
-        }
+        corrections.setBusy(waiting > (long) plan.maxInFlight() * plan.batchRows());
     }
 
     private void write(Batcher.Batch batch) {
@@ -478,7 +473,7 @@ public final class Sink {
         config.put(ConsumerConfig.GROUP_ID_CONFIG, plan.group());
         config.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
         config.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
-        config.put(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, MESSAGES_PER_POLL);
+        config.put(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, 5000);
         // Otherwise the broker is busy with requests for a few rows.
         config.put(ConsumerConfig.FETCH_MIN_BYTES_CONFIG, 256 * 1024);
         config.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, 100);

@@ -50,11 +50,10 @@ class BackpressureTest {
 
     @Test
     void waitsForLargerBatchesOnlyWhileTheStoreIsBusy() {
-        assertThat(Backpressure.lingerMs(0, 128, false)).isEqualTo(100);
-        assertThat(Backpressure.lingerMs(31, 128, false)).isEqualTo(100);
-        assertThat(Backpressure.lingerMs(32, 128, false)).isEqualTo(1000);
-        assertThat(Backpressure.lingerMs(0, 1, false)).isEqualTo(100);
-        assertThat(Backpressure.lingerMs(0, 128, true)).as("with unread messages").isEqualTo(5000);
+        assertThat(Backpressure.lingerMs(0, 128)).isEqualTo(100);
+        assertThat(Backpressure.lingerMs(31, 128)).isEqualTo(100);
+        assertThat(Backpressure.lingerMs(32, 128)).isEqualTo(1000);
+        assertThat(Backpressure.lingerMs(0, 1)).isEqualTo(100);
     }
 
     private void add() {
