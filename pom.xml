@@ -689,6 +689,39 @@
 
     <profiles>
         <profile>
+            <!-- Runs tests on what an earlier build has made, and writes nothing that a second such run reads. -->
+            <id>built</id>
+            <properties>
+                <maven.main.skip>true</maven.main.skip>
+                <maven.resources.skip>true</maven.resources.skip>
+                <enforcer.skip>true</enforcer.skip>
+            </properties>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-resources-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>default-testResources</id>
+                                <phase>none</phase>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-compiler-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>default-testCompile</id>
+                                <phase>none</phase>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+        <profile>
             <!-- The first build on a user's machine: compile and package, no checks. CI and developers build without it. -->
             <id>quick</id>
             <properties>

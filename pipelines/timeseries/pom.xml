@@ -126,9 +126,9 @@
                         </configuration>
                     </execution>
                     <execution>
-                        <!-- On real Kafka, Cassandra and KairosDB from Maven's jars: only in the part "system". -->
+                        <!-- On real Kafka, Cassandra and KairosDB from Maven's jars: only in the part "services". -->
                         <id>system-tests</id>
-                        <phase>integration-test</phase>
+                        <phase>test</phase>
                         <goals>
                             <goal>test</goal>
                         </goals>
