@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The operating system's processes of tasks that sleep. */
 final class TaskProcesses {
@@ -42,9 +43,23 @@ final class TaskProcesses {
                 .count();
     }
 
-    /** Kills the tasks that a failed test left running below {@code folder}. */
+    /** Kills the tasks that a test left running below {@code folder}, and waits until none can write there. */
     static void endAllBelow(Path folder) {
-        below(folder).forEach(ProcessHandle::destroyForcibly);
+        Slipway.await("the end of the tasks below " + folder, SOON, () -> {
+            List<ProcessHandle> left =
+                    Stream.concat(below(folder).stream(), naming(folder)).toList();
+            left.forEach(ProcessHandle::destroyForcibly);
+            return left.isEmpty() ? true : null;
+        });
+    }
+
+    /** The supervisors of tasks, which record their exit below {@code folder}. */
+    private static Stream<ProcessHandle> naming(Path folder) {
+        return ProcessHandle.allProcesses()
+                .filter(handle -> handle.info()
+                        .commandLine()
+                        .filter(line -> line.contains("supervisor") && line.contains(folder + "/"))
+                        .isPresent());
     }
 
     /** All processes of tasks whose cluster has its home below {@code folder}. */
