@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param adminUser the first user of the cluster
  * @param certificate of the front door, with its key
  * @param resolvers name servers that preflight checks
+ * @param docker the engine to install on the agents; empty for none
  */
 public record Inventory(
         String clusterName,
@@ -35,7 +36,8 @@ public record Inventory(
         Optional<Boolean> tlsAndLogin,
         String adminUser,
         Optional<Certificate> certificate,
-        List<String> resolvers) {
+        List<String> resolvers,
+        Optional<Docker> docker) {
     /** The installer's service account in clusters with a login. */
     public static final String OWN_ACCOUNT = "slipway-installer";
 
@@ -54,6 +56,14 @@ public record Inventory(
      * @param key PEM
      */
     public record Certificate(String chain, String key) {}
+
+    /** @param insecureRegistries those that it may use without TLS */
+    public record Docker(List<String> insecureRegistries) {
+        /** Makes a defensive copy. */
+        public Docker {
+            insecureRegistries = List.copyOf(insecureRegistries);
+        }
+    }
 
     /** The masters. */
     public List<HostSpec> masters() {
@@ -82,6 +92,7 @@ public record Inventory(
                 tlsAndLogin,
                 adminUser,
                 certificate,
-                resolvers);
+                resolvers,
+                docker);
     }
 }

@@ -136,7 +136,17 @@ public final class InventoryReader {
                 text(Key.ADMIN_USER, "a user id other than " + Inventory.OWN_ACCOUNT, InventoryReader::isAdmin)
                         .orElse("admin"),
                 certificate(),
-                texts(Key.RESOLVERS, "an IP address", Addresses::isIp));
+                texts(Key.RESOLVERS, "an IP address", Addresses::isIp),
+                docker());
+    }
+
+    private Optional<Inventory.Docker> docker() {
+        boolean on = flag(Key.DOCKER).orElse(false);
+        List<String> insecure = texts(
+                Key.INSECURE_REGISTRIES,
+                on ? "host:port without http://, or a network such as 10.0.0.0/16" : "none without 'docker: true'",
+                text -> on && text.matches("[A-Za-z0-9.-]+(:[0-9]{1,5}|/[0-9]{1,2})?"));
+        return on ? Optional.of(new Inventory.Docker(insecure)) : Optional.empty();
     }
 
     private void hosts(Key key, Role role, HostLists lists) {

@@ -111,6 +111,19 @@ public enum Key {
             "a folder on the hosts",
             "the Java in the archive, else an installed one",
             "JDK (17 or newer) for the daemons."),
+    DOCKER(
+            "docker",
+            "",
+            "true or false",
+            "`false`",
+            "Whether to install and start Docker on the agents, from the packages of their system, with"
+                    + " `live-restore`. An existing `/etc/docker/daemon.json` is kept. `uninstall` leaves the engine."),
+    INSECURE_REGISTRIES(
+            "docker-insecure-registries",
+            "",
+            "`host:port`, or networks such as `10.0.0.0/16`",
+            "none",
+            "Registries that the engines of `docker: true` may use without TLS."),
     RESOLVERS(
             "resolvers",
             "resolvers",

@@ -52,11 +52,18 @@ public final class DesiredState {
             services.add(daemon(items, "master", MASTER_USER, masterSettings(node), node));
         }
         if (node.spec().runsTasks()) {
+            inventory.docker().map(DesiredState::engine).ifPresent(items::add);
             services.add(daemon(items, "agent", "root", agentSettings(node), node));
         }
         items.add(new Item.Link(Layout.CURRENT, Layout.release(release.id())));
         items.addAll(services);
         return List.copyOf(items);
+    }
+
+    private static Item engine(Inventory.Docker docker) {
+        String insecure =
+                docker.insecureRegistries().stream().map(one -> '"' + one + '"').collect(Collectors.joining(", "));
+        return new Item.Engine("{\"live-restore\": true, \"insecure-registries\": [" + insecure + "]}\n");
     }
 
     private Item daemon(List<Item> items, String role, String owner, Map<String, String> settings, Node node) {
@@ -79,6 +86,9 @@ public final class DesiredState {
         List<Item> all = new ArrayList<>(inputs);
         if (inventory.proxy().isSet()) {
             all.add(proxy());
+        }
+        if (role.equals("agent")) { // it looks for an engine when it starts
+            inventory.docker().map(DesiredState::engine).ifPresent(all::add);
         }
         all.add(new Item.Link(Layout.CURRENT, Layout.release(release.id())));
         return new Item.Service(Layout.unit(role), Item.digest(all));

@@ -30,6 +30,8 @@ public sealed interface Item {
         FILE,
         /** A symbolic link. */
         LINK,
+        /** A container engine. */
+        ENGINE,
         /** A systemd unit. */
         SERVICE
     }
@@ -196,6 +198,38 @@ public sealed interface Item {
         @Override
         public boolean activates() {
             return true;
+        }
+    }
+
+    /**
+     * Docker, installed and running.
+     *
+     * @param settings its {@code daemon.json}, unless somebody else has written one
+     */
+    record Engine(String settings) implements Item {
+        @Override
+        public Kind kind() {
+            return Kind.ENGINE;
+        }
+
+        @Override
+        public String name() {
+            return "docker";
+        }
+
+        @Override
+        public String fingerprint() {
+            return "running";
+        }
+
+        @Override
+        public String look() {
+            return "look_engine " + sha256(settings);
+        }
+
+        @Override
+        public String make() {
+            return "make_engine <<'END'\n" + base64(settings) + "END";
         }
     }
 

@@ -234,7 +234,7 @@ final class Checks {
                 "permissive, disabled, or a policy for /opt/slipway",
                 "if units do not start: restorecon -R /opt/slipway, or setenforce 0");
         add(Severity.OK, "apparmor", facts.one("apparmor").orElse("none"), "any", "");
-        add(Severity.OK, "docker", facts.one("docker").orElse("none"), "optional", "");
+        findings.addAll(EngineChecks.of(host, facts, inventory));
     }
 
     private void clock() {

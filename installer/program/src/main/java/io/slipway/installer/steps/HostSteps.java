@@ -109,8 +109,8 @@ public final class HostSteps {
         List<List<Step>> all = new ArrayList<>();
         boolean open = false;
         for (Step step : steps) {
-            boolean slow =
-                    step.item().kind() == Item.Kind.RELEASE || step.item().kind() == Item.Kind.SERVICE;
+            boolean slow = Set.of(Item.Kind.RELEASE, Item.Kind.ENGINE, Item.Kind.SERVICE)
+                    .contains(step.item().kind());
             if (slow || !open) {
                 all.add(new ArrayList<>());
             }

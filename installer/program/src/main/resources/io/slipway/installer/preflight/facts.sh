@@ -59,7 +59,9 @@ have getenforce && say selinux "$(getenforce 2>/dev/null)"
 if have docker; then
   docker=$(within 5 docker version --format '{{.Server.Version}}' 2>/dev/null) || docker='not running'
   say docker "$docker"
+  say docker-settings "$(within 5 docker info --format '{{.LiveRestoreEnabled}} {{.CgroupDriver}} {{.Plugins.Log}}' 2>/dev/null)"
 fi
+[ ! -e /etc/docker/daemon.json ] || cmp -s /etc/docker/daemon.json /etc/docker/daemon.json.slipway || say docker-file own
 have timedatectl && say ntp "$(within 5 timedatectl show -p NTPSynchronized --value 2>/dev/null)"
 
 for tool in tar gzip sha256sum base64 stat df install mktemp readlink sed find getent useradd userdel setsid setpriv; do

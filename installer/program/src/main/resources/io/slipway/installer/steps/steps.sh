@@ -112,6 +112,41 @@ make_link() { # PATH TARGET
   ln -s "$2" "$R$1.slipway-new" && mv -fT "$R$1.slipway-new" "$R$1"
 }
 
+owns_engine_settings() { # whether there are none, or they are still those that make_engine wrote
+  [ ! -e "$R/etc/docker/daemon.json" ] || cmp -s "$R/etc/docker/daemon.json" "$R/etc/docker/daemon.json.slipway"
+}
+look_engine() { # DIGEST
+  command -v dockerd >/dev/null 2>&1 || { echo absent; return 0; }
+  systemctl is-active docker.service >/dev/null 2>&1 || { echo stopped; return 0; }
+  if owns_engine_settings && [ "$(cat "$R/etc/docker/daemon.json" 2>/dev/null | digest)" != "$1" ]; then
+    echo outdated
+  else
+    echo running
+  fi
+}
+install_engine() {
+  if command -v apt-get >/dev/null 2>&1; then
+    apt-get -q update && DEBIAN_FRONTEND=noninteractive apt-get -q -y -o DPkg::Lock::Timeout=300 install docker.io
+    return
+  fi
+  manager=$(command -v dnf || command -v yum) &&
+    for package in docker-ce moby-engine docker; do
+      "$manager" -y install "$package" && command -v dockerd && return 0
+    done
+  echo "this system has no package with Docker; add Docker's repository to it, or install the engine yourself" >&2
+  return 1
+}
+make_engine() { # <BASE64: a reload applies these settings, and leaves containers running
+  if owns_engine_settings; then
+    settings=$(cat)
+    for file in daemon.json.slipway daemon.json; do
+      printf '%s\n' "$settings" | make_file "/etc/docker/$file" root 644 || return 1
+    done
+  fi
+  command -v dockerd >/dev/null 2>&1 || install_engine </dev/null || return 1
+  systemctl enable docker.service && systemctl reload-or-restart docker.service
+}
+
 started_of() { echo "$R/var/lib/slipway/started/$1"; }
 look_service() { # UNIT
   [ -f "$R/etc/systemd/system/$1" ] || { echo absent; return 0; }

@@ -304,4 +304,16 @@ class PreflightTest {
         Facts facts = Facts.of(new LocalHost("localhost", List.of(), Map.of()), inventory, Clock.system());
         assertThat(facts.one("detected")).contains("192.0.2.8");
     }
+
+    @Test
+    void warnsOfTheSettingsOfAnEngineThatItDoesNotManage() {
+        machine(2).facts += "docker=20.10\ndocker-settings=false cgroupfs [journald]\ndocker-file=own\n";
+        machine(3).facts += "docker=20.10\ndocker-settings=false systemd [journald json-file]\n";
+        assertThat(bad(check(3, "docker: true\ndocker-insecure-registries: [10.0.0.0/24]\n")))
+                .containsExactlyInAnyOrder(
+                        "warning 10.0.0.2 docker live-restore: false",
+                        "warning 10.0.0.2 docker log driver: [journald]",
+                        "warning 10.0.0.2 docker cgroup driver: cgroupfs",
+                        "warning 10.0.0.2 docker registries: /etc/docker/daemon.json of another author");
+    }
 }

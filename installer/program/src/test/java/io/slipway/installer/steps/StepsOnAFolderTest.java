@@ -302,4 +302,25 @@ class StepsOnAFolderTest {
         Removal.from(host, OURS, root.toString(), TIMEOUT);
         assertThat(folder.resolve("known/passwd-slipway")).exists();
     }
+
+    @Test
+    void configuresTheEngineUnlessSomebodyElseHas() throws IOException {
+        String yaml = "masters: [10.0.0.1]\nagents: [10.0.0.1]\ndocker: true\n";
+        perform(plan(desired(yaml, archive)), archive);
+        assertThat(host.read("/etc/docker/daemon.json"))
+                .isEqualTo("{\"live-restore\": true, \"insecure-registries\": []}\n");
+        assertThat(plan(desired(yaml, archive))).isEmpty();
+        assertThat(host.read(Planner.RECORD)).as("what uninstall removes").doesNotContain("docker");
+
+        List<Item> changed = desired(yaml + "docker-insecure-registries: [10.0.0.1:31500]\n", archive);
+        assertThat(plan(changed)).extracting(step -> step.item().id()).containsExactly("engine docker");
+        perform(plan(changed), archive);
+        assertThat(host.read("/etc/docker/daemon.json")).contains("[\"10.0.0.1:31500\"]");
+
+        Files.writeString(root.resolve("etc/docker/daemon.json"), "{}");
+        Files.delete(host.known().resolve("active-docker.service"));
+        perform(plan(changed), archive);
+        assertThat(host.read("/etc/docker/daemon.json")).isEqualTo("{}");
+        assertThat(host.known().resolve("active-docker.service")).exists();
+    }
 }

@@ -45,6 +45,8 @@ public final class FolderMachine extends FakeHost {
             tool(tools, "getent", "[ -e " + known + "/$1-$2 ]");
             tool(tools, "useradd", "for name; do :; done; touch " + known + "/passwd-$name " + known + "/group-$name");
             tool(tools, "userdel", "rm " + known + "/passwd-$1 " + known + "/group-$1");
+
+            tool(tools, "dockerd", ":");
             tool(tools, "sync", ":"); // the test does not depend on the disk of the test machine
             tool(tools, "journalctl", "echo 'a line of its log'; echo 'slipway daemon: why it does not start'");
             shell = new LocalHost(name, List.of(), Map.of("PATH", tools + ":" + System.getenv("PATH")));
@@ -70,6 +72,7 @@ public final class FolderMachine extends FakeHost {
                 + "echo \"See \\\"systemctl status $last\\\" and \\\"journalctl -xeu $last\\\" for details.\" >&2\n"
                 + "exit 1; fi\n"
                 + "touch active-$last; echo $1 >>starts-$last; echo " + name() + " $role $1 >>" + starts + " ;;\n"
+                + "reload-or-restart) touch active-$last; echo $1 >>starts-$last ;;\n"
                 + "show) cat status-$last ;;\n"
                 + "disable) rm -f enabled-$last ;;\n"
                 + "stop) rm -f active-$last ;;\n"
