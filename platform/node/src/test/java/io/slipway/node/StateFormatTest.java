@@ -8,6 +8,7 @@ import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.DeploymentInfo;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.Task;
+import io.slipway.master.view.MasterView;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.scheduler.http.Snapshot;
 import java.io.IOException;
@@ -29,6 +30,9 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>{@code state-3.zip}: {@code /shop/web} with two health checks and a deployment under way, a volume, an app that
  * fails, a group with a dependency, and two agents of which one is public.
+ *
+ * <p>{@code state-4.zip}, from before reservations: {@code /shop/store} with a volume and a check, the pod {@code
+ * /shop/pair}, a weight, and planned maintenance.
  *
  * <p>Fixtures are never replaced. Whoever changes a form adds the next one, made by the version before the change.
  */
@@ -185,6 +189,27 @@ class StateFormatTest {
                 .extracting(entry -> entry.task().task().taskId().value())
                 .filteredOn(id -> id.startsWith("shop_web."))
                 .hasSize(4);
+    }
+
+    @Test
+    void volumesWithoutReservationsPodsWeightsAndMaintenanceAreThere() throws Exception {
+        EarlierHome.unpack("state-4.zip", home);
+        try (EarlierHome today = EarlierHome.lead(home, Instant.parse("2026-12-26T07:32:09Z"))) {
+            Snapshot apps = today.scheduler().api().snapshot();
+            assertThat(apps.tasks(PathId.absolute("/shop/store")).get(0).localVolumes())
+                    .hasSize(1);
+            assertThat(apps.podInstances(PathId.absolute("/shop/pair"))).hasSize(1);
+            MasterView master = today.master().view().get(20, TimeUnit.SECONDS);
+            assertThat(master.weights()).containsEntry("web", 2.5);
+            assertThat(master.maintenance().toString()).contains("10.0.0.9");
+        }
+        Checkpoints.Found found = new Checkpoints(home.resolve("agents/0")).find();
+        assertThat(found.damaged()).isEmpty();
+        assertThat(found.tasks())
+                .filteredOn(entry -> !entry.task().task().volumes().isEmpty())
+                .singleElement()
+                .satisfies(entry -> assertThat(entry.task().task().resources())
+                        .allMatch(resource -> resource.traits().isNone()));
     }
 
     private static AppDefinition app(Snapshot apps, String id) {
