@@ -2,12 +2,10 @@ package io.slipway.allocator;
 
 import io.slipway.resources.Resource;
 import io.slipway.resources.Resources;
-import io.slipway.resources.Value;
-import java.util.ArrayList;
+import io.slipway.resources.Roles;
+import io.slipway.resources.Traits;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /** An agent with its total, allocated and free resources. */
@@ -44,7 +42,7 @@ final class AgentEntry {
         return visible(free, role);
     }
 
-    /** Those of {@code resources} that are unreserved or reserved for the role. */
+    /** Those of {@code resources} that are unreserved, or reserved for the role or one above it. */
     static Resources visible(Resources resources, String role) {
         for (Resource resource : resources) {
             if (!isFor(resource, role)) {
@@ -55,7 +53,26 @@ final class AgentEntry {
     }
 
     private static boolean isFor(Resource resource, String role) {
-        return resource.role().equals(Resources.UNRESERVED) || resource.role().equals(role);
+        Traits.Claim claim = resource.traits().claim();
+        if (claim != null) {
+            return claim.role().equals(role);
+        }
+        return resource.role().equals(Resources.UNRESERVED) || Roles.isWithin(role, resource.role());
+    }
+
+    /** Those of {@code resources} that no other framework has claimed. */
+    static Resources unlessClaimed(Resources resources, String framework) {
+        for (Resource resource : resources.entries()) {
+            if (isOfOther(resource, framework)) {
+                return resources.filter(any -> !isOfOther(any, framework));
+            }
+        }
+        return resources;
+    }
+
+    private static boolean isOfOther(Resource resource, String framework) {
+        Traits.Claim claim = resource.traits().claim();
+        return claim != null && !claim.framework().equals(framework);
     }
 
     boolean hasGpus() {
@@ -130,37 +147,8 @@ final class AgentEntry {
         overcommitted = false;
         for (Resources taken : held.values()) {
             overcommitted |= !rest.contains(taken);
-            rest = without(rest, taken);
+            rest = rest.without(taken);
         }
         free = rest;
-    }
-
-    private static Resources without(Resources have, Resources taken) {
-        List<Resource> rest = new ArrayList<>();
-        for (Resource resource : have) {
-            Value value = resource.value();
-            for (Resource other : taken) {
-                if (other.name().equals(resource.name()) && other.role().equals(resource.role())) {
-                    value = without(value, other.value());
-                }
-            }
-            rest.add(new Resource(resource.name(), resource.role(), value));
-        }
-        return Resources.of(rest);
-    }
-
-    private static Value without(Value have, Value taken) {
-        if (have instanceof Value.Scalar a && taken instanceof Value.Scalar b) {
-            return new Value.Scalar(Math.max(0, a.milli() - b.milli()));
-        }
-        if (have instanceof Value.Ranges a && taken instanceof Value.Ranges b) {
-            return a.minus(b);
-        }
-        if (have instanceof Value.Items a && taken instanceof Value.Items b) {
-            TreeSet<String> rest = new TreeSet<>(a.items());
-            rest.removeAll(b.items());
-            return new Value.Items(rest);
-        }
-        return have;
     }
 }

@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which framework is offered which resources: weighted dominant resource fairness, first over roles, then over
- * the frameworks of a role.
+ * Decides which framework is offered which resources: weighted dominant resource fairness, level by level over the
+ * hierarchy of roles, then over the frameworks of a role.
  *
  * <p>All free resources of an agent go to the first framework that can have them. In a small cluster an agent can be
  * divided among several ({@link OfferSplitter}). A role gets unreserved resources and those reserved for it.
@@ -481,7 +481,9 @@ public final class Allocator {
 
     /** If the unreserved resources are too small to offer, only roles with reservations on the agent are checked. */
     private Account.@Nullable OfHolder firstOfAll(AgentEntry agent, long nowNanos) {
-        boolean open = config.isUseful(agent.free().ofRole(Resources.UNRESERVED));
+        boolean open = config.isUseful(agent.free().ofRole(Resources.UNRESERVED))
+                || agent.free().entries().stream()
+                        .anyMatch(resource -> resource.traits().claim() != null);
         Map<Holder, List<OfferFilters.Filter>> filters = offerFilters.on(agent.id);
         for (Account.OfRole role :
                 open ? sorter.sorted() : sorter.sorted(agent.free().roles())) {
@@ -541,11 +543,10 @@ public final class Allocator {
         return keep(agent, account, offerable(agent, account.holder.role()));
     }
 
-    /** If the agent is kept for another holder, only reserved resources are left. */
+    /** Without the claims of others. If the agent is kept for another holder, only reserved resources are left. */
     private Resources keep(AgentEntry agent, Account.OfHolder account, Resources offered) {
-        return kept.isKeptFrom(agent.id, account)
-                ? offered.filter(resource -> !resource.role().equals(Resources.UNRESERVED))
-                : offered;
+        Resources own = AgentEntry.unlessClaimed(offered, account.holder.framework());
+        return kept.isKeptFrom(agent.id, account) ? own.filter(resource -> !resource.isOpen()) : own;
     }
 
     private Resources offerable(AgentEntry agent, String role) {

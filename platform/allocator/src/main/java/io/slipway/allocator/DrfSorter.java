@@ -1,6 +1,7 @@
 package io.slipway.allocator;
 
 import io.slipway.resources.Resources;
+import io.slipway.resources.Roles;
 import io.slipway.resources.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,13 +14,16 @@ import org.jspecify.annotations.Nullable;
  * Sorts roles and their frameworks by weighted dominant share, smallest first. Those that accept offers are always kept
  * sorted, so an allocation moves only two entries. After a change of the cluster's total all are sorted again before
  * the next use.
+ *
+ * <p>As in Mesos, roles are a hierarchy: {@code web/shop} and {@code web/blog} divide the share of {@code web}.
  */
 final class DrfSorter {
     private final Map<String, Double> weights;
     private final ResourceQuantities total = new ResourceQuantities();
     private final Map<String, Account.OfRole> byRole = new HashMap<>();
     private final Map<Holder, Account.OfHolder> byHolder = new HashMap<>();
-    private final TreeSet<Account.OfRole> waiting = new TreeSet<>(Account.<Account.OfRole>byShare());
+    private final TreeSet<Account.OfRole> waiting = new TreeSet<>(Account.OfRole.BY_SHARE);
+    private final Map<String, Account.OfBranch> branches = new HashMap<>();
     private boolean outdated;
 
     DrfSorter(AllocatorConfig config) {
@@ -30,6 +34,7 @@ final class DrfSorter {
     void setWeights(Map<String, Double> changed) {
         weights.putAll(changed);
         byRole.forEach((name, role) -> role.setWeight(weights.getOrDefault(name, 1.0)));
+        branches.forEach((name, branch) -> branch.setWeight(weights.getOrDefault(name, 1.0)));
         outdated = true;
     }
 
@@ -46,6 +51,7 @@ final class DrfSorter {
     void charge(Holder holder, Resources resources) {
         Account.OfHolder account = open(holder);
         boolean waits = leave(account);
+        account.role.branches.forEach(branch -> branch.charge(resources, total));
         account.role.charge(resources, total);
         account.charge(resources, total);
         rejoin(account, waits);
@@ -54,6 +60,7 @@ final class DrfSorter {
     void credit(Holder holder, Resources resources) {
         Account.OfHolder account = open(holder);
         boolean waits = leave(account);
+        account.role.branches.forEach(branch -> branch.credit(resources, total));
         account.role.credit(resources, total);
         account.credit(resources, total);
         rejoin(account, waits);
@@ -70,6 +77,7 @@ final class DrfSorter {
         account.gpuAware = gpuAware;
         account.updateShare(total);
         account.role.updateShare(total);
+        account.role.branches.forEach(branch -> branch.updateShare(total));
         rejoin(account, waits);
     }
 
@@ -112,17 +120,20 @@ final class DrfSorter {
         return waiting;
     }
 
-    /** Those of {@code roles} with frameworks that accept offers, sorted. */
+    /** At least those of {@code roles} and the roles below them with frameworks that accept offers, sorted. */
     List<Account.OfRole> sorted(Iterable<String> roles) {
         sortAgain();
         List<Account.OfRole> some = new ArrayList<>();
         for (String role : roles) {
+            if (branches.containsKey(role)) {
+                return List.copyOf(waiting);
+            }
             Account.OfRole account = byRole.get(role);
             if (account != null && !account.waiting.isEmpty()) {
                 some.add(account);
             }
         }
-        some.sort(Account.byShare());
+        some.sort(Account.OfRole.BY_SHARE);
         return some;
     }
 
@@ -150,18 +161,50 @@ final class DrfSorter {
     private Account.OfHolder open(Holder holder) {
         Account.OfHolder account = byHolder.get(holder);
         if (account == null) {
-            Account.OfRole role = byRole.computeIfAbsent(
-                    holder.role(), name -> new Account.OfRole(name, weights.getOrDefault(name, 1.0)));
-            account = new Account.OfHolder(holder, role);
+            account = new Account.OfHolder(holder, open(holder.role()));
             byHolder.put(holder, account);
         }
         return account;
     }
 
+    private Account.OfRole open(String name) {
+        Account.OfRole role = byRole.get(name);
+        if (role == null) {
+            role = new Account.OfRole(name, weights.getOrDefault(name, 1.0));
+            byRole.put(name, role);
+            if (name.contains("/") || branches.containsKey(name)) {
+                arrange(Quota.owner(name));
+            }
+        }
+        return role;
+    }
+
+    /** Builds the branches of a top-level role again, after a role was added to it. */
+    private void arrange(String top) {
+        List<Account.OfRole> relatives = byRole.values().stream()
+                .filter(role -> Roles.isWithin(role.name(), top))
+                .toList();
+        List<Account.OfRole> removed =
+                relatives.stream().filter(role -> !role.waiting.isEmpty()).toList();
+        removed.forEach(waiting::remove);
+        branches.keySet().removeIf(name -> Roles.isWithin(name, top));
+        for (Account.OfRole role : relatives) {
+            role.relatives = relatives;
+            role.branches = Roles.lineage(role.name()).stream()
+                    .map(name -> branches.computeIfAbsent(
+                            name, unused -> new Account.OfBranch(name, weights.getOrDefault(name, 1.0))))
+                    .toList();
+            role.branches.forEach(branch -> branch.include(role, total));
+        }
+        waiting.addAll(removed);
+    }
+
     /** Removes the account and its role from the sorted sets, so that they can change. */
     private boolean leave(Account.OfHolder account) {
-        if (!account.role.waiting.isEmpty()) {
-            waiting.remove(account.role);
+        for (Account.OfRole role : account.role.relatives) {
+            if (!role.waiting.isEmpty()) {
+                waiting.remove(role);
+            }
         }
         return account.role.waiting.remove(account);
     }
@@ -170,8 +213,10 @@ final class DrfSorter {
         if (waits) {
             account.role.waiting.add(account);
         }
-        if (!account.role.waiting.isEmpty()) {
-            waiting.add(account.role);
+        for (Account.OfRole role : account.role.relatives) {
+            if (!role.waiting.isEmpty()) {
+                waiting.add(role);
+            }
         }
     }
 
@@ -182,6 +227,7 @@ final class DrfSorter {
         outdated = false;
         List<Account.OfRole> roles = new ArrayList<>(waiting);
         waiting.clear();
+        branches.values().forEach(branch -> branch.updateShare(total));
         for (Account.OfRole role : roles) {
             List<Account.OfHolder> holders = new ArrayList<>(role.waiting);
             role.waiting.clear();

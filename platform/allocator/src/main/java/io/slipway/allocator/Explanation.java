@@ -74,8 +74,9 @@ final class Explanation {
                     Rejection.Reason.GPU_ONLY,
                     "the agent has GPUs, and the framework lacks the capability GPU_RESOURCES");
         }
-        Resources offered = quotas.cut(role, agent.freeFor(role));
-        if (!config.isUseful(offered) && config.isUseful(agent.freeFor(role))) {
+        Resources free = AgentEntry.unlessClaimed(agent.freeFor(role), framework.id);
+        Resources offered = quotas.cut(role, free);
+        if (!config.isUseful(offered) && config.isUseful(free)) {
             return new Rejection(holder, agent.id, Rejection.Reason.QUOTA, quotas.why(role));
         }
         if (!config.isUseful(offered)) {
@@ -87,7 +88,7 @@ final class Explanation {
                             + " or mem:" + config.minMemMilli() / 1000);
         }
         Holder other = keptFor.apply(holder, agent.id);
-        if (other != null && !config.isUseful(offered.filter(one -> !one.role().equals(Resources.UNRESERVED)))) {
+        if (other != null && !config.isUseful(offered.filter(one -> !one.isOpen()))) {
             return new Rejection(
                     holder,
                     agent.id,

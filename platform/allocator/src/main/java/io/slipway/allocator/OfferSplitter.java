@@ -29,7 +29,7 @@ final class OfferSplitter {
     static Resources part(Resources free, Resources total, int parts) {
         List<Resource> part = new ArrayList<>();
         for (Resource resource : free) {
-            boolean open = resource.role().equals(Resources.UNRESERVED);
+            boolean open = resource.isOpen() && resource.traits().isNone();
             part.add(open ? cut(resource, total, parts) : resource);
         }
         return Resources.of(part);
@@ -47,7 +47,7 @@ final class OfferSplitter {
                     total.ofRole(Resources.UNRESERVED).ranges(resource.name()).size();
             value = first(free, divide(all, parts));
         }
-        return new Resource(resource.name(), resource.role(), value);
+        return resource.with(value);
     }
 
     /** Divides and rounds up. */

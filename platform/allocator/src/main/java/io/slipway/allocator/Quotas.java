@@ -2,6 +2,7 @@ package io.slipway.allocator;
 
 import io.slipway.resources.Resource;
 import io.slipway.resources.Resources;
+import io.slipway.resources.Traits;
 import io.slipway.resources.Value;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Calculates how much more a role can be offered: the rest of its limit, and of the unreserved free resources what the
  * unmet guarantees of other roles leave. Resources reserved for a role count for its guarantee even if they are not
- * used, but for its limit only if they are.
+ * used, but for its limit only if they are. Claims always count for both.
  *
  * <p>Sums are updated with every change, in thousandths by the name of the resource. Costs almost nothing while no role
  * has a quota.
@@ -90,7 +91,7 @@ final class Quotas {
         Entry entry = byRole.isEmpty() ? null : byRole.get(Quota.owner(holder.role()));
         if (entry != null) {
             for (Resource resource : resources) {
-                if (resource.value() instanceof Value.Scalar scalar) {
+                if (resource.value() instanceof Value.Scalar scalar && !isClaimed(resource)) {
                     entry.used.merge(resource.name(), sign * scalar.milli(), Long::sum);
                 }
                 if (isUnreserved(resource)) {
@@ -103,9 +104,15 @@ final class Quotas {
     /** Counts what an agent reserves for roles; with {@code sign} -1 subtracts it. */
     void reserve(Resources total, int sign) {
         for (Resource resource : byRole.isEmpty() ? Resources.EMPTY : total) {
-            Entry entry = isUnreserved(resource) ? null : byRole.get(Quota.owner(resource.role()));
+            Traits.Claim claim = resource.traits().claim();
+            Entry entry = isUnreserved(resource)
+                    ? null
+                    : byRole.get(Quota.owner(claim == null ? resource.role() : claim.role()));
             if (entry != null) {
                 cover(entry, resource, sign);
+            }
+            if (entry != null && claim != null && resource.milli() > 0) {
+                entry.used.merge(resource.name(), sign * resource.milli(), Long::sum);
             }
         }
     }
@@ -127,7 +134,7 @@ final class Quotas {
         if (kept.isEmpty()) {
             return;
         }
-        Resources now = agent.active ? agent.free().ofRole(Resources.UNRESERVED) : Resources.EMPTY;
+        Resources now = agent.active ? agent.free().filter(Resource::isOpen) : Resources.EMPTY;
         add(free, agent.counted, -1);
         add(free, now, 1);
         agent.counted = now;
@@ -155,8 +162,8 @@ final class Quotas {
     }
 
     /**
-     * The part of an agent's {@code free} resources that the role can be offered. Empty if the CPUs or the memory left
-     * to it are too small for any task.
+     * The part of an agent's {@code free} resources that the role can be offered. Only its claims if the CPUs or the
+     * memory left to it are too small for any task.
      */
     Resources cut(String role, Resources free) {
         Entry own = byRole.get(Quota.owner(role));
@@ -165,27 +172,45 @@ final class Quotas {
         }
         if (isTooLittle(limit(own, Resources.CPUS), limit(own, Resources.MEM))) {
             restricted.add(role);
-            return Resources.EMPTY;
+            return free.filter(Quotas::isClaimed);
         }
         boolean closed = isTooLittle(open(own, Resources.CPUS), open(own, Resources.MEM));
+        // Resources reserved for the role are used first; unreserved ones fill the rest of its limit.
         List<Resource> some = new ArrayList<>();
         boolean cut = false;
         for (Resource resource : free) {
-            if (closed && isUnreserved(resource)) {
-                cut = true;
-            } else if (resource.value() instanceof Value.Scalar scalar) {
-                long part = Math.min(scalar.milli(), headroom(own, resource, scalar, free));
-                cut |= part < scalar.milli();
-                some.add(new Resource(resource.name(), resource.role(), new Value.Scalar(part)));
-            } else {
-                some.add(resource);
-            }
+            cut |= !isUnreserved(resource) && !addPart(own, resource, some);
+        }
+        for (Resource resource : free) {
+            cut |= isUnreserved(resource) && (closed || !addPart(own, resource, some));
         }
         if (!cut) {
             return free;
         }
         restricted.add(role);
         return Resources.of(some);
+    }
+
+    /** Adds to {@code some} as much of a resource as the role can get in addition. Returns whether that is all. */
+    private boolean addPart(@Nullable Entry own, Resource resource, List<Resource> some) {
+        String name = resource.name();
+        long limit = limit(own, name);
+        long open = isUnreserved(resource) ? open(own, name) : Long.MAX_VALUE;
+        for (Resource before : some) {
+            if (before.name().equals(name) && !isClaimed(before)) {
+                limit -= before.milli();
+                open -= isUnreserved(before) ? before.milli() : 0;
+            }
+        }
+        long room = Math.max(0, Math.min(limit, open));
+        if (isClaimed(resource) || resource.milli() <= room) {
+            some.add(resource);
+            return true;
+        }
+        if (!resource.traits().isIndivisible()) {
+            some.add(resource.with(new Value.Scalar(name.equals(Resources.GPUS) ? room - room % 1000 : room)));
+        }
+        return false;
     }
 
     /** Whether the role can be offered no unreserved resources. */
@@ -198,17 +223,6 @@ final class Quotas {
 
     private boolean isTooLittle(long cpus, long mem) {
         return cpus < config.minCpusMilli() || mem < config.minMemMilli();
-    }
-
-    /** Resources reserved for the role are used first; unreserved ones fill the rest of its limit. */
-    private long headroom(@Nullable Entry own, Resource resource, Value.Scalar amount, Resources free) {
-        String name = resource.name();
-        long headroom = limit(own, name);
-        if (isUnreserved(resource)) {
-            long reserved = headroom == Long.MAX_VALUE ? 0 : free.milli(name) - amount.milli();
-            headroom = Math.max(0, Math.min(headroom - reserved, open(own, name)));
-        }
-        return name.equals(Resources.GPUS) ? headroom - headroom % 1000 : headroom;
     }
 
     /** What is left of the role's own limit. */
@@ -290,7 +304,11 @@ final class Quotas {
     }
 
     private static boolean isUnreserved(Resource resource) {
-        return resource.role().equals(Resources.UNRESERVED);
+        return resource.isOpen();
+    }
+
+    private static boolean isClaimed(Resource resource) {
+        return resource.traits().claim() != null;
     }
 
     private static void add(Map<String, Long> sums, Resources resources, int sign) {

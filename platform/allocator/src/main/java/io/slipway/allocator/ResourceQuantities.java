@@ -19,6 +19,10 @@ final class ResourceQuantities {
         change(resources, 1);
     }
 
+    void add(ResourceQuantities others) {
+        Arrays.setAll(sums, index -> sums[index] + others.sums[index]);
+    }
+
     void subtract(Resources resources) {
         change(resources, -1);
     }

@@ -141,7 +141,7 @@ final class NaiveAllocator {
     private Resources offerable(Holder holder, Resources free, Resources everywhere) {
         return withinQuotas(
                 holder.role(),
-                free.filter(part -> part.role().equals("*") || part.role().equals(holder.role())),
+                free.filter(part -> part.role().equals("*") || isIn(holder.role(), part.role() + "/")),
                 everywhere);
     }
 
@@ -271,28 +271,46 @@ final class NaiveAllocator {
         frameworks.forEach((id, framework) -> framework.roles.stream()
                 .filter(role -> framework.active && !framework.suppressed.contains(role))
                 .forEach(role -> holders.add(new Holder(id, role))));
-        Map<Holder, Double> ofRole = new HashMap<>();
         Map<Holder, Double> own = new HashMap<>();
         for (Holder holder : holders) {
-            ofRole.put(
-                    holder,
-                    share(held.stream()
-                                    .filter(part -> part.holder.role().equals(holder.role()))
-                                    .toList())
-                            / config.weights().getOrDefault(holder.role(), 1.0));
             own.put(
                     holder,
                     share(held.stream()
                             .filter(part -> part.holder.equals(holder))
                             .toList()));
         }
-        holders.sort(Comparator.<Holder>comparingDouble(ofRole::get)
-                .thenComparingLong(holder -> grantsOfRole.getOrDefault(holder.role(), 0L))
-                .thenComparing(Holder::role)
+        holders.sort(Comparator.comparing(Holder::role, this::compareRoles)
                 .thenComparingDouble(own::get)
                 .thenComparingLong(holder -> grantsOfHolder.getOrDefault(holder.toString(), 0L))
                 .thenComparing(Holder::framework));
         return holders;
+    }
+
+    /** At the first level at which they differ. A name that ends with a slash is a role with all below it. */
+    private int compareRoles(String one, String other) {
+        int level = 0;
+        while (!one.equals(other) && at(one, level).equals(at(other, level))) {
+            level++;
+        }
+        return Comparator.<String>comparingDouble(name -> share(held.stream()
+                                .filter(part -> isIn(part.holder.role(), name))
+                                .toList())
+                        / config.weights().getOrDefault(name.replaceFirst("/$", ""), 1.0))
+                .thenComparingLong(name -> grantsOfRole.entrySet().stream()
+                        .filter(role -> isIn(role.getKey(), name))
+                        .mapToLong(Map.Entry::getValue)
+                        .sum())
+                .thenComparing(name -> name)
+                .compare(at(one, level), at(other, level));
+    }
+
+    private static String at(String role, int level) {
+        List<String> parts = List.of(role.split("/"));
+        return level < parts.size() ? String.join("/", parts.subList(0, level + 1)) + "/" : role;
+    }
+
+    private static boolean isIn(String role, String name) {
+        return name.endsWith("/") ? (role + "/").startsWith(name) : role.equals(name);
     }
 
     private double share(List<Held> parts) {

@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
  * The resources that a configuration gives an agent to offer.
  *
  * @param given what it says
- * @param named the names in it, also of resources whose amount is 0
+ * @param named the names in it, also of resources whose amount is 0; further disks do not count
  */
 public record OfferedResources(Resources given, Set<String> named) {
     /** Copies the names. */
@@ -23,7 +23,10 @@ public record OfferedResources(Resources given, Set<String> named) {
     public static OfferedResources parse(String text) {
         return new OfferedResources(
                 Resources.parse(text),
-                ResourceText.entries(text).stream().map(Resource::name).collect(Collectors.toSet()));
+                ResourceText.entries(text).stream()
+                        .filter(resource -> resource.traits().disk() == null)
+                        .map(Resource::name)
+                        .collect(Collectors.toSet()));
     }
 
     /**

@@ -3,6 +3,7 @@ package io.slipway.resources;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -16,6 +17,8 @@ import java.util.regex.Pattern;
  */
 final class ResourceText {
     private static final Pattern ENTRY = Pattern.compile("([^:(\\s]+)(?:\\(([^)\\s]+)\\))?\\s*:\\s*(.+)");
+    private static final Pattern DISK =
+            Pattern.compile("disk(?:\\(([^)\\s]+)\\))?\\[(?i:(PATH|MOUNT)):([^\\]]+)]\\s*:\\s*(.+)");
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,15}(\\.\\d+)?");
     private static final Pattern RANGE = Pattern.compile("(\\d{1,18})\\s*-\\s*(\\d{1,18})");
     private static final Pattern TEXT = Pattern.compile("[a-zA-Z0-9_/.\\-]+");
@@ -52,7 +55,26 @@ final class ResourceText {
         return attributes;
     }
 
+    private static Resource disk(String part) {
+        Matcher matcher = DISK.matcher(part);
+        if (!matcher.matches()) {
+            throw new IllegalArgumentException("resource '" + part
+                    + "': expected a disk such as disk[PATH:/data]:5000 or disk(role)[MOUNT:/mnt/a]:5000");
+        }
+        Traits.Disk disk = new Traits.Disk(
+                Traits.Disk.Type.valueOf(matcher.group(2).toUpperCase(Locale.ROOT)),
+                matcher.group(3).strip().replaceAll("(?<=.)/+$", ""));
+        return new Resource(
+                Resources.DISK,
+                matcher.group(1) == null ? Resources.UNRESERVED : matcher.group(1),
+                value(part, matcher.group(4).trim()),
+                new Traits(disk, null, null, null));
+    }
+
     private static Resource entry(String part) {
+        if (part.split(":", 2)[0].contains("[")) {
+            return disk(part);
+        }
         Matcher matcher = ENTRY.matcher(part);
         if (!matcher.matches()) {
             throw new IllegalArgumentException(

@@ -12,10 +12,11 @@ import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.LongBinaryOperator;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable set of resources with at most one entry for each name and role, sorted by name, then role. Equality is
+ * An immutable set of resources with at most one entry for each name, role and traits, sorted by these. Equality is
  * by content. All arithmetic is exact.
  */
 public final class Resources implements Iterable<Resource> {
@@ -44,9 +45,9 @@ public final class Resources implements Iterable<Resource> {
 
     /** The sum of {@code resources}; entries with the same name and role are added up, empty ones removed. */
     public static Resources of(Collection<Resource> resources) {
-        TreeMap<Key, Value> values = new TreeMap<>();
+        TreeMap<Resource, Value> values = new TreeMap<>(Resources::order);
         for (Resource resource : resources) {
-            values.merge(new Key(resource), resource.value(), (a, b) -> add(resource.name(), a, b));
+            values.merge(resource, resource.value(), (a, b) -> add(resource.name(), a, b));
         }
         return fromMap(values);
     }
@@ -96,7 +97,8 @@ public final class Resources implements Iterable<Resource> {
     }
 
     /**
-     * Selects the amounts in {@code wanted} from these resources, reserved or not.
+     * Selects the amounts in {@code wanted} from these resources, reserved or not, but not from volumes or further
+     * disks.
      *
      * @param wanted unreserved scalars
      * @throws IllegalArgumentException if there is less
@@ -108,9 +110,11 @@ public final class Resources implements Iterable<Resource> {
             for (Resource resource : this) {
                 if (missing > 0
                         && resource.name().equals(want.name())
+                        && resource.traits().disk() == null
+                        && resource.traits().volume() == null
                         && resource.value() instanceof Value.Scalar scalar) {
                     long part = Math.min(missing, scalar.milli());
-                    taken.add(new Resource(want.name(), resource.role(), new Value.Scalar(part)));
+                    taken.add(resource.with(new Value.Scalar(part)));
                     missing -= part;
                 }
             }
@@ -121,10 +125,10 @@ public final class Resources implements Iterable<Resource> {
         return of(taken);
     }
 
-    /** Whether this contains every quantity of {@code other} for the same role. */
+    /** Whether this contains every quantity of {@code other} for the same role and traits. */
     public boolean contains(Resources other) {
         for (Resource wanted : other) {
-            Resource have = find(wanted.name(), wanted.role());
+            Resource have = find(wanted);
             if (have == null || !covers(have.value(), wanted.value())) {
                 return false;
             }
@@ -145,13 +149,49 @@ public final class Resources implements Iterable<Resource> {
     /** The same quantities with every role replaced by {@code role}. */
     public Resources withRole(String role) {
         return of(entries.stream()
-                .map(resource -> new Resource(resource.name(), role, resource.value()))
+                .map(resource -> new Resource(resource.name(), role, resource.value(), resource.traits()))
                 .toList());
     }
 
     /** The same quantities without reservations: all entries of one name are added up under {@link #UNRESERVED}. */
     public Resources flatten() {
-        return withRole(UNRESERVED);
+        return map(resource -> new Resource(resource.name(), UNRESERVED, resource.value()));
+    }
+
+    /** The same quantities and roles without traits. */
+    public Resources plain() {
+        return entries.stream().allMatch(resource -> resource.traits().isNone())
+                ? this
+                : map(resource -> resource.with(Traits.NONE));
+    }
+
+    /** The sum of what {@code change} makes of each entry. */
+    public Resources map(UnaryOperator<Resource> change) {
+        return of(entries.stream().map(change).toList());
+    }
+
+    /** Subtracts as much of {@code other} as this has. */
+    public Resources without(Resources other) {
+        return map(resource -> {
+            Resource taken = other.find(resource);
+            if (taken == null) {
+                return resource;
+            }
+            Value rest = subtract(resource.name(), resource.value(), taken.value());
+            return resource.with(
+                    rest instanceof Value.Scalar scalar && scalar.milli() < 0 ? new Value.Scalar(0) : rest);
+        });
+    }
+
+    /** The entry of {@code wanted} that is only a part of a volume or mount disk of these; null if there is none. */
+    public @Nullable Resource dividedBy(Resources wanted) {
+        for (Resource part : wanted) {
+            Resource whole = part.traits().isIndivisible() ? find(part) : null;
+            if (whole != null && whole.milli() != part.milli()) {
+                return part;
+            }
+        }
+        return null;
     }
 
     /** The scalar {@code name} in thousandths, over all roles; 0 if there is none. */
@@ -219,9 +259,9 @@ public final class Resources implements Iterable<Resource> {
         return String.join(";", entries.stream().map(Resource::toString).toList());
     }
 
-    private @Nullable Resource find(String name, String role) {
+    private @Nullable Resource find(Resource kind) {
         for (Resource resource : entries) {
-            if (resource.name().equals(name) && resource.role().equals(role)) {
+            if (resource.isSameKind(kind)) {
                 return resource;
             }
         }
@@ -239,11 +279,8 @@ public final class Resources implements Iterable<Resource> {
             int order = i == mine.size() ? 1 : j == theirs.size() ? -1 : order(mine.get(i), theirs.get(j));
             Resource next = order > 0 ? theirs.get(j) : mine.get(i);
             if (order == 0) {
-                next = new Resource(
-                        next.name(),
-                        next.role(),
-                        combiner.combine(
-                                next.name(), next.value(), theirs.get(j).value()));
+                next = next.with(combiner.combine(
+                        next.name(), next.value(), theirs.get(j).value()));
             }
             i += order <= 0 ? 1 : 0;
             j += order >= 0 ? 1 : 0;
@@ -256,13 +293,14 @@ public final class Resources implements Iterable<Resource> {
 
     private static int order(Resource one, Resource other) {
         int byName = one.name().compareTo(other.name());
-        return byName != 0 ? byName : one.role().compareTo(other.role());
+        int byRole = byName != 0 ? byName : one.role().compareTo(other.role());
+        return byRole != 0 ? byRole : one.traits().compareTo(other.traits());
     }
 
-    private static Resources fromMap(Map<Key, Value> values) {
+    private static Resources fromMap(Map<Resource, Value> values) {
         List<Resource> entries = new ArrayList<>(values.size());
         values.forEach((key, value) -> {
-            Resource resource = new Resource(key.name(), key.role(), value);
+            Resource resource = key.with(value);
             if (!resource.isEmpty()) {
                 entries.add(resource);
             }
@@ -317,17 +355,5 @@ public final class Resources implements Iterable<Resource> {
 
     private interface Combiner {
         Value combine(String name, Value a, Value b);
-    }
-
-    private record Key(String name, String role) implements Comparable<Key> {
-        Key(Resource resource) {
-            this(resource.name(), resource.role());
-        }
-
-        @Override
-        public int compareTo(Key other) {
-            int byName = name.compareTo(other.name);
-            return byName != 0 ? byName : role.compareTo(other.role);
-        }
     }
 }

@@ -154,4 +154,22 @@ class ResourcesTest {
                 .plus(Resources.ports(Value.Ranges.of(begin, begin + random.nextInt(10))))
                 .plus(Resources.of(new Resource("cpus", "slave_public", new Value.Scalar(random.nextInt(3) * 500L))));
     }
+
+    @Test
+    void furtherDisksAreKeptApart() {
+        Resources disks =
+                Resources.parse("disk:10;disk[path:/data/]:20;disk(db)[MOUNT:/mnt/a b]:30;disk[PATH:/data]:1");
+        assertThat(disks).hasToString("disk:10;disk[PATH:/data]:21;disk(db)[MOUNT:/mnt/a b]:30");
+        assertThat(disks.contains(Resources.parse("disk:11"))).isFalse();
+        assertThat(disks.without(Resources.parse("disk:11;disk[PATH:/data]:1;cpus:1")))
+                .hasToString("disk[PATH:/data]:20;disk(db)[MOUNT:/mnt/a b]:30");
+        assertThat(disks.flatten()).hasToString("disk:61");
+        assertThat(OfferedResources.parse("disk[PATH:/data]:5").on(Resources.parse("disk:7")))
+                .hasToString("disk:7;disk[PATH:/data]:5");
+        assertThatThrownBy(() -> Resources.parse("disk[SSD:/a]:1"))
+                .hasMessageContaining("such as disk[PATH:/data]:5000");
+        assertThatThrownBy(() -> Resources.parse("disk[PATH:data]:1"))
+                .hasMessageContaining("absolute path, got 'data'");
+        assertThatThrownBy(() -> Resources.parse("disk[PATH:/a]:[1-2]")).hasMessageContaining("only a size of disk");
+    }
 }
