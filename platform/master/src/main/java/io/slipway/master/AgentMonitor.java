@@ -195,6 +195,7 @@ final class AgentMonitor {
         state.out.note("agent-gone", "agent", id.value(), "reason", why);
         offering.rescind(id);
         state.allocator.removeAgent(id.value());
+        state.converted.remove(id);
         List<Task> tasks = new ArrayList<>(state.tasks.on(id));
         tasks.addAll(state.tasks.unreachableOn(id));
         for (Task task : tasks) {

@@ -192,7 +192,8 @@ final class AgentRegistration {
         }
         offering.rescind(id);
         state.agents.connect(agent, connection, info, moment.nanos());
-        state.allocator.putAgent(id.value(), info.resources());
+        offering.reservations().adopt(id, register.tasks());
+        state.allocator.putAgent(id.value(), state.total(info));
         LOG.info(
                 "agent {} {} with {} tasks",
                 agent,

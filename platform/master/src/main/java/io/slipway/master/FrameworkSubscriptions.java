@@ -192,6 +192,10 @@ final class FrameworkSubscriptions {
             taskFlow.reconcile(framework, reconcile, moment);
         } else if (call instanceof Call.DestroyVolumes destroy) {
             destroyVolumes(framework, destroy);
+        } else if (call instanceof Call.KeepClaims claims) {
+            offering.reservations().keep(framework, claims);
+        } else if (call instanceof Call.ReconcileOperations reconcile) {
+            offering.reservations().reconcile(framework, reconcile);
         } else if (call instanceof Call.Shutdown shutdown) {
             taskFlow.executors().shutdown(framework, shutdown);
         } else if (call instanceof Call.Message message) {

@@ -12,10 +12,12 @@ import io.slipway.master.journal.Maintenance;
 import io.slipway.master.journal.Registry;
 import io.slipway.master.journal.RegistryRecord;
 import io.slipway.master.view.Change;
+import io.slipway.master.view.ConversionResult;
 import io.slipway.master.view.MasterView;
 import io.slipway.master.view.Presence;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Call;
+import io.slipway.mesosapi.Conversion;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.FrameworkInfo;
 import io.slipway.mesosapi.SchedulerGateway;
@@ -261,7 +263,11 @@ public final class Master implements MasterAccess, AutoCloseable {
         return change((present, moment) -> present.changeQuotas(quotas, force));
     }
 
-    /** Closes all connections. Tasks and agents continue to run. */
+    @Override
+    public CompletableFuture<ConversionResult> convert(AgentId agent, Conversion conversion) {
+        return change((present, moment) -> present.convert(agent, conversion));
+    }
+
     @Override
     public CompletableFuture<String> changeWeights(Map<String, Double> weights) {
         return change((present, moment) -> {
@@ -295,6 +301,7 @@ public final class Master implements MasterAccess, AutoCloseable {
                 });
     }
 
+    /** Closes all connections. Tasks and agents continue to run. */
     @Override
     public void close() {
         try {

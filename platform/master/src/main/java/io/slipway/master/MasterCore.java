@@ -7,10 +7,12 @@ import io.slipway.master.frameworks.Framework;
 import io.slipway.master.journal.Deactivation;
 import io.slipway.master.journal.Registry;
 import io.slipway.master.journal.RegistryRecord;
+import io.slipway.master.view.ConversionResult;
 import io.slipway.master.view.MasterView;
 import io.slipway.master.view.Presence;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Call;
+import io.slipway.mesosapi.Conversion;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.FrameworkInfo;
 import io.slipway.mesosapi.TaskId;
@@ -133,6 +135,11 @@ final class MasterCore {
         roleQuotas.changeWeights(weights);
     }
 
+    /** Reserves resources or creates volumes, for an operator. */
+    ConversionResult convert(AgentId agent, Conversion conversion) {
+        return offering.reservations().convert(agent, conversion);
+    }
+
     MachineMaintenance maintenance() {
         return maintenance;
     }
@@ -148,6 +155,7 @@ final class MasterCore {
         subscriptions.tick(moment);
         roleQuotas.tick(moment);
         maintenance.tick(moment);
+        offering.reservations().tick();
         offering.expire(moment);
     }
 

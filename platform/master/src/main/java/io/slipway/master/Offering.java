@@ -9,6 +9,7 @@ import io.slipway.master.offers.OpenOffer;
 import io.slipway.master.offers.UsedOffers;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Call;
+import io.slipway.mesosapi.Conversion;
 import io.slipway.mesosapi.Event;
 import io.slipway.mesosapi.Filters;
 import io.slipway.mesosapi.FrameworkId;
@@ -49,11 +50,17 @@ final class Offering {
 
     private final State state;
     private final TaskFlow taskFlow;
+    private final Reservations reservations;
     private final UsedOffers used = new UsedOffers();
 
     Offering(State state, TaskFlow taskFlow) {
         this.state = state;
         this.taskFlow = taskFlow;
+        this.reservations = new Reservations(state, this::rescind);
+    }
+
+    Reservations reservations() {
+        return reservations;
     }
 
     /** Offers the resources that have become free. */
@@ -82,7 +89,8 @@ final class Offering {
                 grant.resources(),
                 agent.info().attributes(),
                 state.tasks.executors(new FrameworkId(grant.holder().framework()), agent.id()),
-                state.maintenance.of(agent.info()));
+                state.maintenance.of(agent.info()),
+                reservations.claimedVolumes(grant.holder().framework(), agent.id()));
     }
 
     /** Accepts offers: performs the operations, and frees the remaining resources. */
@@ -105,6 +113,11 @@ final class Offering {
             for (TaskInfo task : tasks(accept)) {
                 taskFlow.dropForInvalidOffers(framework, task, problem, moment);
             }
+            for (Call.Operation operation : accept.operations()) {
+                if (operation instanceof Conversion conversion) {
+                    reservations.refuse(framework, conversion, null, problem);
+                }
+            }
             return;
         }
         used.add(framework.id(), accept.offerIds(), asked);
@@ -115,11 +128,25 @@ final class Offering {
                 Objects.requireNonNull(state.connected(taken.get(0).offer().agentId()));
         boolean launched = false;
         for (Call.Operation operation : accept.operations()) {
-            launched |= operation instanceof Call.Operation.LaunchGroup group
-                    ? taskFlow.launchGroup(framework, agent, group.tasks(), left, moment)
-                    : taskFlow.launch(framework, agent, tasks(operation), left, moment);
+            if (operation instanceof Conversion conversion) {
+                reservations.convert(framework, agent, conversion, left);
+            } else if (operation instanceof Call.Operation.LaunchGroup group) {
+                launched |= taskFlow.launchGroup(framework, agent, group.tasks(), left, moment);
+            } else {
+                launched |= taskFlow.launch(framework, agent, tasks(operation), left, moment);
+            }
         }
-        Duration refuse = refusal(accept.filters(), launched);
+        giveBackRest(framework, agent, left, accept.filters(), launched, moment);
+    }
+
+    private void giveBackRest(
+            Framework framework,
+            Agent agent,
+            Map<String, Resources> left,
+            Filters filters,
+            boolean launched,
+            Moment moment) {
+        Duration refuse = refusal(filters, launched);
         for (Map.Entry<String, Resources> rest : left.entrySet()) {
             giveBack(framework, agent.id(), rest.getKey(), rest.getValue(), refuse, moment);
             Holder holder = new Holder(framework.id().value(), rest.getKey());
@@ -318,6 +345,6 @@ final class Offering {
         if (operation instanceof Call.Operation.LaunchGroup group) {
             return group.tasks();
         }
-        throw new IllegalStateException("unknown operation " + operation);
+        return List.of();
     }
 }

@@ -9,6 +9,7 @@ import io.slipway.master.frameworks.FrameworkTable;
 import io.slipway.master.journal.Deactivation;
 import io.slipway.master.journal.Maintenance;
 import io.slipway.master.journal.Registry;
+import io.slipway.master.journal.RegistryRecord;
 import io.slipway.master.offers.OfferTable;
 import io.slipway.master.tasks.Task;
 import io.slipway.master.tasks.TaskTable;
@@ -17,10 +18,14 @@ import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.FrameworkInfo;
 import io.slipway.mesosapi.OfferId;
 import io.slipway.mesosapi.TaskState;
+import io.slipway.mesosapi.agent.AgentInfo;
+import io.slipway.resources.Resource;
+import io.slipway.resources.Resources;
 import io.slipway.runtime.metrics.Metrics;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -48,6 +53,9 @@ final class State {
     /** The weights of roles: those that operators set, and for other roles those of the settings. */
     final Map<String, Double> weights;
 
+    /** What operations have made of the resources of agents: reservations, claims and volumes. */
+    final Map<AgentId, Resources> converted;
+
     /** The maintenance that operators have planned. */
     Maintenance maintenance;
 
@@ -62,6 +70,7 @@ final class State {
     private long offersMade;
     private long frameworksMade;
     private long agentsMade;
+    private long foldersMade;
 
     State(
             MasterConfig config,
@@ -85,6 +94,7 @@ final class State {
         weights.putAll(registry.weights());
         allocator.setWeights(weights);
         this.maintenance = registry.maintenance();
+        this.converted = new TreeMap<>(registry.converted());
         registry.admitted().forEach((id, info) -> allocator.expectAgent(id.value(), info.resources()));
         registry.frameworks().forEach((id, info) -> expect(id, info, begin));
     }
@@ -121,6 +131,27 @@ final class State {
     Agent connected(AgentId id) {
         Agent agent = agents.find(id);
         return agent != null && agent.isConnected() ? agent : null;
+    }
+
+    Resources converted(AgentId agent) {
+        return converted.getOrDefault(agent, Resources.EMPTY);
+    }
+
+    void setConverted(AgentId agent, Resources resources) {
+        converted.compute(agent, (id, before) -> resources.isEmpty() ? null : resources);
+        out.record(new RegistryRecord.ResourcesConverted(agent, resources));
+    }
+
+    /** The resources of an agent with its reservations and volumes. These stay even if its settings give less now. */
+    Resources total(AgentInfo agent) {
+        Resources changed = converted(Objects.requireNonNull(agent.id()));
+        return changed.isEmpty()
+                ? agent.resources()
+                : agent.resources().without(changed.map(Resource::asConfigured)).plus(changed);
+    }
+
+    String newVolumeFolder() {
+        return masterId + "-V" + foldersMade++;
     }
 
     OfferId newOfferId() {

@@ -4,6 +4,7 @@ import io.slipway.master.agents.Agent;
 import io.slipway.master.frameworks.Framework;
 import io.slipway.master.tasks.Task;
 import io.slipway.master.tasks.TaskCheck;
+import io.slipway.master.tasks.TaskVolumes;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Bytes;
 import io.slipway.mesosapi.Call;
@@ -63,7 +64,7 @@ final class TaskFlow {
     boolean launch(Framework framework, Agent agent, List<TaskInfo> tasks, Map<String, Resources> left, Moment moment) {
         boolean launched = false;
         for (TaskInfo asked : tasks) {
-            TaskInfo task = withRole(asked, left);
+            TaskInfo task = resolved(asked, left);
             String problem = problem(framework, agent, task, left);
             Task executor = executors.running(framework.id(), task);
             if (problem == null && executor != null && executor.state().terminal()) {
@@ -86,7 +87,7 @@ final class TaskFlow {
     /** As {@link #launch(Framework, Agent, List, Map, Moment)}, but launches either all tasks or none. */
     boolean launchGroup(
             Framework framework, Agent agent, List<TaskInfo> asked, Map<String, Resources> left, Moment moment) {
-        List<TaskInfo> tasks = asked.stream().map(task -> withRole(task, left)).toList();
+        List<TaskInfo> tasks = asked.stream().map(task -> resolved(task, left)).toList();
         Map<String, Resources> rest = new HashMap<>(left);
         Set<TaskId> ids = new HashSet<>();
         for (TaskInfo task : tasks) {
@@ -125,6 +126,11 @@ final class TaskFlow {
         state.tasks.put(Task.staging(framework.id(), task));
         state.metrics.count("master.tasks.launched");
         state.out.send(agent, new ToAgent.Run(framework.info(), task));
+    }
+
+    private static TaskInfo resolved(TaskInfo asked, Map<String, Resources> left) {
+        TaskInfo task = withRole(asked, left);
+        return TaskVolumes.resolved(task, left.getOrDefault(task.role(), Resources.EMPTY));
     }
 
     /** A task without a role gets that of the offers; frameworks with a single role do not send it. */

@@ -98,7 +98,7 @@ final class Views {
             Agent agent, Map<AgentId, ResourceSum> used, Map<AgentId, ResourceSum> offered, List<String> drainWaits) {
         return new AgentView(
                 agent.id(),
-                agent.info(),
+                agent.info().withResources(state.total(agent.info())),
                 agent.isConnected(),
                 agent.registeredAt(),
                 agent.reregisteredAt(),

@@ -81,7 +81,7 @@ public sealed interface Call {
     }
 
     /**
-     * Deletes persistent volumes that no task uses (Mesos: operation DESTROY).
+     * Deletes the data of the framework's own persistent volumes, without an offer.
      *
      * @param agentId the agent with the volumes
      * @param persistenceIds the ids of the volumes
@@ -97,7 +97,7 @@ public sealed interface Call {
     record TaskRef(TaskId taskId, @Nullable AgentId agentId) {}
 
     /** An operation on accepted offers. */
-    sealed interface Operation {
+    sealed interface Operation permits Operation.Launch, Operation.LaunchGroup, Conversion {
         /** Launches tasks. */
         record Launch(List<TaskInfo> tasks) implements Operation {
             /** Copies the list. */
@@ -129,6 +129,29 @@ public sealed interface Call {
     record AnswerInverseOffers(boolean accepted, List<OfferId> ids, Filters filters) implements Call {
         /** Copies the list. */
         public AnswerInverseOffers {
+            ids = List.copyOf(ids);
+        }
+    }
+
+    /**
+     * Says which of its {@linkplain io.slipway.resources.Traits.Claim claims} the framework still needs. The others end
+     * as soon as no task uses them; that deletes no data.
+     *
+     * @param names claims that stay as a whole
+     * @param volumes ids of volumes that stay, without the other resources of their claim
+     */
+    record KeepClaims(Set<String> names, Set<String> volumes) implements Call {
+        /** Copies the sets. */
+        public KeepClaims {
+            names = Set.copyOf(names);
+            volumes = Set.copyOf(volumes);
+        }
+    }
+
+    /** Requests the results of conversions again; an empty list means those that are not finished, so none. */
+    record ReconcileOperations(List<String> ids) implements Call {
+        /** Copies the list. */
+        public ReconcileOperations {
             ids = List.copyOf(ids);
         }
     }

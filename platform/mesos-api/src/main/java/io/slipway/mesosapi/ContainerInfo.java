@@ -106,7 +106,20 @@ public record ContainerInfo(
             }
         }
 
-        /** A folder that all tasks of a {@link TaskGroup} share; deleted when they end. */
-        record GroupFolder(String path) implements Source {}
+        /**
+         * A folder that all tasks of a {@link TaskGroup} share.
+         *
+         * @param volume the id of the framework's persistent volume that it is; without one it is deleted when they end
+         * @param disk the root of the further disk with that volume
+         */
+        record GroupFolder(
+                String path,
+                @Nullable String volume,
+                @Nullable String disk) implements Source {
+            /** One that is deleted when the tasks end. */
+            public GroupFolder(String path) {
+                this(path, null, null);
+            }
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.slipway.mesosapi;
 
+import io.slipway.resources.Resources;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -69,4 +70,23 @@ public sealed interface Event {
 
     /** An inverse offer is no longer valid. */
     record RescindInverseOffer(OfferId id) implements Event {}
+
+    /**
+     * The result of a {@link Conversion} with an id. It is sent once and not acknowledged.
+     *
+     * @param converted what the resources have become; empty unless it has finished
+     */
+    record OperationUpdate(
+            String id,
+            State state,
+            String message,
+            @Nullable AgentId agentId,
+            Resources converted) implements Event {
+        /** Those states of Mesos that occur here. */
+        public enum State {
+            OPERATION_FINISHED,
+            OPERATION_ERROR,
+            OPERATION_UNKNOWN
+        }
+    }
 }

@@ -3,6 +3,7 @@ package io.slipway.mesosapi;
 import io.slipway.resources.Attributes;
 import io.slipway.resources.Resources;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param attributes the agent's attributes
  * @param executors those of the framework that run on the agent
  * @param unavailability null if no maintenance is planned
+ * @param claimedVolumes the ids of all volumes that the framework has claimed on the agent, offered here or not
  */
 public record Offer(
         OfferId id,
@@ -27,10 +29,12 @@ public record Offer(
         Resources resources,
         Attributes attributes,
         List<ExecutorId> executors,
-        @Nullable Unavailability unavailability) {
+        @Nullable Unavailability unavailability,
+        Set<String> claimedVolumes) {
     /** Copies the list. */
     public Offer {
         executors = List.copyOf(executors);
+        claimedVolumes = Set.copyOf(claimedVolumes);
     }
 
     /** Of an agent without executors and planned maintenance. */
@@ -42,6 +46,6 @@ public record Offer(
             String role,
             Resources resources,
             Attributes attributes) {
-        this(id, frameworkId, agentId, hostname, role, resources, attributes, List.of(), null);
+        this(id, frameworkId, agentId, hostname, role, resources, attributes, List.of(), null, Set.of());
     }
 }

@@ -5,9 +5,11 @@ import io.slipway.allocator.Rejection;
 import io.slipway.master.journal.Deactivation;
 import io.slipway.master.journal.Maintenance;
 import io.slipway.master.view.Change;
+import io.slipway.master.view.ConversionResult;
 import io.slipway.master.view.MasterView;
 import io.slipway.master.view.Presence;
 import io.slipway.mesosapi.AgentId;
+import io.slipway.mesosapi.Conversion;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.FrameworkInfo;
 import io.slipway.mesosapi.SchedulerGateway;
@@ -63,6 +65,9 @@ public interface MasterAccess {
 
     /** Changes the weights of some roles. Returns the problem; empty on success. */
     CompletableFuture<String> changeWeights(Map<String, Double> weights);
+
+    /** Reserves resources of an agent or creates volumes there, or undoes that. */
+    CompletableFuture<ConversionResult> convert(AgentId agent, Conversion conversion);
 
     /** Replaces the maintenance schedule. Returns the problem; empty on success. */
     CompletableFuture<String> scheduleMaintenance(List<Maintenance.Window> windows);

@@ -54,11 +54,16 @@ final class OfferForm {
         }
     }
 
-    /** A static reservation in the form of RESERVATION_REFINEMENT. */
+    /** A reservation in the form of RESERVATION_REFINEMENT. */
     private static void refine(ObjectNode resource) {
         JsonNode role = resource.remove("role");
+        JsonNode dynamic = resource.remove("reservation");
         if (!role.asText().equals(Resources.UNRESERVED)) {
-            resource.putArray("reservations").addObject().put("type", "STATIC").set("role", role);
+            ObjectNode reservation = resource.putArray("reservations").addObject();
+            reservation.put("type", dynamic == null ? "STATIC" : "DYNAMIC").set("role", role);
+            if (dynamic != null) {
+                reservation.setAll((ObjectNode) dynamic);
+            }
         }
     }
 }

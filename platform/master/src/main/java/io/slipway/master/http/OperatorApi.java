@@ -31,34 +31,6 @@ import java.util.function.Function;
  * @see <a href="https://mesos.apache.org/documentation/latest/operator-http-api/">Mesos: operator HTTP API</a>
  */
 final class OperatorApi {
-    private static final String FOR_LOGS = "'slipway diagnose' collects the logs of masters";
-    private static final String FOR_RESERVATIONS =
-            "reserve resources in the settings of an agent, or guarantee them with a quota";
-    private static final String FOR_VOLUMES = "a persistent volume is created with the first task that has it";
-
-    /** With what takes their place. */
-    private static final Map<String, String> NOT_SERVED = Map.of(
-            "GET_LOGGING_LEVEL",
-            FOR_LOGS,
-            "SET_LOGGING_LEVEL",
-            FOR_LOGS,
-            "LIST_FILES",
-            FOR_LOGS,
-            "READ_FILE",
-            FOR_LOGS,
-            "RESERVE_RESOURCES",
-            FOR_RESERVATIONS,
-            "UNRESERVE_RESOURCES",
-            FOR_RESERVATIONS,
-            "CREATE_VOLUMES",
-            FOR_VOLUMES,
-            "DESTROY_VOLUMES",
-            FOR_VOLUMES,
-            "GROW_VOLUME",
-            FOR_VOLUMES,
-            "SHRINK_VOLUME",
-            FOR_VOLUMES);
-
     private final MasterAccess access;
     private final QuotaApi quotas;
     private final WeightsApi weights;
@@ -102,6 +74,8 @@ final class OperatorApi {
         change("UPDATE_MAINTENANCE_SCHEDULE", member -> maintenance.update(member.get("schedule")));
         change("START_MAINTENANCE", member -> maintenance.setDown(member.get("machines"), true));
         change("STOP_MAINTENANCE", member -> maintenance.setDown(member.get("machines"), false));
+        ReservationApi.CALLS.forEach(
+                (call, type) -> change(call, member -> new ReservationApi(access).convert(type, member)));
         calls.put("TEARDOWN", (call, format) -> teardown(call));
         calls.put("SUBSCRIBE", (call, format) -> OperatorStream.open(access, views, format));
         AgentCalls agents = new AgentCalls(access);
@@ -135,6 +109,7 @@ final class OperatorApi {
         quotas.register(router);
         for (String prefix : List.of("", "/master")) {
             weights.register(router, prefix);
+            new ReservationApi(access).register(router, prefix);
             maintenance.register(router, prefix);
             router.on("POST", prefix + "/api/v1", (request, parameters) -> Answers.guarded(() -> handle(request)));
         }
@@ -144,9 +119,6 @@ final class OperatorApi {
         JsonNode body = Format.body(request, MessageType.MASTER_CALL);
         try {
             String type = MesosJson.type(body);
-            if (NOT_SERVED.containsKey(type)) {
-                throw new Refusal(501, "The operator call '" + type + "' is not supported; " + NOT_SERVED.get(type));
-            }
             Format format = Format.accepted(request);
             Handler handler = calls.get(type);
             if (handler == null) {

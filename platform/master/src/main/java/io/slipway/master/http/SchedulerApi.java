@@ -34,9 +34,8 @@ import java.util.concurrent.ConcurrentHashMap;
 final class SchedulerApi {
     static final String STREAM_ID = "Mesos-Stream-Id";
 
-    /** As in Mesos a request has no effect. Operations have no ids here, so there is nothing to acknowledge. */
-    private static final Set<String> WITHOUT_EFFECT =
-            Set.of("REQUEST", "ACKNOWLEDGE_OPERATION_STATUS", "RECONCILE_OPERATIONS");
+    /** As in Mesos a request has no effect. Results of operations are sent once, and need no acknowledgement. */
+    private static final Set<String> WITHOUT_EFFECT = Set.of("REQUEST", "ACKNOWLEDGE_OPERATION_STATUS");
 
     private final MasterAccess access;
     private final Endpoint endpoint;

@@ -6,6 +6,7 @@ import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.FrameworkInfo;
 import io.slipway.mesosapi.agent.AgentInfo;
 import io.slipway.replication.Core;
+import io.slipway.resources.Resources;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -32,6 +33,7 @@ public final class Registry implements Core<RegistryRecord> {
     private final LinkedHashSet<FrameworkId> ended = new LinkedHashSet<>();
     private final TreeMap<String, Quota> quotas = new TreeMap<>();
     private final TreeMap<String, Double> weights = new TreeMap<>();
+    private final TreeMap<AgentId, Resources> converted = new TreeMap<>();
     private Maintenance maintenance = Maintenance.NONE;
 
     /**
@@ -82,6 +84,11 @@ public final class Registry implements Core<RegistryRecord> {
         return Collections.unmodifiableSortedMap(weights);
     }
 
+    /** The reservations, claims and volumes of the agents that have any. */
+    public SortedMap<AgentId, Resources> converted() {
+        return Collections.unmodifiableSortedMap(converted);
+    }
+
     /** The maintenance that operators have planned. */
     public Maintenance maintenance() {
         return maintenance;
@@ -108,6 +115,7 @@ public final class Registry implements Core<RegistryRecord> {
             admitted.remove(agent.agentId());
             unreachable.remove(agent.agentId());
             deactivations.remove(agent.agentId());
+            converted.remove(agent.agentId());
             bar(gone, agent.agentId(), GONE_MAX);
         } else if (record instanceof RegistryRecord.FrameworkAdmitted framework) {
             frameworks.put(id(framework.info()), framework.info());
@@ -117,6 +125,9 @@ public final class Registry implements Core<RegistryRecord> {
         } else if (record instanceof RegistryRecord.QuotasChanged changed) {
             quotas.putAll(changed.quotas());
             quotas.values().removeIf(Quota::isNone);
+        } else if (record instanceof RegistryRecord.ResourcesConverted changed) {
+            converted.compute(
+                    changed.agentId(), (id, before) -> changed.converted().isEmpty() ? null : changed.converted());
         } else if (record instanceof RegistryRecord.WeightsChanged changed) {
             weights.putAll(changed.weights());
         } else if (record instanceof RegistryRecord.MaintenanceChanged changed) {
@@ -152,7 +163,8 @@ public final class Registry implements Core<RegistryRecord> {
                 List.copyOf(ended),
                 new TreeMap<>(quotas),
                 new TreeMap<>(weights),
-                maintenance);
+                maintenance,
+                new TreeMap<>(converted));
         return () -> json.snapshot(contents);
     }
 
@@ -166,6 +178,7 @@ public final class Registry implements Core<RegistryRecord> {
         ended.clear();
         quotas.clear();
         weights.clear();
+        converted.clear();
         maintenance = Maintenance.NONE;
         if (snapshot.length == 0) {
             return;
@@ -179,6 +192,7 @@ public final class Registry implements Core<RegistryRecord> {
         ended.addAll(contents.ended());
         quotas.putAll(contents.quotas());
         weights.putAll(contents.weights());
+        converted.putAll(contents.converted());
         maintenance = contents.maintenance();
     }
 

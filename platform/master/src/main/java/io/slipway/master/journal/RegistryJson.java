@@ -11,6 +11,7 @@ import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.FrameworkInfo;
 import io.slipway.mesosapi.agent.AgentInfo;
 import io.slipway.mesosapi.json.MesosJson;
+import io.slipway.resources.Resources;
 import io.slipway.resources.Value;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,7 +36,8 @@ final class RegistryJson {
             List<FrameworkId> ended,
             Map<String, Quota> quotas,
             Map<String, Double> weights,
-            Maintenance maintenance) {}
+            Maintenance maintenance,
+            Map<AgentId, Resources> converted) {}
 
     byte[] encode(RegistryRecord record) {
         ObjectNode json;
@@ -65,6 +67,9 @@ final class RegistryJson {
         } else if (record instanceof RegistryRecord.WeightsChanged changed) {
             json = open("weights-changed");
             new TreeMap<>(changed.weights()).forEach(json.putObject("weights")::put);
+        } else if (record instanceof RegistryRecord.ResourcesConverted changed) {
+            json = open("resources-converted").put("agentId", changed.agentId().value());
+            json.set("resources", MesosJson.resources(changed.converted()));
         } else if (record instanceof RegistryRecord.MaintenanceChanged changed) {
             json = open("maintenance-changed");
             json.set("maintenance", ScheduleJson.stored(changed.maintenance()));
@@ -100,6 +105,9 @@ final class RegistryJson {
                 return new RegistryRecord.QuotasChanged(quotas(json.path("quotas")));
             case "weights-changed":
                 return new RegistryRecord.WeightsChanged(weights(json.path("weights")));
+            case "resources-converted":
+                return new RegistryRecord.ResourcesConverted(
+                        new AgentId(json.path("agentId").asText()), MesosJson.resources(json.path("resources")));
             case "maintenance-changed":
                 return new RegistryRecord.MaintenanceChanged(ScheduleJson.readStored(json.path("maintenance")));
             default:
@@ -131,6 +139,9 @@ final class RegistryJson {
         if (!contents.weights().isEmpty()) {
             contents.weights().forEach(json.putObject("weights")::put);
         }
+        contents.converted()
+                .forEach((id, resources) ->
+                        json.withObject("/converted").set(id.value(), MesosJson.resources(resources)));
         if (!contents.maintenance().equals(Maintenance.NONE)) {
             json.set("maintenance", ScheduleJson.stored(contents.maintenance()));
         }
@@ -156,7 +167,15 @@ final class RegistryJson {
                 list(json.path("ended"), id -> new FrameworkId(id.asText())),
                 quotas(json.path("quotas")),
                 weights(json.path("weights")),
-                ScheduleJson.readStored(json.path("maintenance")));
+                ScheduleJson.readStored(json.path("maintenance")),
+                converted(json.path("converted")));
+    }
+
+    private static Map<AgentId, Resources> converted(JsonNode json) {
+        Map<AgentId, Resources> converted = new TreeMap<>();
+        json.properties()
+                .forEach(entry -> converted.put(new AgentId(entry.getKey()), MesosJson.resources(entry.getValue())));
+        return converted;
     }
 
     private static Map<String, Double> weights(JsonNode json) {

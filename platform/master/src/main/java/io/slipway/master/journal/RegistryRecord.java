@@ -5,6 +5,7 @@ import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.FrameworkInfo;
 import io.slipway.mesosapi.agent.AgentInfo;
+import io.slipway.resources.Resources;
 import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -63,4 +64,11 @@ public sealed interface RegistryRecord {
 
     /** An operator has planned, started or ended maintenance. */
     record MaintenanceChanged(Maintenance maintenance) implements RegistryRecord {}
+
+    /**
+     * An operation has changed the resources of an agent.
+     *
+     * @param converted all its reserved and claimed resources and volumes now
+     */
+    record ResourcesConverted(AgentId agentId, Resources converted) implements RegistryRecord {}
 }

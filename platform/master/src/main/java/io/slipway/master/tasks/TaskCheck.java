@@ -9,6 +9,7 @@ import io.slipway.mesosapi.TaskInfo;
 import io.slipway.resources.Resources;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -48,6 +49,10 @@ public final class TaskCheck {
         }
         if (!left.contains(task.resources())) {
             return "Task uses more resources [" + task.resources() + "] than available [" + left + "]";
+        }
+        String volumes = TaskVolumes.problem(task, left);
+        if (volumes != null) {
+            return volumes;
         }
         if (task.executor() != null) {
             return executorProblem(task, task.executor());
@@ -122,6 +127,12 @@ public final class TaskCheck {
             return "Task's persistent volumes need disk:" + neededMb + ", but its resources have disk:"
                     + task.resources().amount(Resources.DISK);
         }
+        // Created volumes are resources, so the offers show that they are free.
+        task.volumes().stream()
+                .filter(volume -> Optional.ofNullable(volume.in(task.resources()))
+                        .filter(created -> created.traits().claim() == null)
+                        .isPresent())
+                .forEach(volume -> ids.remove(volume.persistenceId()));
         Predicate<Task> holdsOne = other -> !other.state().terminal()
                 && other.info().volumes().stream().anyMatch(volume -> ids.contains(volume.persistenceId()));
         return present.get().stream()

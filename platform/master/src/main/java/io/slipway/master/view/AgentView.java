@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A registered agent in a snapshot.
  *
- * @param info with its id
+ * @param info with its id, and with reservations and volumes among its resources
  * @param connected whether it has a session and accepts tasks
  * @param reregisteredAt when it last reregistered; null if it never did
  * @param notOffered why its resources are not offered; null if they are

@@ -19,9 +19,11 @@ import io.slipway.master.journal.Maintenance;
 import io.slipway.master.journal.Registry;
 import io.slipway.master.view.AgentView;
 import io.slipway.master.view.Change;
+import io.slipway.master.view.ConversionResult;
 import io.slipway.master.view.MasterView;
 import io.slipway.master.view.Presence;
 import io.slipway.mesosapi.AgentId;
+import io.slipway.mesosapi.Conversion;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.FrameworkInfo;
 import io.slipway.mesosapi.SchedulerGateway;
@@ -216,6 +218,11 @@ class HealthApiTest {
 
     /** A master that knows only the agents of the test. */
     private final class Master implements MasterAccess {
+        @Override
+        public CompletableFuture<ConversionResult> convert(AgentId agent, Conversion conversion) {
+            throw new UnsupportedOperationException();
+        }
+
         @Override
         public SchedulerGateway schedulerGateway() {
             throw new UnsupportedOperationException();

@@ -226,7 +226,7 @@ class ReadingApiTest {
             delimiter = '|',
             value = {
                 "{\"type\":\"GET_LOST\"}     | 400 | unknown type 'GET_LOST'",
-                "{\"type\":\"GROW_VOLUME\"}  | 501 | 'GROW_VOLUME' is not supported; a persistent volume is",
+                "{\"type\":\"GROW_VOLUME\"}  | 400 | grow_volume",
                 "{}                          | 400 | the field 'type' is missing",
                 "[]                          | 400 | expected an object",
                 "nonsense                    | 400 | Failed to parse body into JSON"

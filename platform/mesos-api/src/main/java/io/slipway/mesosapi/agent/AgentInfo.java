@@ -22,6 +22,11 @@ public record AgentInfo(
         return new AgentInfo(given, hostname, port, resources, attributes, version);
     }
 
+    /** A copy with other resources. */
+    public AgentInfo withResources(Resources others) {
+        return new AgentInfo(id, hostname, port, others, attributes, version);
+    }
+
     /** A copy without an id, for a new registration. */
     public AgentInfo withoutId() {
         return new AgentInfo(null, hostname, port, resources, attributes, version);

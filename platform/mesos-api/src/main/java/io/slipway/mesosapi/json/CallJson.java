@@ -5,6 +5,7 @@ import io.slipway.json.Json;
 import io.slipway.json.JsonPart;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Call;
+import io.slipway.mesosapi.Conversion;
 import io.slipway.mesosapi.Filters;
 import io.slipway.mesosapi.FrameworkInfo;
 import io.slipway.mesosapi.OfferId;
@@ -18,8 +19,8 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * The calls of {@code scheduler.proto}. {@code DESTROY_VOLUMES} is not a scheduler call in Mesos; it has the format of
- * the operator call with that name.
+ * The calls of {@code scheduler.proto}. {@code KEEP_CLAIMS} and {@code DESTROY_VOLUMES} are additions; the latter has
+ * the format of the operator call with that name.
  */
 final class CallJson {
     private CallJson() {}
@@ -63,6 +64,22 @@ final class CallJson {
             ObjectNode body = open(object, type, type.toLowerCase(Locale.ROOT));
             body.set("inverse_offer_ids", Json.array(answer.ids(), CommonJson::id));
             body.set("filters", filters(answer.filters()));
+        } else {
+            writeAboutClaims(call, object);
+        }
+    }
+
+    private static void writeAboutClaims(Call call, ObjectNode object) {
+        if (call instanceof Call.KeepClaims keep) {
+            ObjectNode body = open(object, "KEEP_CLAIMS", "keep_claims");
+            body.set("names", CommonJson.sorted(keep.names()));
+            body.set("volumes", CommonJson.sorted(keep.volumes()));
+        } else if (call instanceof Call.ReconcileOperations reconcile) {
+            open(object, "RECONCILE_OPERATIONS", "reconcile_operations")
+                    .set(
+                            "operations",
+                            Json.array(
+                                    reconcile.ids(), id -> CommonJson.object().set("operation_id", CommonJson.id(id))));
         } else {
             throw new IllegalStateException("unknown call " + call);
         }
@@ -109,6 +126,17 @@ final class CallJson {
                         type.startsWith("ACCEPT"),
                         answer.list("inverse_offer_ids", CommonJson.id(OfferId::new)),
                         readFilters(answer));
+            case "KEEP_CLAIMS":
+                JsonPart keep = part.get("keep_claims");
+                return new Call.KeepClaims(
+                        Set.copyOf(keep.list("names", JsonPart::text)),
+                        Set.copyOf(keep.list("volumes", JsonPart::text)));
+            case "RECONCILE_OPERATIONS":
+                return new Call.ReconcileOperations(part.get(
+                        "reconcile_operations",
+                        body -> body.list(
+                                "operations", one -> one.get("operation_id").as(CommonJson.id(id -> id))),
+                        List.of()));
             default:
                 throw part.get("type").wrong("'" + type + "' is not a supported call");
         }
@@ -137,7 +165,7 @@ final class CallJson {
             if (operation instanceof Call.Operation.LaunchGroup group) {
                 return launchGroup(group);
             }
-            throw new IllegalStateException("unknown operation " + operation);
+            return ConversionJson.write((Conversion) operation);
         }));
         body.set("filters", filters(accept.filters()));
     }
@@ -151,9 +179,13 @@ final class CallJson {
         return switch (type) {
             case "LAUNCH" -> new Call.Operation.Launch(part.get("launch").list("task_infos", TaskJson::read));
             case "LAUNCH_GROUP" -> readLaunchGroup(part.get("launch_group"));
+            case "RESERVE", "UNRESERVE", "CREATE", "DESTROY", "GROW_VOLUME", "SHRINK_VOLUME" ->
+                ConversionJson.read(Conversion.Type.valueOf(type), part);
             default ->
                 throw part.get("type")
-                        .wrong("operation '" + type + "' is not supported; only LAUNCH and LAUNCH_GROUP are");
+                        .wrong("operation '" + type
+                                + "' is not one of LAUNCH, LAUNCH_GROUP, RESERVE, UNRESERVE, CREATE,"
+                                + " DESTROY, GROW_VOLUME, SHRINK_VOLUME");
         };
     }
 

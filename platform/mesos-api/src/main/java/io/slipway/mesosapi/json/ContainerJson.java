@@ -92,10 +92,16 @@ final class ContainerJson {
         }
         ObjectNode source = volume.putObject("source");
         if (mount.source() instanceof Source.GroupFolder shared) {
-            source.put("type", "SANDBOX_PATH")
+            ObjectNode folder = source.put("type", "SANDBOX_PATH")
                     .putObject("sandbox_path")
                     .put("type", "PARENT")
                     .put("path", shared.path());
+            if (shared.volume() != null) {
+                // Another type, which agents that would take it for an ordinary folder refuse.
+                folder.put("type", "PERSISTENT")
+                        .put("persistence_id", shared.volume())
+                        .put("disk", shared.disk());
+            }
         } else if (mount.source() instanceof Source.EngineVolume named) {
             ObjectNode engine = source.put("type", "DOCKER_VOLUME").putObject("docker_volume");
             engine.put("driver", named.driver()).put("name", named.name());
@@ -198,6 +204,12 @@ final class ContainerJson {
                 return new Source.HostPath(source.get("host_path").get("path").text());
             case "SANDBOX_PATH":
                 JsonPart folder = source.get("sandbox_path");
+                if (folder.find("persistence_id") != null) {
+                    return new Source.GroupFolder(
+                            folder.get("path").text(),
+                            folder.get("persistence_id").text(),
+                            folder.maybe("disk", JsonPart::text));
+                }
                 if (!folder.get("type", JsonPart::text, "PARENT").equals("PARENT")) {
                     throw folder.wrong("type must be PARENT: a task always has its own sandbox");
                 }

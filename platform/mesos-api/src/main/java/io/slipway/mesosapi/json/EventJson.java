@@ -12,6 +12,7 @@ import io.slipway.mesosapi.OfferId;
 import io.slipway.resources.Attributes;
 import io.slipway.resources.Resources;
 import java.time.Duration;
+import java.util.Set;
 
 /** The events of {@code scheduler.proto}, and offers. {@code message} in {@code failure} is an addition to Mesos. */
 final class EventJson {
@@ -57,6 +58,9 @@ final class EventJson {
         } else if (event instanceof Event.RescindInverseOffer rescind) {
             CallJson.open(object, "RESCIND_INVERSE_OFFER", "rescind_inverse_offer")
                     .set("inverse_offer_id", CommonJson.id(rescind.id()));
+        } else if (event instanceof Event.OperationUpdate update) {
+            CallJson.open(object, "UPDATE_OPERATION_STATUS", "update_operation_status")
+                    .set("status", ConversionJson.write(update));
         } else if (event instanceof Event.Heartbeat) {
             object.put("type", "HEARTBEAT");
         } else {
@@ -92,6 +96,9 @@ final class EventJson {
                 return new Event.RescindInverseOffer(part.get("rescind_inverse_offer")
                         .get("inverse_offer_id")
                         .as(CommonJson.id(OfferId::new)));
+            case "UPDATE_OPERATION_STATUS":
+                return ConversionJson.readUpdate(
+                        part.get("update_operation_status").get("status"));
             case "ERROR":
                 return new Event.Refused(part.get("error").get("message").text());
             case "HEARTBEAT":
@@ -124,6 +131,9 @@ final class EventJson {
         if (offer.unavailability() != null) {
             object.set("unavailability", MaintenanceJson.write(offer.unavailability()));
         }
+        if (!offer.claimedVolumes().isEmpty()) {
+            object.set("claimed_volumes", CommonJson.sorted(offer.claimedVolumes()));
+        }
         object.putObject("allocation_info").put("role", offer.role());
         return object;
     }
@@ -141,6 +151,7 @@ final class EventJson {
                 part.get("resources", ResourceJson::read, Resources.EMPTY),
                 part.get("attributes", ResourceJson::readAttributes, Attributes.NONE),
                 part.list("executor_ids", CommonJson.id(ExecutorId::new)),
-                part.maybe("unavailability", MaintenanceJson::read));
+                part.maybe("unavailability", MaintenanceJson::read),
+                Set.copyOf(part.list("claimed_volumes", JsonPart::text)));
     }
 }

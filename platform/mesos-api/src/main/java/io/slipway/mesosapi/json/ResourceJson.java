@@ -11,18 +11,17 @@ import io.slipway.resources.Attributes;
 import io.slipway.resources.PortRange;
 import io.slipway.resources.Resource;
 import io.slipway.resources.Resources;
+import io.slipway.resources.Traits;
 import io.slipway.resources.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Resources, attributes and persistent volumes. Static reservations are written in the format before reservation
- * refinement: the role is in {@code role}, and there is no {@code reservation}. Both formats are read.
- */
+/** Resources, attributes and persistent volumes. */
 final class ResourceJson {
     private ResourceJson() {}
 
@@ -34,20 +33,23 @@ final class ResourceJson {
         return array.checked(() -> Resources.of(array.elements(ResourceJson::readOne)));
     }
 
+    /** A task's resources, see {@link #writeTask}. */
+    static Resources readTask(JsonPart array) {
+        return array.checked(() -> Resources.of(array.elements(part -> readOne(part, true))));
+    }
+
     /**
-     * A task's resources. Its volumes are disk resources with persistence; their size is subtracted from the disk entry
-     * that contains them.
+     * A task's resources. Its volumes are disk resources with persistence. The size of one that was not created is
+     * subtracted from the disk entry that contains it.
      */
     static ArrayNode writeTask(Resources resources, List<PersistentVolume> volumes, String role) {
         Resources rest = resources;
         ArrayNode written = JsonNodeFactory.instance.arrayNode();
         for (PersistentVolume volume : volumes) {
-            Resource disk = new Resource(Resources.DISK, holder(rest, volume), megabytes(volume));
-            if (rest.contains(Resources.of(disk))) {
-                rest = rest.minus(Resources.of(disk));
-            }
+            Resource disk = Objects.requireNonNullElse(volume.in(resources), partFor(volume, rest));
+            rest = rest.contains(Resources.of(disk)) ? rest.minus(Resources.of(disk)) : rest;
             ObjectNode entry = write(disk, role);
-            entry.set("disk", persistence(volume));
+            TraitsJson.writeVolume(volume.persistenceId(), volume.containerPath(), entry);
             written.add(entry);
         }
         return write(rest, role).addAll(written);
@@ -112,31 +114,23 @@ final class ResourceJson {
         ObjectNode object = CommonJson.object().put("name", resource.name());
         writeValue(object, resource.value());
         object.put("role", resource.role());
+        TraitsJson.write(resource.traits(), object);
         if (allocationRole != null) {
             object.putObject("allocation_info").put("role", allocationRole);
         }
         return object;
     }
 
-    private static Resource readOne(JsonPart part) {
-        String name = part.get("name").text();
-        String role = readRole(part);
-        Value value = readValue(part);
-        return part.checked(() -> new Resource(name, role, value));
+    static Resource readOne(JsonPart part) {
+        return readOne(part, false);
     }
 
-    private static String readRole(JsonPart part) {
-        List<JsonPart> reservations = part.list("reservations", element -> element);
-        if (reservations.size() > 1) {
-            throw part.wrong("has " + reservations.size() + " reservations; at most one is supported");
-        }
-        JsonPart reservation = reservations.isEmpty() ? part.find("reservation") : reservations.get(0);
-        if (reservation != null && "DYNAMIC".equals(reservation.get("type", JsonPart::text, "DYNAMIC"))) {
-            throw reservation.wrong("dynamic reservations are not supported, only static ones");
-        }
-        return reservations.isEmpty()
-                ? part.get("role", JsonPart::text, Resources.UNRESERVED)
-                : reservations.get(0).get("role").text();
+    private static Resource readOne(JsonPart part, boolean inTask) {
+        String name = part.get("name").text();
+        String role = TraitsJson.readRole(part);
+        Traits traits = TraitsJson.read(part, inTask);
+        Value value = readValue(part);
+        return part.checked(() -> new Resource(name, role, value, traits));
     }
 
     private static void writeValue(ObjectNode object, Value value) {
@@ -183,25 +177,15 @@ final class ResourceJson {
                 () -> new PortRange(part.get("begin").whole(), part.get("end").whole()));
     }
 
-    private static String holder(Resources resources, PersistentVolume volume) {
+    private static Resource partFor(PersistentVolume volume, Resources resources) {
+        Value.Scalar size = new Value.Scalar(Math.multiplyExact(volume.sizeMb(), 1000));
         for (Resource resource : resources) {
             if (resource.name().equals(Resources.DISK)
-                    && resource.value() instanceof Value.Scalar have
-                    && have.milli() >= megabytes(volume).milli()) {
-                return resource.role();
+                    && resource.traits().volume() == null
+                    && resource.milli() >= size.milli()) {
+                return resource.with(size);
             }
         }
-        return Resources.UNRESERVED;
-    }
-
-    private static Value.Scalar megabytes(PersistentVolume volume) {
-        return new Value.Scalar(Math.multiplyExact(volume.sizeMb(), 1000));
-    }
-
-    private static ObjectNode persistence(PersistentVolume volume) {
-        ObjectNode disk = CommonJson.object();
-        disk.putObject("persistence").put("id", volume.persistenceId());
-        disk.putObject("volume").put("mode", "RW").put("container_path", volume.containerPath());
-        return disk;
+        return new Resource(Resources.DISK, Resources.UNRESERVED, size);
     }
 }

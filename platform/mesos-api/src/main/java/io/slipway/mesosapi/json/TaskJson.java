@@ -86,7 +86,7 @@ final class TaskJson {
                 part.get("name").text(),
                 part.get("task_id").as(CommonJson.id(TaskId::new)),
                 part.get("agent_id").as(CommonJson.id(AgentId::new)),
-                resources == null ? Resources.EMPTY : ResourceJson.read(resources),
+                resources == null ? Resources.EMPTY : ResourceJson.readTask(resources),
                 executor != null && part.find("command") == null ? CommandInfo.NONE : readCommand(part),
                 volumes,
                 part.maybe("health_check", TaskJson::readHealthCheck),
