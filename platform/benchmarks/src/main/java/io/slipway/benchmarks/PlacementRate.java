@@ -159,7 +159,7 @@ public final class PlacementRate {
                     constraints,
                     null,
                     null,
-                    false));
+                    List.of()));
         }
         List<PendingInstance> pending = new ArrayList<>();
         int[] next = new int[APPS];

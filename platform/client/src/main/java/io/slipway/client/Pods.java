@@ -44,6 +44,12 @@ public final class Pods {
 
     /** Deletes a pod. */
     public Change remove(String id, boolean force) {
-        return Change.of(api.change("DELETE", Paths.below(PODS, id) + "?force=" + force, Json.MISSING));
+        return remove(id, force, false);
+    }
+
+    /** Deletes a pod; with {@code wipe} also its persistent volumes. */
+    public Change remove(String id, boolean force, boolean wipe) {
+        String query = "?force=" + force + (wipe ? "&wipe=true" : "");
+        return Change.of(api.change("DELETE", Paths.below(PODS, id) + query, Json.MISSING));
     }
 }

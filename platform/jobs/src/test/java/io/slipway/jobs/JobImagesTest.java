@@ -55,7 +55,6 @@ class JobImagesTest {
         'docker':{}                                                      | /run/docker/image
         'docker':{'image':'a'},'ucr':{'image':{'id':'a'}}                | /run/ucr
         'ucr':{'image':{'id':'a','kind':'appc'}}                         | /run/ucr/image/kind
-        'docker':{'image':'a'},'gpus':1                                  | /run/gpus
         'docker':{'image':'a'},'volumes':[{'containerPath':'a'}]         | /run/volumes(0)
         'cmd':'true','volumes':[{'containerPath':'a','hostPath':'/b'}]   | /run/volumes(0)
         'cmd':'true','networks':[{'mode':'container/bridge'}]            | /run/networks

@@ -140,15 +140,9 @@ public record AppDefinition(
         return persistentVolumes().stream().mapToLong(Volume.Persistent::size).sum();
     }
 
-    /** Its persistent volumes. */
+    @Override
     public List<Volume.Persistent> persistentVolumes() {
         return container == null ? List.of() : container.persistentVolumes();
-    }
-
-    /** Whether it has persistent volumes. */
-    @Override
-    public boolean isResident() {
-        return !persistentVolumes().isEmpty();
     }
 
     /** Whether it may never have two instances at the same time. */

@@ -140,9 +140,6 @@ final class AppRules {
                 "/container/linuxInfo",
                 app.container() == null ? null : app.container().linuxInfo(),
                 violations);
-        if (app.gpus() > 0 && app.container() != null && app.container().type() == Container.Type.DOCKER) {
-            add("/", "GPU resources only work with the Mesos containerizer");
-        }
         RoleRules.check(app, "/acceptedResourceRoles", violations);
     }
 

@@ -83,7 +83,7 @@ final class ContainerJson {
         return readOnly ? "RO" : "RW";
     }
 
-    private static ObjectNode persistent(Volume.Persistent volume) {
+    static ObjectNode persistent(Volume.Persistent volume) {
         ObjectNode json = AppJson.object();
         json.put("type", volume.type().text()).put("size", volume.size());
         if (volume.maxSize() != null) {

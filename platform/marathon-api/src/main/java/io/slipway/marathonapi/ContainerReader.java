@@ -62,7 +62,7 @@ final class ContainerReader {
         return new Volume.Host(path, fields.required("hostPath"), readOnly);
     }
 
-    private static Volume.Persistent persistent(JsonFields fields, String path) {
+    static Volume.Persistent persistent(JsonFields fields, String path) {
         Long size = fields.longInteger("size");
         if (size == null && !fields.has("size")) {
             fields.missing("size");

@@ -88,16 +88,27 @@ public record PodDefinition(
         /** A folder of the host. */
         record Host(String name, String path) implements PodVolume {}
 
+        /** A folder that is kept when the instance ends. Its container path is its name. */
+        record Persistent(Volume.Persistent volume) implements PodVolume {
+            @Override
+            public String name() {
+                return volume.containerPath();
+            }
+        }
+
         /** A file with a secret. */
         record Secret(String name, String secret) implements PodVolume {}
     }
 
-    /** Resources of all containers and the executor. */
+    /** Resources of all containers, the executor and the persistent volumes. */
     @Override
     public Resources resources() {
         Resources all = executorResources.resources();
         for (PodContainer container : containers) {
             all = all.plus(container.resources());
+        }
+        for (Volume.Persistent volume : persistentVolumes()) {
+            all = all.plus(Resources.scalar(Resources.DISK, (double) volume.size()));
         }
         return all;
     }
@@ -141,8 +152,11 @@ public record PodDefinition(
     }
 
     @Override
-    public boolean isResident() {
-        return false;
+    public List<Volume.Persistent> persistentVolumes() {
+        return volumes.stream()
+                .filter(PodVolume.Persistent.class::isInstance)
+                .map(volume -> ((PodVolume.Persistent) volume).volume())
+                .toList();
     }
 
     @Override

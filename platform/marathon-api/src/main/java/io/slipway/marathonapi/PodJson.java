@@ -110,6 +110,8 @@ public final class PodJson {
         ObjectNode json = AppJson.object().put("name", volume.name());
         if (volume instanceof PodVolume.Host host) {
             json.put("host", host.path());
+        } else if (volume instanceof PodVolume.Persistent kept) {
+            json.set("persistent", ContainerJson.persistent(kept.volume()));
         } else if (volume instanceof PodVolume.Secret secret) {
             json.put("secret", secret.secret());
         }

@@ -26,14 +26,6 @@ final class PodReader {
         return new PodReader(fields).pod(id);
     }
 
-    private static void notSupported(JsonFields fields, String... names) {
-        for (String name : names) {
-            if (fields.has(name)) {
-                fields.findings().broken(fields.path() + "/" + name, "is not supported for pods");
-            }
-        }
-    }
-
     private PodDefinition pod(PathId id) {
         Instant version = fields.time("version");
         Instant made = version == null ? Instant.EPOCH : version;
@@ -41,8 +33,12 @@ final class PodReader {
                 "versionInfo",
                 inner -> new VersionInfo(time(inner, "lastScalingAt", made), time(inner, "lastConfigChangeAt", made)));
         List<Network> networks = fields.objects("networks", AppReader::network);
-        Scheduling scheduling = fields.object("scheduling", Scheduling::read);
-        Scheduling how = scheduling == null ? Scheduling.DEFAULT : scheduling;
+        List<PodVolume> volumes = fields.objects("volumes", PodReader::volume);
+        Scheduling usual = volumes.stream().anyMatch(PodVolume.Persistent.class::isInstance)
+                ? Scheduling.RESIDENT
+                : Scheduling.DEFAULT;
+        Scheduling scheduling = fields.object("scheduling", inner -> Scheduling.read(inner, usual));
+        Scheduling how = scheduling == null ? usual : scheduling;
         ExecutorResources executor = fields.object("executorResources", AppReader::executorResources);
         Integer instances = fields.object("scaling", PodReader::scaling);
         return new PodDefinition(
@@ -51,7 +47,7 @@ final class PodReader {
                 fields.text("user"),
                 fields.map("environment", (value, at) -> AppReader.envValue(value, at, fields.findings())),
                 fields.objects("containers", PodReader::container),
-                fields.objects("volumes", PodReader::volume),
+                volumes,
                 networks.isEmpty() ? List.of(Network.HOST) : networks,
                 fields.map("secrets", (value, at) -> AppReader.secret(value, at, fields.findings())),
                 instances == null ? 1 : instances,
@@ -95,7 +91,15 @@ final class PodReader {
                 List.of(),
                 null);
 
-        static Scheduling read(JsonFields fields) {
+        static final Scheduling RESIDENT = new Scheduling(
+                BackoffStrategy.DEFAULT,
+                UpgradeStrategy.RESIDENT,
+                KillSelection.YOUNGEST_FIRST,
+                new UnreachableStrategy.Disabled(),
+                List.of(),
+                null);
+
+        static Scheduling read(JsonFields fields, Scheduling usual) {
             BackoffStrategy backoff = fields.object(
                     "backoff",
                     inner -> new BackoffStrategy(
@@ -105,15 +109,15 @@ final class PodReader {
             UpgradeStrategy upgrade = fields.object(
                     "upgrade",
                     inner -> new UpgradeStrategy(
-                            inner.atLeast(0.0, "minimumHealthCapacity", 1),
-                            inner.atLeast(0.0, "maximumOverCapacity", 1)));
+                            inner.atLeast(0.0, "minimumHealthCapacity", usual.upgrade.minimumHealthCapacity()),
+                            inner.atLeast(0.0, "maximumOverCapacity", usual.upgrade.maximumOverCapacity())));
             UnreachableStrategy unreachable = AppReader.unreachableStrategy(fields);
             Placement placement = fields.object("placement", Placement::read);
             return new Scheduling(
                     backoff == null ? DEFAULT.backoff : backoff,
-                    upgrade == null ? DEFAULT.upgrade : upgrade,
+                    upgrade == null ? usual.upgrade : upgrade,
                     fields.choice("killSelection", KillSelection.class, DEFAULT.killSelection, KillSelection::name),
-                    unreachable == null ? DEFAULT.unreachable : unreachable,
+                    unreachable == null ? usual.unreachable : unreachable,
                     placement == null ? List.of() : placement.constraints,
                     placement == null ? null : placement.acceptedResourceRoles);
         }
@@ -143,7 +147,10 @@ final class PodReader {
 
     private static PodVolume volume(JsonFields fields) {
         String name = fields.required("name");
-        notSupported(fields, "persistent");
+        Volume.Persistent persistent = fields.object("persistent", inner -> ContainerReader.persistent(inner, name));
+        if (persistent != null) {
+            return new PodVolume.Persistent(persistent);
+        }
         String host = fields.text("host");
         String secret = fields.text("secret");
         if (host != null) {

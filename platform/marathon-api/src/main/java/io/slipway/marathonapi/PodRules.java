@@ -63,6 +63,9 @@ final class PodRules {
         for (int i = 0; i < pod.volumes().size(); i++) {
             PodDefinition.PodVolume volume = pod.volumes().get(i);
             name("/volumes(" + i + ")/name", volume.name(), names);
+            if (volume instanceof PodDefinition.PodVolume.Persistent kept) {
+                VolumeRules.checkDisk("/volumes(" + i + ")/persistent", kept.volume(), violations);
+            }
             if (volume instanceof PodDefinition.PodVolume.Secret secret
                     && !pod.secrets().containsKey(secret.secret())) {
                 add("/volumes(" + i + ")/secret", "references an undefined secret '" + secret.secret() + "'");
@@ -225,6 +228,14 @@ final class PodRules {
         UpgradeStrategy upgrade = pod.upgradeStrategy();
         if (upgrade.minimumHealthCapacity() > 1 || upgrade.maximumOverCapacity() > 1) {
             add("/scheduling/upgrade", "is greater than 1");
+        }
+        if (pod.isResident() && upgrade.maximumOverCapacity() != 0) {
+            add("/scheduling/upgrade/maximumOverCapacity", "got " + upgrade.maximumOverCapacity() + ", expected 0.0");
+        }
+        if (pod.isResident() && !(pod.unreachableStrategy() instanceof UnreachableStrategy.Disabled)) {
+            add(
+                    "/scheduling/unreachableStrategy",
+                    "unreachableStrategy must be disabled for pods with persistent volumes");
         }
         if (pod.unreachableStrategy() instanceof UnreachableStrategy.After after
                 && after.inactiveAfterSeconds() > after.expungeAfterSeconds()) {

@@ -66,8 +66,13 @@ public sealed interface RunSpec permits AppDefinition, PodDefinition {
     /** Whether instances have health checks. */
     boolean hasHealthChecks();
 
+    /** The persistent volumes of each instance. Their sizes are part of {@link #resources}. */
+    List<Volume.Persistent> persistentVolumes();
+
     /** Whether instances have persistent volumes. */
-    boolean isResident();
+    default boolean isResident() {
+        return !persistentVolumes().isEmpty();
+    }
 
     /** Whether it may never have two instances at the same time. */
     boolean isSingleInstance();

@@ -4,6 +4,7 @@ import io.slipway.marathonapi.ValidationFailure.Violation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 
 /** Rules for containers and volumes. */
 final class VolumeRules {
@@ -102,31 +103,36 @@ final class VolumeRules {
         if (at.contains("/")) {
             add(path + "/containerPath", "value must not contain \"/\"");
         }
-        String info = path + "/persistent";
+        checkDisk(path + "/persistent", volume, violations);
+    }
+
+    /** The rules for the size and the disk of a persistent volume, of an app or a pod. */
+    static void checkDisk(String info, Volume.Persistent volume, List<Violation> violations) {
+        BiConsumer<String, String> add = (path, message) -> violations.add(new Violation(path, message));
         if (volume.size() <= 0) {
-            add(info + "/size", "got " + volume.size() + ", expected more than 0");
+            add.accept(info + "/size", "got " + volume.size() + ", expected more than 0");
         }
         ResourceRules.check(info + "/size", (double) volume.size(), violations);
         Long max = volume.maxSize();
         if (max != null && volume.type() != Volume.DiskType.MOUNT) {
-            add(info, "Only mount volumes can have maxSize");
+            add.accept(info, "Only mount volumes can have maxSize");
         }
         if (max != null && max <= volume.size()) {
-            add(info, "Max size must be larger than size");
+            add.accept(info, "Max size must be larger than size");
         }
         if (volume.type() == Volume.DiskType.ROOT && !volume.constraints().isEmpty()) {
-            add(info, "Constraints on root volumes are not supported");
+            add.accept(info, "Constraints on root volumes are not supported");
         }
         for (int i = 0; i < volume.constraints().size(); i++) {
             Constraint constraint = volume.constraints().get(i);
             boolean known = constraint.operator() == Constraint.Operator.LIKE
                     || constraint.operator() == Constraint.Operator.UNLIKE;
             if (!constraint.field().equals("path") || !known) {
-                add(info + "/constraints(" + i + ")", "Operator must be one of LIKE, UNLIKE");
+                add.accept(info + "/constraints(" + i + ")", "Operator must be one of LIKE, UNLIKE");
             } else {
                 String problem = ConstraintRules.regexProblem(constraint.value());
                 if (problem != null) {
-                    add(info + "/constraints(" + i + ")", problem);
+                    add.accept(info + "/constraints(" + i + ")", problem);
                 }
             }
         }

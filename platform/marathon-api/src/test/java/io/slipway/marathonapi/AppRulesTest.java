@@ -141,8 +141,7 @@ class AppRulesTest {
                 Arguments.of(CMD + ",'mem':1e18", "/mem", TOO_MUCH),
                 Arguments.of(CMD + ",'disk':10000000001", "/disk", TOO_MUCH),
                 Arguments.of(CMD + ",'instances':1000001", "/instances", "is greater than 1000000"),
-                Arguments.of(CMD + ",'executorResources':{'mem':1e18}", "/executorResources/mem", TOO_MUCH),
-                Arguments.of(DOCKER + "},'gpus':1", "/", "GPU resources only work with the Mesos containerizer"));
+                Arguments.of(CMD + ",'executorResources':{'mem':1e18}", "/executorResources/mem", TOO_MUCH));
     }
 
     static Stream<Arguments> strategies() {

@@ -3,6 +3,7 @@ package io.slipway.placement;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.resources.Resource;
 import io.slipway.resources.Resources;
+import io.slipway.resources.Traits;
 import io.slipway.resources.Value;
 import java.util.Collections;
 import java.util.List;
@@ -56,8 +57,24 @@ public record AcceptedRoles(String role, Set<String> resources) {
         return offers;
     }
 
-    /** The part of {@code free} that the app can use, from an offer to the role {@code offeredTo}. */
+    /** The part of {@code free} that any task of the app can use, from an offer to the role {@code offeredTo}. */
     Resources usable(String offeredTo, Resources free) {
+        Resources accepted = accepted(offeredTo, free);
+        for (Resource resource : accepted.entries()) {
+            if (isSpecial(resource)) {
+                return accepted.filter(any -> !isSpecial(any));
+            }
+        }
+        return accepted;
+    }
+
+    private static boolean isSpecial(Resource resource) {
+        Traits traits = resource.traits();
+        return traits.disk() != null || traits.claim() != null || traits.volume() != null;
+    }
+
+    /** As {@link #usable}, but with claims, volumes and further disks. */
+    Resources accepted(String offeredTo, Resources free) {
         boolean own = offeredTo.equals(role);
         if (!own && !isReservedAccepted(offeredTo)) {
             return Resources.EMPTY;

@@ -1,5 +1,6 @@
 package io.slipway.placement;
 
+import io.slipway.resources.Resource;
 import io.slipway.resources.Resources;
 import java.util.List;
 
@@ -13,11 +14,18 @@ public sealed interface Match {
      *
      * @param resources the resources it uses of the offer, including ports, with their reservations
      * @param ports host ports in the order of the app's ports; -1 for one without host port
+     * @param disks for each persistent volume its part of the resources: the volume if it is offered, or disk for it
      */
-    record Fit(Resources resources, List<Integer> ports) implements Match {
+    record Fit(Resources resources, List<Integer> ports, List<Resource> disks) implements Match {
         /** Copies the list. */
         public Fit {
             ports = List.copyOf(ports);
+            disks = List.copyOf(disks);
+        }
+
+        /** Of an instance without persistent volumes. */
+        public Fit(Resources resources, List<Integer> ports) {
+            this(resources, ports, List.of());
         }
     }
 

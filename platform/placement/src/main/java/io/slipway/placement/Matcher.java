@@ -8,8 +8,10 @@ import io.slipway.marathonapi.ServiceLabels;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.resources.Resource;
 import io.slipway.resources.Resources;
+import io.slipway.resources.Traits;
 import io.slipway.resources.Value;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,6 +29,10 @@ final class Matcher {
             new Scalar(Resources.DISK, RejectReason.InsufficientDisk, " MiB of disk"),
             new Scalar(Resources.GPUS, RejectReason.InsufficientGpus, " GPUs"));
 
+    private static final Comparator<Resource> TAKEN_FIRST = Comparator.<Resource, Boolean>comparing(
+                    resource -> resource.traits().claim() == null)
+            .thenComparing(Resource::isOpen);
+
     private static final Value ENGINE = new Value.Text("docker");
 
     private final Requirements requirements;
@@ -34,6 +40,8 @@ final class Matcher {
     private final Node node;
     private final Resources free;
     private final Resources usable;
+    private final Resources wantedScalars;
+    private final Disks disks;
     private final Map<String, ValueCounts> valueCounts;
     private final IntPredicate promised;
     private final int portSeed;
@@ -60,16 +68,36 @@ final class Matcher {
         this.dataLocation = dataLocation;
         this.node = offer.node();
         this.free = offer.free();
-        this.usable = requirements.roles().usable(offer.role(), free);
+        if (requirements.keepsData()) {
+            Resources available =
+                    requirements.roles().accepted(offer.role(), free).filter(one -> isAvailable(one, dataLocation));
+            this.disks = Disks.choose(requirements.volumes(), dataLocation, available, offer.claimedVolumes());
+            this.usable = available
+                    .minus(Resources.of(disks.chosen()))
+                    .filter(one -> one.traits().disk() == null && one.traits().volume() == null);
+            this.wantedScalars = requirements.scalarsWithout(volume -> true);
+        } else {
+            this.disks = Disks.NONE;
+            this.usable = requirements.roles().usable(offer.role(), free);
+            this.wantedScalars = requirements.scalars();
+        }
         this.valueCounts = valueCounts;
         this.promised = promised;
         this.portSeed = portSeed;
     }
 
+    /** Whether it is part of the instance's own claim, or neither claimed nor a volume. */
+    private static boolean isAvailable(Resource resource, @Nullable DataLocation data) {
+        Traits.Claim claim = resource.traits().claim();
+        return claim == null
+                ? resource.traits().volume() == null
+                : data != null && claim.name().equals(data.claim());
+    }
+
     /** Returns the resources to use, or all violated rules. */
     Match match() {
         List<Integer> ports = check();
-        return first == null ? new Match.Fit(take(ports), ports) : new Match.NoFit(rejections);
+        return first == null ? new Match.Fit(take(ports), ports, disks.chosen()) : new Match.NoFit(rejections);
     }
 
     /** The first violated rule, without a description; null if the instance fits. */
@@ -87,6 +115,7 @@ final class Matcher {
         checkConstraints();
         checkDataLocation();
         SCALARS.forEach(this::checkScalar);
+        checkDisks();
         return choosePorts();
     }
 
@@ -209,8 +238,24 @@ final class Matcher {
         }
     }
 
+    private void checkDisks() {
+        Disks.Problem problem = disks.problem();
+        boolean elsewhere = dataLocation != null && !dataLocation.agentId().equals(node.agentId());
+        if (problem != null && !elsewhere) {
+            reject(
+                    problem.rule(),
+                    () -> rejection(
+                            problem.rule(),
+                            Resources.DISK,
+                            String.valueOf(problem.wantedMb()),
+                            Value.Scalar.of(problem.offeredMb()).toString(),
+                            Math.max(0, problem.wantedMb() - problem.offeredMb()),
+                            problem.words()));
+        }
+    }
+
     private void checkScalar(Scalar scalar) {
-        long wanted = requirements.scalars().milli(scalar.name);
+        long wanted = wantedScalars.milli(scalar.name);
         long offered = usable.milli(scalar.name);
         if (wanted > offered) {
             reject(scalar.rule, () -> {
@@ -311,39 +356,39 @@ final class Matcher {
                                 + "; another task uses it, or it is outside the agent's ports"));
     }
 
-    /** Uses reserved resources first, and leaves unreserved ones for others. */
+    /** Uses its claim first, then reserved resources, and leaves unreserved ones for others. */
     private Resources take(List<Integer> ports) {
-        if (ports.isEmpty() && usable.entries().stream().allMatch(Matcher::isUnreserved)) {
+        if (ports.isEmpty()
+                && disks.chosen().isEmpty()
+                && usable.entries().stream().allMatch(Resource::isOpen)) {
             return requirements.scalars();
         }
-        List<Resource> taken = new ArrayList<>();
-        List<String> roles = new ArrayList<>(usable.roles());
-        roles.sort((a, b) -> Boolean.compare(a.equals(Resources.UNRESERVED), b.equals(Resources.UNRESERVED)));
+        List<Resource> taken = new ArrayList<>(disks.chosen());
+        List<Resource> sorted = new ArrayList<>(usable.entries());
+        sorted.sort(TAKEN_FIRST);
         for (Scalar scalar : SCALARS) {
-            long left = requirements.scalars().milli(scalar.name);
-            for (String role : roles) {
-                long part = Math.min(left, usable.ofRole(role).milli(scalar.name));
+            long left = wantedScalars.milli(scalar.name);
+            for (Resource resource : sorted) {
+                long part = resource.name().equals(scalar.name) ? Math.min(left, resource.milli()) : 0;
                 if (part > 0) {
-                    taken.add(new Resource(scalar.name, role, new Value.Scalar(part)));
+                    taken.add(resource.with(new Value.Scalar(part)));
                     left -= part;
                 }
             }
         }
         for (int port : ports) {
             if (port > 0) {
-                taken.add(new Resource(Resources.PORTS, roleOf(port, roles), Value.Ranges.of(port, port)));
+                taken.add(holderOf(port, sorted).with(Value.Ranges.of(port, port)));
             }
         }
         return Resources.of(taken);
     }
 
-    private static boolean isUnreserved(Resource resource) {
-        return resource.role().equals(Resources.UNRESERVED);
-    }
-
-    private String roleOf(int port, List<String> roles) {
-        return roles.stream()
-                .filter(role -> usable.ofRole(role).ranges(Resources.PORTS).contains(port))
+    private static Resource holderOf(int port, List<Resource> resources) {
+        return resources.stream()
+                .filter(resource -> resource.name().equals(Resources.PORTS)
+                        && resource.value() instanceof Value.Ranges ranges
+                        && ranges.contains(port))
                 .findFirst()
                 .orElseThrow();
     }

@@ -2,6 +2,7 @@ package io.slipway.placement;
 
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.QueueItem.RejectReason;
+import io.slipway.marathonapi.Volume;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.resources.Resources;
 import java.util.ArrayList;
@@ -138,7 +139,8 @@ public final class Placement {
                 byAgent,
                 this::column);
         Known rough = known.computeIfAbsent(Shape.of(requirements), this::known);
-        return new App(requirements, spread, rough, index, FreeIndex.scalars(requirements.scalars()));
+        Resources indexed = requirements.scalarsWithout(volume -> volume.type() != Volume.DiskType.ROOT);
+        return new App(requirements, spread, rough, index, FreeIndex.scalars(indexed));
     }
 
     private ConstraintColumn column(String name) {
@@ -226,6 +228,7 @@ public final class Placement {
     private @Nullable RejectReason firstRule(App app, PendingInstance pending, List<Bits> allowed, int offer) {
         Requirements requirements = app.requirements;
         if (requirements.image() != null
+                || requirements.keepsData()
                 || requirements.jdkLabel() != null
                 || requirements.constraints().contains(Constraints.OWN_HOST)) {
             return matcher(app, pending, offer).firstRule();

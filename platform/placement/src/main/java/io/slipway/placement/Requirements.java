@@ -5,9 +5,11 @@ import io.slipway.marathonapi.Constraint;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.PortRequest;
 import io.slipway.marathonapi.RunSpec;
+import io.slipway.marathonapi.Volume;
 import io.slipway.resources.Resources;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param constraints its constraints
  * @param jdkLabel the required Java versions, from its label; null for any
  * @param image its container image; null for a process
- * @param keepsData whether instances have persistent data and therefore must return to the same agent
+ * @param volumes its persistent volumes, whose sizes are part of the scalars
  */
 public record Requirements(
         PathId app,
@@ -33,18 +35,31 @@ public record Requirements(
         List<Constraint> constraints,
         @Nullable String jdkLabel,
         @Nullable String image,
-        boolean keepsData) {
+        List<Volume.Persistent> volumes) {
     /** Copies the collections. */
     public Requirements {
         ports = List.copyOf(ports);
         constraints = List.copyOf(constraints);
+        volumes = List.copyOf(volumes);
+    }
+
+    /** Whether instances have persistent data and therefore must return to the same agent. */
+    boolean keepsData() {
+        return !volumes.isEmpty();
+    }
+
+    /** The scalars without those volumes that {@code some} selects. */
+    Resources scalarsWithout(Predicate<Volume.Persistent> some) {
+        long size =
+                volumes.stream().filter(some).mapToLong(Volume.Persistent::size).sum();
+        return size == 0 ? scalars : scalars.without(Resources.scalar(Resources.DISK, (double) size));
     }
 
     /** A copy with one more constraint. */
     public Requirements with(Constraint constraint) {
         List<Constraint> all =
                 Stream.concat(constraints.stream(), Stream.of(constraint)).toList();
-        return new Requirements(app, instances, scalars, ports, roles, all, jdkLabel, image, keepsData);
+        return new Requirements(app, instances, scalars, ports, roles, all, jdkLabel, image, volumes);
     }
 
     /** The requirements of {@code app}; without {@code acceptedResourceRoles} it accepts {@code defaultRoles}. */
@@ -58,6 +73,6 @@ public record Requirements(
                 app.constraints(),
                 app.labels().get(AppDefinition.JDK_LABEL),
                 app.images().stream().findFirst().orElse(null),
-                app.isResident());
+                app.persistentVolumes());
     }
 }

@@ -1,6 +1,7 @@
 package io.slipway.placement;
 
 import io.slipway.marathonapi.Constraint;
+import io.slipway.marathonapi.Volume;
 import io.slipway.resources.Resources;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param alone the constraints that depend on the node only
  * @param jdkLabel the required Java versions
  * @param image its container image
+ * @param volumes its persistent volumes
  */
 record Shape(
         Resources scalars,
@@ -23,7 +25,8 @@ record Shape(
         AcceptedRoles roles,
         List<Constraint> alone,
         @Nullable String jdkLabel,
-        @Nullable String image) {
+        @Nullable String image,
+        List<Volume.Persistent> volumes) {
 
     static Shape of(Requirements requirements) {
         List<@Nullable Integer> ports = new ArrayList<>();
@@ -36,6 +39,7 @@ record Shape(
                         .filter(Constraints::looksAtNodeAlone)
                         .toList(),
                 requirements.jdkLabel(),
-                requirements.image());
+                requirements.image(),
+                requirements.volumes());
     }
 }

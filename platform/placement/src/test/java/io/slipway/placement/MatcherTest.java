@@ -110,14 +110,14 @@ class MatcherTest {
     @Test
     void returnsToItsDataAndItsPorts() {
         AppBuilder app = app().portDefinitions(List.of(port(10000)));
-        DataLocation here = new DataLocation(AGENT, "host1", List.of(31007));
+        DataLocation here = new DataLocation(AGENT, "host1", List.of(31007), "claim", Map.of());
         assertThat(((Match.Fit) match(app, here, FREE, 0, "")).ports()).containsExactly(31007);
-        DataLocation elsewhere = new DataLocation(new AgentId("a2"), "host2", List.of(31007));
+        DataLocation elsewhere = new DataLocation(new AgentId("a2"), "host2", List.of(31007), "claim", Map.of());
         Rejection rejection =
                 ((Match.NoFit) match(app, elsewhere, FREE, 0, "")).rejections().get(0);
         assertThat(rejection.rule()).isEqualTo(RejectReason.NoCorrespondingReservationFound);
         assertThat(rejection.sentence()).contains("which is on agent a2 (host2)");
-        DataLocation portTaken = new DataLocation(AGENT, "host1", List.of(31010));
+        DataLocation portTaken = new DataLocation(AGENT, "host1", List.of(31010), "claim", Map.of());
         assertThat(((Match.NoFit) match(app, portTaken, FREE, 0, ""))
                         .rejections()
                         .get(0)

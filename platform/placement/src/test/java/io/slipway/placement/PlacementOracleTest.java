@@ -8,6 +8,7 @@ import io.slipway.marathonapi.Constraint;
 import io.slipway.marathonapi.Constraint.Operator;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.PortDefinition;
+import io.slipway.marathonapi.Volume;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.resources.Attributes;
 import io.slipway.resources.Resources;
@@ -89,7 +90,7 @@ class PlacementOracleTest {
             attributes += random.nextInt(2) == 0 ? ";jdk:{17,2" + random.nextInt(6) + "}" : "";
             Node node = new Node(new AgentId("a" + i), "host" + i, Attributes.parse(attributes));
             for (int part = random.nextInt(8) == 0 ? 1 : 0; part >= 0; part--) {
-                String free = "cpus:" + (agents > 30 ? random.nextInt(20_000) / 1000.0 : 1 + random.nextInt(8))
+                String free = "disk:3;cpus:" + (agents > 30 ? random.nextInt(20_000) / 1000.0 : 1 + random.nextInt(8))
                         + ";mem:" + 64 * (1 + random.nextInt(40)) + ";ports:[" + (31000 + 20 * part) + "-"
                         + (31000 + 20 * part + random.nextInt(20)) + "]";
                 free += random.nextInt(4) == 0 ? ";cpus(edge):" + random.nextInt(3) + ";mem(edge):256" : "";
@@ -124,7 +125,8 @@ class PlacementOracleTest {
                         .get(random.nextInt(input.offers().size()))
                         .node();
                 DataLocation dataLocation = random.nextInt(10) == 0
-                        ? new DataLocation(node.agentId(), node.hostname(), List.of(31000 + random.nextInt(5)))
+                        ? new DataLocation(
+                                node.agentId(), node.hostname(), List.of(31000 + random.nextInt(5)), "claim", Map.of())
                         : null;
                 pending.add(new PendingInstance(requirements, i, dataLocation));
             }
@@ -139,13 +141,15 @@ class PlacementOracleTest {
         return new Requirements(
                 requirements.app(),
                 requirements.instances(),
-                requirements.scalars(),
+                keepsData ? requirements.scalars().plus(Resources.scalar(Resources.DISK, 1)) : requirements.scalars(),
                 requirements.ports(),
                 requirements.roles(),
                 requirements.constraints(),
                 requirements.jdkLabel(),
                 requirements.image(),
-                keepsData);
+                keepsData
+                        ? List.of(new Volume.Persistent("data", Volume.DiskType.ROOT, 1, null, null, List.of()))
+                        : List.of());
     }
 
     private static AppDefinition app(Random random, int number, int instances) {

@@ -49,7 +49,7 @@ class PlacementTest {
                 Container.Type.MESOS,
                 null,
                 List.of(),
-                List.of(new Volume.Persistent("data", Volume.DiskType.ROOT, 0, null, null, List.of())),
+                List.of(new Volume.Persistent("data", Volume.DiskType.ROOT, 1, null, null, List.of())),
                 null);
         AppBuilder nodes = app().cpus(0.5).mem(32).instances(3).container(container);
         assertThat(offersOf(plan(Strategy.PACK, 5, pending(nodes, 3)))).hasSize(3);
@@ -94,8 +94,8 @@ class PlacementTest {
                         .cpus(3)
                         .build(),
                 Set.of("*"));
-        DataLocation dataLocation = new DataLocation(new AgentId("a7"), "host7", List.of());
-        DataLocation elsewhere = new DataLocation(new AgentId("gone"), "gone", List.of());
+        DataLocation dataLocation = new DataLocation(new AgentId("a7"), "host7", List.of(), "claim", Map.of());
+        DataLocation elsewhere = new DataLocation(new AgentId("gone"), "gone", List.of(), "claim", Map.of());
         Plan plan = plan(
                 Strategy.SPREAD,
                 10,
@@ -154,7 +154,7 @@ class PlacementTest {
         List<OfferCapacity> offers = new ArrayList<>();
         for (int i = 0; i < agents; i++) {
             Node node = new Node(new AgentId("a" + i), "host" + i, Attributes.NONE);
-            offers.add(new OfferCapacity(node, "*", Resources.parse("cpus:4;mem:2048")));
+            offers.add(new OfferCapacity(node, "*", Resources.parse("cpus:4;mem:2048;disk:10")));
         }
         return offers;
     }

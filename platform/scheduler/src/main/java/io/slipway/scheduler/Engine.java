@@ -273,6 +273,15 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
         });
     }
 
+    void restart() {
+        loop.execute(() -> {
+            if (leading) {
+                following();
+                leading(core);
+            }
+        });
+    }
+
     // Leadership
 
     @Override

@@ -124,8 +124,8 @@ public final class Scheduler implements AutoCloseable {
         }
 
         @Override
-        public CompletableFuture<Deployment> deletePod(PathId pod, Options options) {
-            return changeOnce(options, operations -> operations.deletePod(pod, options));
+        public CompletableFuture<Deployment> deletePod(PathId pod, boolean wipe, Options options) {
+            return changeOnce(options, operations -> operations.deletePod(pod, wipe, options));
         }
 
         @Override
@@ -147,6 +147,11 @@ public final class Scheduler implements AutoCloseable {
         @Override
         public CompletableFuture<Deployment> deleteGroup(PathId group, boolean wipe, Options options) {
             return changeOnce(options, operations -> operations.deleteGroup(group, wipe, options));
+        }
+
+        @Override
+        public void abdicate() {
+            engine.restart();
         }
 
         @Override

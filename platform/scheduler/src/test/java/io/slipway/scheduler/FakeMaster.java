@@ -2,6 +2,7 @@ package io.slipway.scheduler;
 
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Call;
+import io.slipway.mesosapi.Conversion;
 import io.slipway.mesosapi.Event;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.FrameworkInfo;
@@ -202,6 +203,9 @@ final class FakeMaster implements SchedulerGateway {
                 .toList();
         boolean valid = used.size() == accept.offerIds().size();
         for (Call.Operation operation : accept.operations()) {
+            if (operation instanceof Conversion) {
+                continue; // only the real master of the simulation has reservations
+            }
             List<TaskInfo> launched = operation instanceof Call.Operation.LaunchGroup group
                     ? group.tasks()
                     : ((Call.Operation.Launch) operation).tasks();

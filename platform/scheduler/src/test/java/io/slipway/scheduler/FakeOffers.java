@@ -4,6 +4,7 @@ import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.FrameworkInfo;
 import io.slipway.mesosapi.Offer;
 import io.slipway.mesosapi.OfferId;
+import io.slipway.resources.Resource;
 import io.slipway.resources.Resources;
 import io.slipway.runtime.time.Clock;
 import java.time.Duration;
@@ -79,7 +80,7 @@ final class FakeOffers {
     private Resources free(FakeAgent agent, String role) {
         Resources free = agent.total;
         for (FakeTasks.FakeTask task : tasks.liveOn(agent.id)) {
-            free = free.minus(task.info.resources());
+            free = free.minus(task.info.resources().map(Resource::asConfigured));
         }
         return free.filter(
                 one -> one.role().equals(Resources.UNRESERVED) || one.role().equals(role));

@@ -163,7 +163,7 @@ class PodTest {
         assertThat(instances()).hasSize(1);
         assertThat(before).as("scaling restarts no instance").isNotEmpty();
 
-        cluster.await(cluster.api().deletePod(id("/shop/cart"), PLAIN));
+        cluster.await(cluster.api().deletePod(id("/shop/cart"), false, PLAIN));
         cluster.untilDone();
         assertThat(cluster.master.tasks.live("web")).isEmpty();
         assertThat(cluster.master.tasks.live("log")).isEmpty();

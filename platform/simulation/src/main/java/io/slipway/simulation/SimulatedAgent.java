@@ -11,6 +11,7 @@ import io.slipway.mesosapi.agent.AgentInfo;
 import io.slipway.mesosapi.agent.FromAgent;
 import io.slipway.mesosapi.agent.ToAgent;
 import io.slipway.resources.Attributes;
+import io.slipway.resources.Resource;
 import io.slipway.resources.Resources;
 import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.loop.EventLoop;
@@ -137,7 +138,7 @@ public final class SimulatedAgent {
     public Resources used() {
         return tasks.values().stream()
                 .filter(SimulatedTask::isAlive)
-                .map(task -> task.info().resources())
+                .map(task -> task.info().resources().map(Resource::asConfigured))
                 .reduce(Resources.EMPTY, Resources::plus);
     }
 
@@ -145,7 +146,7 @@ public final class SimulatedAgent {
     public Resources used(String role) {
         return tasks.values().stream()
                 .filter(task -> task.isAlive() && task.info().role().equals(role))
-                .map(task -> task.info().resources())
+                .map(task -> task.info().resources().map(Resource::asConfigured))
                 .reduce(Resources.EMPTY, Resources::plus);
     }
 

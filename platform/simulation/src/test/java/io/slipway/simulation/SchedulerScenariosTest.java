@@ -2,6 +2,7 @@ package io.slipway.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.mesosapi.FrameworkInfo;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Set;
@@ -56,10 +57,7 @@ class SchedulerScenariosTest {
             injectFault(world, scheduler);
         }
         world.agents().forEach(agent -> agent.setCrashChance(0));
-        world.agents().forEach(SimulatedAgent::start);
-        world.agents().forEach(agent -> agent.connections().partition(false));
-        world.faults().stop();
-        scheduler.start();
+        heal(world, scheduler);
         put(world, scheduler, 7);
         settled(world, scheduler, 7);
     }
@@ -117,6 +115,81 @@ class SchedulerScenariosTest {
         assertThat(drained.alive()).as("seed %d: no task returns", seed).isEmpty();
     }
 
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void anInstanceWithDataKeepsItsResourcesAgainstAHungryFramework(long seed) {
+        World world = new World(seed);
+        world.addAgents(3, AGENT + ";disk:100;disk[MOUNT:/mnt/a]:50");
+        SchedulerHost scheduler = world.addScheduler();
+        accepted(world, scheduler, """
+                {"cmd":"sleep 1000","cpus":2,"mem":64,"instances":3,"maxLaunchDelaySeconds":30,"container":{"type":"MESOS","volumes":[
+                  {"containerPath":"data","mode":"RW","persistent":{"type":"mount","size":10}},
+                  {"containerPath":"logs","mode":"RW","persistent":{"size":10}}]}}""");
+        settled(world, scheduler, 3);
+        ScriptedFramework hungry = world.addFramework(1000, FrameworkInfo.Capability.PARTITION_AWARE);
+        world.faults().start(300, 0.2);
+        for (int i = 0; i < 15; i++) {
+            world.pass(world.faults().between(10, 20_000));
+            injectFault(world, scheduler);
+            world.agents().get(world.faults().below(3)).connections().partition(false);
+        }
+        heal(world, scheduler);
+        accepted(world, scheduler, "{\"cmd\":\"sleep 2000\"}");
+        world.until(
+                "all three run again",
+                () -> scheduler.isIdle() && scheduler.running("/app").size() == 3,
+                TIMEOUT);
+
+        accepted(world, scheduler, "{\"instances\":0}");
+        world.until(
+                "the other framework has the resources",
+                () -> world.agents().stream()
+                        .allMatch(agent -> agent.alive().equals(agent.alive(hungry.id()))
+                                && agent.used().amount("cpus") > 2),
+                TIMEOUT);
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void changesStayWithinTheUpgradeStrategyDespiteCrashes(long seed) {
+        World world = new World(seed);
+        world.addAgents(5, AGENT);
+        SchedulerHost scheduler = world.addScheduler();
+        int instances = 2 + world.faults().below(7);
+        double least = world.faults().below(5) / 4.0;
+        double over = (1 + world.faults().below(4)) / 4.0;
+        put(world, scheduler, instances);
+        settled(world, scheduler, instances);
+        int min = (int) Math.ceil(instances * least);
+        int max = Math.max((int) Math.floor(instances * (1 + over)), min + 1);
+        for (int change = 0; change < 3; change++) {
+            Set<String> old = alive(world);
+            accepted(
+                    world,
+                    scheduler,
+                    "{\"cmd\":\"sleep %d\",\"upgradeStrategy\":{\"minimumHealthCapacity\":%s,\"maximumOverCapacity\":%s}}"
+                            .formatted(change, least, over));
+            while (!scheduler.isIdle() || alive(world).stream().anyMatch(old::contains)) {
+                world.step();
+                assertThat(alive(world).size()).as("seed %d", seed).isBetween(min, max);
+                if (world.faults().chance(0.002)) {
+                    scheduler.crash();
+                    scheduler.start();
+                } else if (world.faults().chance(0.001)) {
+                    world.crashMaster(world.faults().between(10, 20_000));
+                }
+            }
+            settled(world, scheduler, instances);
+        }
+    }
+
+    private static void heal(World world, SchedulerHost scheduler) {
+        world.agents().forEach(SimulatedAgent::start);
+        world.agents().forEach(agent -> agent.connections().partition(false));
+        world.faults().stop();
+        scheduler.start();
+    }
+
     private static void injectFault(World world, SchedulerHost scheduler) {
         Faults faults = world.faults();
         SimulatedAgent agent = world.agents().get(faults.below(world.agents().size()));
@@ -152,6 +225,10 @@ class SchedulerScenariosTest {
     private static void put(World world, SchedulerHost scheduler, int instances) {
         String json = "{\"cmd\":\"sleep 1000\",\"cpus\":1,\"mem\":64,\"instances\":" + instances
                 + ",\"backoffSeconds\":1,\"maxLaunchDelaySeconds\":30}";
+        accepted(world, scheduler, json);
+    }
+
+    private static void accepted(World world, SchedulerHost scheduler, String json) {
         var done = scheduler.put("/app", json);
         world.until("the app is accepted", done::isDone, Duration.ofMinutes(1));
         done.join();

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param task whose container it is
  * @param group identifies the task's group on this agent; null without one
  * @param options for its terminal and its settings of the kernel
+ * @param gpus how many GPUs it gets
  */
 public record ImageSpec(
         String name,
@@ -22,7 +23,8 @@ public record ImageSpec(
         @Nullable List<String> entrypoint,
         TaskId task,
         @Nullable String group,
-        TaskOptions options) {
+        TaskOptions options,
+        int gpus) {
     /** Where the container sees its sandbox, as in Mesos. */
     public static final String SANDBOX = "/mnt/mesos/sandbox";
 }

@@ -11,9 +11,11 @@ import io.slipway.agent.container.ImageSource;
 import io.slipway.agent.container.ImageSpec;
 import io.slipway.agent.container.LaunchException;
 import io.slipway.agent.jdk.Jdk;
+import io.slipway.agent.volume.Volumes;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.ContainerInfo;
 import io.slipway.mesosapi.TaskInfo;
+import io.slipway.resources.Resources;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -158,8 +160,8 @@ final class TaskContainer {
         TaskInfo task = record.task();
         List<Path> folders = new ArrayList<>();
         task.volumes()
-                .forEach(
-                        volume -> folders.add(services.volumes().folder(record.frameworkId(), volume.persistenceId())));
+                .forEach(volume -> folders.add(
+                        services.volumes().folder(Volumes.Place.of(record.frameworkId(), volume, task.resources()))));
         folders.addAll(services.groupFolders().sharedBy(record));
         if (secrets.hasFiles()) {
             folders.add(services.secretFiles().folder(record.containerId()));
@@ -177,12 +179,13 @@ final class TaskContainer {
                         command.entrypoint(),
                         task.taskId(),
                         group,
-                        task.options());
+                        task.options(),
+                        (int) task.resources().amount(Resources.GPUS));
         ContainerSpec spec = new ContainerSpec(
                 record.containerId(),
                 services.checkpoints().folder(record.containerId()),
                 record.sandbox(),
-                folders,
+                folders.stream().distinct().toList(),
                 command.arguments(),
                 image == null
                         ? TaskVariables.of(

@@ -4,6 +4,7 @@ import io.slipway.agent.checkpoint.TaskRecord;
 import io.slipway.agent.container.ContainerKind;
 import io.slipway.agent.container.DiskFull;
 import io.slipway.agent.container.LaunchException;
+import io.slipway.agent.volume.Volumes;
 import io.slipway.mesosapi.ContainerInfo;
 import io.slipway.mesosapi.ContainerInfo.Mount;
 import io.slipway.mesosapi.ContainerInfo.Network;
@@ -36,7 +37,9 @@ final class TaskPreparation {
             services.sandboxes().create(record.sandbox(), record.user());
             services.checkpoints().saveTask(record);
             for (PersistentVolume volume : record.task().volumes()) {
-                services.volumes().link(record.task().agentId(), record.frameworkId(), volume, record.sandbox());
+                Volumes.Place place = Volumes.Place.of(
+                        record.frameworkId(), volume, record.task().resources());
+                services.volumes().link(record.task().agentId(), place, volume, record.sandbox());
             }
             services.groupFolders().link(record);
         } catch (IllegalArgumentException e) {

@@ -46,6 +46,6 @@ public record TaskServices(
 
     /** The folders that the tasks of a group share. */
     GroupFolders groupFolders() {
-        return new GroupFolders(sandboxes);
+        return new GroupFolders(sandboxes, volumes);
     }
 }

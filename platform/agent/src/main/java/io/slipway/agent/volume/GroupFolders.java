@@ -21,9 +21,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The folders that the tasks of a {@link TaskGroup} share. They are deleted like sandboxes, some time after the last of
- * these tasks has ended. A folder belongs to the user of the task that was started last.
+ * these tasks has ended, unless they are persistent volumes. A folder belongs to the user of the task that was started
+ * last.
  */
-public record GroupFolders(Sandboxes sandboxes) {
+public record GroupFolders(Sandboxes sandboxes, Volumes volumes) {
     /** The folder with all that the task's group shares; empty when it is not one of a group. */
     public Optional<Path> of(TaskRecord record) {
         @Nullable TaskGroup group = record.task().group();
@@ -59,6 +60,10 @@ public record GroupFolders(Sandboxes sandboxes) {
     public void link(TaskRecord record) throws IOException {
         for (Map.Entry<Mount, Path> shared : byMount(record).entrySet()) {
             String path = shared.getKey().containerPath();
+            if (shared.getKey().source() instanceof Source.GroupFolder kept && kept.volume() != null) {
+                volumes.provide(
+                        record.task().agentId(), new Volumes.Place(record.frameworkId(), kept.volume(), kept.disk()));
+            }
             if (path.startsWith("/") && ContainerKind.of(record.task()) != ContainerKind.PROCESS) {
                 create(shared.getValue());
                 continue;
@@ -92,7 +97,12 @@ public record GroupFolders(Sandboxes sandboxes) {
             of(record).ifPresent(root -> {
                 for (Mount mount : container.mounts()) {
                     if (mount.source() instanceof Source.GroupFolder shared) {
-                        folders.put(mount, root.resolve(PathNames.fit(shared.path())));
+                        folders.put(
+                                mount,
+                                shared.volume() == null
+                                        ? root.resolve(PathNames.fit(shared.path()))
+                                        : volumes.folder(new Volumes.Place(
+                                                record.frameworkId(), shared.volume(), shared.disk())));
                     }
                 }
             });

@@ -6,31 +6,80 @@ import io.slipway.agent.sandbox.Sandboxes;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.PersistentVolume;
+import io.slipway.resources.Resource;
+import io.slipway.resources.Resources;
+import io.slipway.resources.Traits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The persistent volumes of an agent: {@code volumes/FRAMEWORK/ID} in its work folder. Every method blocks.
+ * The persistent volumes of an agent: {@code volumes/OWNER/ID} in its work folder or on a further disk. The owner is a
+ * framework, or a name that the master gave the volume. Every method blocks.
  *
  * <p>A volume belongs to the agent id for which it was created; a file beside it has this id. When an agent is declared
  * gone, its volumes are abandoned, and their data may live on elsewhere. If the machine then gets a volume of the same
  * name under its new agent id, the old volume is moved away and the new one starts empty.
  *
  * @param work the agent's work folder
+ * @param disks the roots of its further disks
  */
-public record Volumes(Path work) {
+public record Volumes(Path work, List<String> disks) {
+    private static final Object CREATING = new Object();
     private static final Logger LOG = LoggerFactory.getLogger(Volumes.class);
 
+    /** Without further disks. */
+    public Volumes(Path work) {
+        this(work, List.of());
+    }
+
+    /** Those of an agent with these resources. */
+    public static Volumes of(Path work, @Nullable Resources resources) {
+        return new Volumes(
+                work,
+                Objects.requireNonNullElse(resources, Resources.EMPTY).entries().stream()
+                        .flatMap(resource -> Stream.ofNullable(resource.traits().disk()))
+                        .map(Traits.Disk::root)
+                        .toList());
+    }
+
+    /**
+     * Where a volume is.
+     *
+     * @param disk the root of a further disk; null for the work folder
+     */
+    public record Place(
+            FrameworkId owner, String id, @Nullable String disk) {
+        /** Of a volume of a task with these resources. */
+        public static Place of(FrameworkId framework, PersistentVolume volume, Resources resources) {
+            Resource created = volume.in(resources);
+            Traits traits = created == null ? Traits.NONE : created.traits();
+            String folder = traits.volume() == null ? "" : traits.volume().folder();
+            return new Place(
+                    folder.isEmpty() ? framework : new FrameworkId(folder),
+                    volume.persistenceId(),
+                    traits.disk() == null ? null : traits.disk().root());
+        }
+    }
+
     /** The folder of a volume. */
-    public Path folder(FrameworkId framework, String persistenceId) {
-        return work.resolve("volumes")
-                .resolve(PathNames.encode(framework.value()))
-                .resolve(PathNames.fit(persistenceId));
+    public Path folder(Place place) {
+        return root(place)
+                .resolve("volumes")
+                .resolve(PathNames.encode(place.owner.value()))
+                .resolve(PathNames.fit(place.id));
+    }
+
+    private Path root(Place place) {
+        return place.disk == null ? work : Path.of(place.disk);
     }
 
     /**
@@ -40,13 +89,13 @@ public record Volumes(Path work) {
      * @return its folder
      * @throws IllegalArgumentException for an invalid container path; the message is for the task's owner
      */
-    public Path link(AgentId agent, FrameworkId framework, PersistentVolume volume, Path sandbox) throws IOException {
+    public Path link(AgentId agent, Place place, PersistentVolume volume, Path sandbox) throws IOException {
         String name = volume.containerPath();
         if (name.isEmpty() || name.contains("/") || name.equals(".") || name.equals("..") || name.contains("\0")) {
             throw new IllegalArgumentException("volume '" + volume.persistenceId() + "': containerPath '" + name
                     + "' must be one folder name, relative to the sandbox and without slashes");
         }
-        Path folder = make(agent, folder(framework, volume.persistenceId()));
+        Path folder = provide(agent, place);
         Path link = sandbox.resolve(name);
         if (Files.exists(link, LinkOption.NOFOLLOW_LINKS)) {
             if (Files.isSymbolicLink(link) && Files.readSymbolicLink(link).equals(folder)) {
@@ -59,13 +108,30 @@ public record Volumes(Path work) {
         return folder;
     }
 
-    private Path make(AgentId agent, Path folder) throws IOException {
+    /**
+     * Creates the volume unless it exists, and returns its folder.
+     *
+     * @throws IllegalArgumentException if its disk is missing; the message is for the task's owner
+     */
+    Path provide(AgentId agent, Place place) throws IOException {
+        if (place.disk != null && !(disks.contains(place.disk) && Files.isDirectory(root(place)))) {
+            throw new IllegalArgumentException("volume '" + place.id + "' is on the disk " + place.disk + ", which "
+                    + (disks.contains(place.disk)
+                            ? "is not a folder on this agent; mount or create it"
+                            : "is not in this agent's setting resources; add it again"));
+        }
+        synchronized (CREATING) { // the tasks of a group start at the same time
+            return make(agent, root(place), folder(place));
+        }
+    }
+
+    private static Path make(AgentId agent, Path root, Path folder) throws IOException {
         Path owner = owner(folder);
         String madeFor = Files.exists(owner) ? Files.readString(owner).strip() : "";
         if (Files.isDirectory(folder) && !madeFor.isEmpty() && !madeFor.equals(agent.value())) {
-            Path aside = work.resolve("volumes-lost")
+            Path aside = root.resolve("volumes-lost")
                     .resolve(PathNames.encode(madeFor))
-                    .resolve(work.resolve("volumes").relativize(folder));
+                    .resolve(root.resolve("volumes").relativize(folder));
             Files.createDirectories(aside.getParent());
             Files.move(folder, aside);
             LOG.warn("moved volume {} to {}: it belongs to the former agent {}", folder, aside, madeFor);
@@ -89,11 +155,18 @@ public record Volumes(Path work) {
 
     /** Deletes a volume with all its data, if it exists. */
     public void destroy(FrameworkId framework, String persistenceId) throws IOException {
-        Path folder = folder(framework, persistenceId);
+        destroy(new Place(framework, persistenceId, null));
+        for (String disk : disks) {
+            destroy(new Place(framework, persistenceId, disk));
+        }
+    }
+
+    private void destroy(Place place) throws IOException {
+        Path folder = folder(place);
         if (Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)) {
             SandboxCollector.deleteTree(folder);
             Files.deleteIfExists(owner(folder));
-            LOG.info("deleted volume {} of framework {}", persistenceId, framework);
+            LOG.info("deleted volume {} of {}", place.id, place.owner);
         }
     }
 }

@@ -1,10 +1,12 @@
 package io.slipway.agent.volume;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.PersistentVolume;
+import io.slipway.resources.Resources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +24,11 @@ class VolumesTest {
     private Path link(String agent) throws IOException {
         Path sandbox = Files.createDirectories(work.resolve("sandboxes/" + UUID.randomUUID()));
         return new Volumes(work)
-                .link(new AgentId(agent), FRAMEWORK, new PersistentVolume("app#data#0", "data", 1), sandbox);
+                .link(
+                        new AgentId(agent),
+                        new Volumes.Place(FRAMEWORK, "app#data#0", null),
+                        new PersistentVolume("app#data#0", "data", 1),
+                        sandbox);
     }
 
     @Test
@@ -39,12 +45,21 @@ class VolumesTest {
             Path first = Files.createDirectories(work.resolve("sandboxes/" + length));
             Path second = Files.createDirectories(work.resolve("sandboxes/again-" + length));
             Files.writeString(
-                    volumes.link(new AgentId("a1"), FRAMEWORK, volume, first).resolve("kept"), "1");
-            assertThat(volumes.link(new AgentId("a1"), FRAMEWORK, volume, second)
+                    volumes.link(new AgentId("a1"), Volumes.Place.of(FRAMEWORK, volume, Resources.EMPTY), volume, first)
+                            .resolve("kept"),
+                    "1");
+            assertThat(volumes.link(
+                                    new AgentId("a1"),
+                                    Volumes.Place.of(FRAMEWORK, volume, Resources.EMPTY),
+                                    volume,
+                                    second)
                             .resolve("kept"))
                     .hasContent("1");
             assertThat(volumes.link(
-                            new AgentId("a2"), FRAMEWORK, volume, Files.createDirectories(work.resolve("x" + length))))
+                            new AgentId("a2"),
+                            Volumes.Place.of(FRAMEWORK, volume, Resources.EMPTY),
+                            volume,
+                            Files.createDirectories(work.resolve("x" + length))))
                     .isEmptyDirectory();
         }
     }
@@ -74,7 +89,7 @@ class VolumesTest {
 
     @Test
     void keepsAVolumeOfAnEarlierVersionWithoutAgentId() throws IOException {
-        Path old = Files.createDirectories(new Volumes(work).folder(FRAMEWORK, "app#data#0"));
+        Path old = Files.createDirectories(new Volumes(work).folder(new Volumes.Place(FRAMEWORK, "app#data#0", null)));
         Files.writeString(old.resolve("kept"), "1");
         assertThat(link("a1").resolve("kept")).hasContent("1");
         assertThat(link("a2")).isEmptyDirectory();
@@ -85,5 +100,22 @@ class VolumesTest {
         Path folder = link("a1");
         new Volumes(work).destroy(FRAMEWORK, "app#data#0");
         assertThat(folder.getParent()).isEmptyDirectory();
+    }
+
+    @Test
+    void aMissingDiskIsNotReplacedByAnEmptyFolder() throws IOException {
+        Path disk = work.resolve("mnt");
+        Volumes volumes = Volumes.of(work, Resources.parse("disk[MOUNT:" + disk + "]:10"));
+        Volumes.Place place = new Volumes.Place(FRAMEWORK, "v", disk.toString());
+        AgentId agent = new AgentId("a1");
+        assertThatThrownBy(() -> volumes.provide(agent, place)).hasMessageContaining("mount or create it");
+        Files.createDirectory(disk);
+        assertThatThrownBy(() -> new Volumes(work).provide(agent, place))
+                .hasMessageContaining("not in this agent's setting");
+
+        Path folder = volumes.provide(agent, place);
+        assertThat(folder).isDirectory().startsWith(disk);
+        volumes.destroy(FRAMEWORK, "v");
+        assertThat(folder).doesNotExist();
     }
 }

@@ -1,6 +1,5 @@
 package io.slipway.cli.app;
 
-import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.Pod;
 import java.util.List;
@@ -35,12 +34,11 @@ final class AppRemove extends ChangeCommand {
                 ? Optional.empty()
                 : client().pods().find(id);
         if (pod.isPresent()) {
-            if (wipe) {
-                throw CommandException.usage(
-                        "--wipe is for apps, and '" + pod.get().id() + "' is a pod; leave it out.");
-            }
             String found = pod.get().id();
-            report(client().pods().remove(found, force), List.of(found), "Deleted pod " + found);
+            report(
+                    client().pods().remove(found, force, wipe),
+                    List.of(found),
+                    "Deleted pod " + found + (wipe ? " and its data" : ""));
             return;
         }
         String app = Apps.get(client(), id).id();

@@ -11,7 +11,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "remove",
         aliases = "rm",
-        description = {"Stops and deletes a pod."},
+        description = {"Stops and deletes a pod.", "Its persistent data is kept unless --wipe is given."},
         footer = {"%nExamples:", "  slipway pod remove /shop/cart --wait"})
 final class PodRemove extends ChangeCommand {
     @Parameters(index = "0", paramLabel = "POD", description = "Id of the pod.")
@@ -20,6 +20,9 @@ final class PodRemove extends ChangeCommand {
     @Option(names = "--force", description = "Cancel another deployment that is changing the pod.")
     private boolean force;
 
+    @Option(names = "--wipe", description = "Delete its persistent data, too. This cannot be undone.")
+    private boolean wipe;
+
     PodRemove(Context context) {
         super(context);
     }
@@ -27,6 +30,9 @@ final class PodRemove extends ChangeCommand {
     @Override
     protected void run() {
         String pod = PodLookup.get(client(), id).id();
-        report(client().pods().remove(pod, force), List.of(pod), "Deleted pod " + pod);
+        report(
+                client().pods().remove(pod, force, wipe),
+                List.of(pod),
+                "Deleted pod " + pod + (wipe ? " and its data" : ""));
     }
 }

@@ -116,9 +116,6 @@ final class RunReader {
             boolean object = name.equals("env") || name.equals("secrets");
             run.set(name, value != null ? value : object ? Json.object() : Json.array());
         }
-        if (hasImage() && run.path("gpus").asInt() > 0) {
-            fields.wrong("gpus", "GPUs are not passed into containers with an image; run the program as a process");
-        }
         if (hasImage() && run.path("networks").size() > 1) {
             fields.wrong("networks", "a container with an image can join one network; keep one of them");
         }

@@ -57,8 +57,8 @@ final class InfoRoutes {
             throw new ApiError(404, "There is no leader");
         }
         if (route.method().equals("DELETE")) {
-            throw new ApiError(
-                    501, "Leadership cannot be handed over through the API: there is no other scheduler to take it");
+            scheduler.abdicate();
+            return AppRoutes.done(Answers.message(200, "Leadership abdicated"));
         }
         return AppRoutes.done(Answers.json(200, Json.object().put("leader", info.address())));
     }

@@ -28,8 +28,9 @@ import java.util.concurrent.RejectedExecutionException;
 public final class MarathonApi implements HttpHandler {
     /** The paths of this API, with their permissions. */
     public static final Component COMPONENT = Component.of(
-                    "scheduler", "/v2", ReleaseRoutes.RESOURCE, "/ping", "/metrics")
+                    "scheduler", "/v2", ReleaseRoutes.RESOURCE, "/ping", "/metrics", "/help")
             .serves("GET", "/ping", Need.OPEN, "whether the cluster answers")
+            .serves("GET", "/help/**", Need.VIEW, "the description of the Marathon API")
             .serves("DELETE", "/v2/leader", Need.OPERATE, "handing leadership over")
             .serves("GET", "/v2/**", Need.VIEW, "apps, groups, deployments, tasks, queue, events")
             .serves("POST PUT PATCH DELETE", "/v2/apps/**", Need.CHANGE, "apps: by path, by ids in the body")
@@ -43,7 +44,7 @@ public final class MarathonApi implements HttpHandler {
             .serves("POST", ReleaseRoutes.RESOURCE, Need.CHANGE, "releasing apps: by ids in the body")
             .serves("POST", ReleaseRoutes.RESOURCE + "/*/abort", Need.CHANGE, "ending releases: by their apps")
             .serves("GET", "/metrics/**", Need.VIEW, "metrics of this process")
-            .followers("", "/ping|/metrics(/.*)?", Follower.HERE)
+            .followers("", "/ping|/(metrics|help)(/.*)?", Follower.HERE)
             .followers("", "/v2/events", Follower.FOUND)
             .followers(
                     "GET HEAD", "/v2/(apps|pods(::status)?|groups|deployments|tasks|info|leader)(/.*)?", Follower.READ)
@@ -137,6 +138,7 @@ public final class MarathonApi implements HttpHandler {
             case "/v2/plugins" -> route.only("GET", info::plugins);
             case "/v2/pods" -> pods.handle(route);
             case ReleaseRoutes.RESOURCE -> releases.handle(route);
+            case "/help" -> route.only("GET", () -> AppRoutes.done(HelpRoutes.answer(route)));
             case "/ping" -> route.only("GET", () -> info.ping(route));
             case "/metrics" -> route.only("GET", () -> AppRoutes.done(metrics.answer(request)));
             default -> throw new ApiError(404, "URI not found: " + path);

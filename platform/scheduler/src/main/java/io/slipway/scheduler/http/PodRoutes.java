@@ -85,7 +85,7 @@ final class PodRoutes {
             case "PUT" -> update(route, id);
             default ->
                 scheduler
-                        .deletePod(id, route.options())
+                        .deletePod(id, route.flag("wipe", false), route.options())
                         .thenApply(deployment -> Answers.with(
                                 Answers.deployment(202, deployment), "Location", String.valueOf(deployment.id())));
         };

@@ -46,8 +46,11 @@ public interface SchedulerApi {
      */
     CompletableFuture<Deployment> updatePod(PodDefinition pod, boolean create, Options options);
 
-    /** Deletes a pod. */
-    CompletableFuture<Deployment> deletePod(PathId pod, Options options);
+    /** For the only scheduler: starts its leadership anew, so it subscribes again and checks all tasks. */
+    void abdicate();
+
+    /** Deletes a pod; with {@code wipe} also its persistent volumes. */
+    CompletableFuture<Deployment> deletePod(PathId pod, boolean wipe, Options options);
 
     /** Kills instances of a pod, which are replaced. Ignores unknown ids. */
     CompletableFuture<Void> killPodInstances(PathId pod, Set<String> instances, Options options);

@@ -14,6 +14,9 @@ import java.util.List;
  * that would change what runs are rejected; fields that would only be ignored cause a warning.
  */
 final class Unsupported {
+    static final String NO_PROFILES =
+            "there are no storage plugins; use the type mount with a constraint on its path, or an external volume";
+
     private final List<Violation> violations = new ArrayList<>();
 
     private Unsupported() {}
@@ -64,9 +67,6 @@ final class Unsupported {
         if (!hasImage && (app.hasNonNull("container") || app.hasNonNull("cmd") || app.hasNonNull("args"))) {
             withoutImage(app, path);
         }
-        if (hasImage && app.path("gpus").asInt() > 0) {
-            add(path + "/gpus", "GPUs are not passed into containers with an image; run the program as a process");
-        }
         if (hasImage && app.path("networks").size() > 1) {
             add(path + "/networks", "a container with an image can join one network; keep one of them");
         }
@@ -114,9 +114,8 @@ final class Unsupported {
                         at + "/hostPath",
                         "tasks without an image see their agent's file system, without mounts; use '"
                                 + volume.path("hostPath").asText() + "' in the command instead");
-            } else if (volume.hasNonNull("persistent")
-                    && !volume.path("persistent").path("type").asText("root").equals("root")) {
-                add(at + "/persistent/type", "only root volumes are available");
+            } else if (volume.path("persistent").hasNonNull("profileName")) {
+                add(at + "/persistent/profileName", NO_PROFILES);
             }
         }
     }

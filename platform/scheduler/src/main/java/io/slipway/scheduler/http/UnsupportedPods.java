@@ -42,6 +42,10 @@ final class UnsupportedPods {
             add("/networks", "a pod can join one network; keep one of them");
         }
         for (int i = 0; i < pod.volumes().size(); i++) {
+            if (pod.volumes().get(i) instanceof PodVolume.Persistent kept
+                    && kept.volume().profileName() != null) {
+                add("/volumes(" + i + ")/persistent/profileName", Unsupported.NO_PROFILES);
+            }
             if (pod.volumes().get(i) instanceof PodVolume.Host host && !isForImages(pod, host)) {
                 add(
                         "/volumes(" + i + ")/host",
@@ -87,8 +91,9 @@ final class UnsupportedPods {
             for (PodContainer.Mount mount : container.mounts()) {
                 String owner = owners.putIfAbsent(mount.name(), user);
                 boolean shared = pod.volumes().stream()
-                        .anyMatch(volume -> volume instanceof PodVolume.Ephemeral
-                                && volume.name().equals(mount.name()));
+                        .anyMatch(volume ->
+                                (volume instanceof PodVolume.Ephemeral || volume instanceof PodVolume.Persistent)
+                                        && volume.name().equals(mount.name()));
                 if (shared && owner != null && !owner.equals(user)) {
                     add(
                             "/containers(" + i + ")/user",
@@ -105,9 +110,6 @@ final class UnsupportedPods {
 
     private void container(String path, PodContainer container) {
         boolean hasImage = container.image() != null;
-        if (hasImage && container.gpus() > 0) {
-            add(path + "/resources/gpus", "GPUs are not passed into containers with an image; leave the image out");
-        }
         if (!hasImage
                 && (Boolean.TRUE.equals(container.options().tty())
                         || container.options().linuxInfo() != null)) {

@@ -3,6 +3,7 @@ package io.slipway.scheduler.instance;
 import io.slipway.marathonapi.PathId;
 import io.slipway.mesosapi.AgentId;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The location of a persistent volume.
@@ -15,6 +16,7 @@ import java.util.List;
  * @param hostname that agent's host name
  * @param ports the last host ports of the instance, in the order of the app's ports
  * @param doomed whether it will be destroyed; no instance returns to it
+ * @param disk the root of the further disk that it is on; null for the agent's own
  */
 public record VolumeLocation(
         String persistenceId,
@@ -24,7 +26,8 @@ public record VolumeLocation(
         AgentId agentId,
         String hostname,
         List<Integer> ports,
-        boolean doomed) {
+        boolean doomed,
+        @Nullable String disk) {
     /** Copies the list. */
     public VolumeLocation {
         ports = List.copyOf(ports);
@@ -32,6 +35,6 @@ public record VolumeLocation(
 
     /** Returns a copy that is marked to be destroyed. */
     public VolumeLocation condemned() {
-        return new VolumeLocation(persistenceId, app, index, containerPath, agentId, hostname, ports, true);
+        return new VolumeLocation(persistenceId, app, index, containerPath, agentId, hostname, ports, true, disk);
     }
 }

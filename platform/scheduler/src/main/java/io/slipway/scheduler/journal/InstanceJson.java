@@ -202,6 +202,9 @@ final class InstanceJson {
         json.put("hostname", volume.hostname());
         json.set("ports", ports(volume.ports()));
         json.put("doomed", volume.doomed());
+        if (volume.disk() != null) {
+            json.put("disk", volume.disk());
+        }
         return json;
     }
 
@@ -214,6 +217,7 @@ final class InstanceJson {
                 new AgentId(Fields.text(json, "agent")),
                 Fields.text(json, "hostname"),
                 Fields.list(json.path("ports"), JsonNode::asInt),
-                json.path("doomed").asBoolean());
+                json.path("doomed").asBoolean(),
+                json.path("disk").textValue());
     }
 }

@@ -31,6 +31,7 @@ import io.slipway.scheduler.decision.ApiEvents;
 import io.slipway.scheduler.decision.DecisionBuilder;
 import io.slipway.scheduler.decision.Effect;
 import io.slipway.scheduler.deployment.KillOrder;
+import io.slipway.scheduler.instance.Claims;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.instance.InstanceMachine;
 import io.slipway.scheduler.instance.Run;
@@ -51,7 +52,6 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -207,7 +207,7 @@ public final class LaunchPlan {
         List<OfferCapacity> capacities = new ArrayList<>();
         for (Offer offer : offers) {
             Node node = new Node(offer.agentId(), offer.hostname(), offer.attributes());
-            capacities.add(new OfferCapacity(node, offer.role(), offer.resources()));
+            capacities.add(new OfferCapacity(node, offer.role(), offer.resources(), offer.claimedVolumes()));
         }
         return capacities;
     }
@@ -264,11 +264,17 @@ public final class LaunchPlan {
         if (!app.isResident()) {
             return null;
         }
-        return core.volumes(app.id()).stream()
-                .filter(volume -> volume.index() == instance.index())
-                .findFirst()
-                .map(volume -> new DataLocation(volume.agentId(), volume.hostname(), volume.ports()))
-                .orElse(null);
+        List<VolumeLocation> volumes = volumes(instance);
+        if (volumes.isEmpty()) {
+            return null;
+        }
+        Map<String, DataLocation.Existing> existing = new HashMap<>();
+        volumes.forEach(volume ->
+                existing.put(volume.containerPath(), new DataLocation.Existing(volume.persistenceId(), volume.disk())));
+        VolumeLocation first = volumes.get(0);
+        String claim = Claims.name(
+                app, volumes.stream().map(VolumeLocation::persistenceId).toList());
+        return new DataLocation(first.agentId(), first.hostname(), first.ports(), claim, existing);
     }
 
     /** Host ports that instances with persistent volumes need again on their agents. */
@@ -284,7 +290,7 @@ public final class LaunchPlan {
         return reservedPorts;
     }
 
-    /** The operations for one offer: one launches the tasks of all apps, and each pod has its own. */
+    /** The operations for one offer: reservations, a launch for each pod, and one for the tasks of all apps. */
     private List<Call.Operation> launch(DecisionBuilder builder, Offer offer, List<Plan.Assignment> here) {
         List<Call.Operation> operations = new ArrayList<>(1);
         List<TaskInfo> tasks = new ArrayList<>(here.size());
@@ -296,12 +302,27 @@ public final class LaunchPlan {
                             && core.runSpec(instance.app())
                                     .filter(candidate.app()::equals)
                                     .isPresent();
-            if (unchanged && candidate.app() instanceof PodDefinition pod) {
-                operations.add(
-                        new Call.Operation.LaunchGroup(launchPod(builder, pod, instance, offer, assignment.fit())));
-            } else if (unchanged) {
-                tasks.add(launch(builder, (AppDefinition) candidate.app(), instance, offer, assignment.fit()));
+            if (!unchanged) {
+                continue;
             }
+            RunSpec app = candidate.app();
+            Residence residence = residence(app, instance, offer, assignment.fit());
+            operations.addAll(residence.conversions());
+            TaskSpec spec = spec(app, instance, offer, assignment.fit(), residence);
+            Run run =
+                    run(builder, offer, assignment.fit(), residence.resources().plain(), residence.volumes());
+            if (app instanceof PodDefinition pod) {
+                PodTaskFactory factory = new PodTaskFactory(pod);
+                operations.add(new Call.Operation.LaunchGroup(factory.tasks(instance, spec)));
+                run = run.with(factory.staging(builder.now()));
+            } else {
+                TaskInfo own = factories
+                        .computeIfAbsent(app.id(), id -> new TaskFactory((AppDefinition) app))
+                        .task(spec);
+                tasks.add(instance.isPaused() ? TaskFactory.idle(own) : own);
+            }
+            launched(builder, app, instance, run);
+            residence.volumes().forEach(volume -> recordVolume(builder, volume, instance, spec));
         }
         if (!tasks.isEmpty()) {
             operations.add(new Call.Operation.Launch(tasks));
@@ -309,45 +330,26 @@ public final class LaunchPlan {
         return operations;
     }
 
-    private List<TaskInfo> launchPod(
-            DecisionBuilder builder, PodDefinition pod, Instance instance, Offer offer, Match.Fit fit) {
-        PodTaskFactory factory = new PodTaskFactory(pod);
-        TaskSpec spec = spec(pod, instance, offer, fit, fit.resources(), Map.of());
-        List<TaskInfo> tasks = factory.tasks(instance, spec);
-        launched(
-                builder,
-                pod,
-                instance,
-                run(builder, offer, fit, fit.resources(), List.of()).with(factory.staging(builder.now())));
-        return tasks;
+    private Residence residence(RunSpec app, Instance instance, Offer offer, Match.Fit fit) {
+        // Most instances of an app have equal resources and share one object.
+        return app.isResident()
+                ? Residence.of(app, instance, volumes(instance), offer, fit)
+                : Residence.none(
+                        resources.merge(app.id(), fit.resources(), (known, one) -> known.equals(one) ? known : one));
     }
 
-    private TaskSpec spec(
-            RunSpec app, Instance instance, Offer offer, Match.Fit fit, Resources taken, Map<String, String> volumes) {
+    private TaskSpec spec(RunSpec app, Instance instance, Offer offer, Match.Fit fit, Residence residence) {
         return new TaskSpec(
                 instance.taskId(),
                 instance.index(),
                 offer.agentId(),
                 offer.hostname(),
                 offer.role(),
-                taken,
+                residence.resources(),
                 fit.ports(),
                 context.frontDoor().get(),
                 enforcesRole(app),
-                volumes);
-    }
-
-    private TaskInfo launch(DecisionBuilder builder, AppDefinition app, Instance instance, Offer offer, Match.Fit fit) {
-        // Most instances of an app have equal resources and share one object.
-        Resources taken = resources.merge(app.id(), fit.resources(), (known, one) -> known.equals(one) ? known : one);
-        TaskInfo own = factories
-                .computeIfAbsent(app.id(), id -> new TaskFactory(app))
-                .task(spec(app, instance, offer, fit, taken, app.isResident() ? volumes(instance) : Map.of()));
-        TaskInfo task = instance.isPaused() ? TaskFactory.idle(own) : own;
-        Run run = run(builder, offer, fit, taken, task.volumes());
-        Instance launched = launched(builder, app, instance, run);
-        task.volumes().forEach(volume -> recordVolume(builder, volume, launched, run));
-        return task;
+                residence.volumes());
     }
 
     private static Run run(
@@ -368,33 +370,32 @@ public final class LaunchPlan {
                 null);
     }
 
-    private Instance launched(DecisionBuilder builder, RunSpec app, Instance instance, Run run) {
+    private void launched(DecisionBuilder builder, RunSpec app, Instance instance, Run run) {
         Instance launched = InstanceMachine.launched(
                 instance, run, app.version(), app.versionInfo().lastConfigChangeAt(), builder.now());
         builder.put(launched);
         builder.publish(ApiEvents.instanceChanged(launched, launched.condition(), builder.now()));
         context.metrics().count("scheduler.launches");
-        return launched;
     }
 
-    /** The ids of the instance's existing volumes, by container path. */
-    private Map<String, String> volumes(Instance instance) {
+    private List<VolumeLocation> volumes(Instance instance) {
         return core.volumes(instance.app()).stream()
                 .filter(volume -> volume.index() == instance.index())
-                .collect(Collectors.toMap(
-                        VolumeLocation::containerPath, VolumeLocation::persistenceId, (one, other) -> other));
+                .toList();
     }
 
-    private void recordVolume(DecisionBuilder builder, PersistentVolume volume, Instance instance, Run run) {
+    private static void recordVolume(
+            DecisionBuilder builder, PersistentVolume volume, Instance instance, TaskSpec spec) {
         builder.record(new Entry.VolumePut(new VolumeLocation(
                 volume.persistenceId(),
                 instance.app(),
                 instance.index(),
                 volume.containerPath(),
-                run.agentId(),
-                run.hostname(),
-                run.ports(),
-                false)));
+                spec.agentId(),
+                spec.hostname(),
+                spec.ports(),
+                false,
+                Residence.disk(volume, spec.resources()))));
     }
 
     private boolean enforcesRole(RunSpec app) {

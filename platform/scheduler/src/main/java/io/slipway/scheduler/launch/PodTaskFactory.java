@@ -13,6 +13,7 @@ import io.slipway.mesosapi.ContainerInfo;
 import io.slipway.mesosapi.DiscoveryInfo;
 import io.slipway.mesosapi.HealthCheck;
 import io.slipway.mesosapi.KillPolicy;
+import io.slipway.mesosapi.PersistentVolume;
 import io.slipway.mesosapi.TaskGroup;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskInfo;
@@ -52,8 +53,8 @@ final class PodTaskFactory {
     }
 
     /**
-     * Creates the tasks of one instance. The resources that they share, which are the ports and those of the executor,
-     * are charged to the first task.
+     * Creates the tasks of one instance. The resources that they share, which are the ports, the persistent
+     * volumes and those of the executor, are charged to the first task.
      *
      * @param spec the values of this instance; its resources are the total of all tasks
      */
@@ -100,17 +101,25 @@ final class PodTaskFactory {
                 spec.agentId(),
                 resources,
                 command(container, id, shared),
-                List.of(),
+                container.equals(pod.containers().get(0)) ? hidden(spec.volumes()) : List.of(),
                 healthCheck(container, ports),
                 grace == null ? null : new KillPolicy(Duration.ofMillis(Math.round(grace * 1000))),
                 discovery(container, ports),
                 labels,
                 spec.role(),
-                containerInfo(container, spec.ports()),
+                containerInfo(container, spec),
                 null,
                 Options.of(pod, container, reachable(container, ports)),
                 null,
                 Bytes.NONE);
+    }
+
+    /** Containers see a volume where they mount it, so the first one's own link to it must not take that name. */
+    private static List<PersistentVolume> hidden(List<PersistentVolume> volumes) {
+        return volumes.stream()
+                .map(volume -> new PersistentVolume(
+                        volume.persistenceId(), ".volume-" + volume.containerPath(), volume.sizeMb()))
+                .toList();
     }
 
     /** For each endpoint the port of the host, which the agent translates, or without one that of the container. */
@@ -199,14 +208,16 @@ final class PodTaskFactory {
                 .orElse(null);
     }
 
-    /** @param hostPorts of the whole pod: each container has all mappings, since any may be the first to start */
-    private @Nullable ContainerInfo containerInfo(PodContainer container, List<Integer> hostPorts) {
+    /** Each container has the port mappings of the whole pod, since any may be the first to start. */
+    private @Nullable ContainerInfo containerInfo(PodContainer container, TaskSpec spec) {
         List<ContainerInfo.Mount> mounts = new ArrayList<>();
         for (PodContainer.Mount mount : container.mounts()) {
             PodVolume volume = volume(mount);
             if (volume instanceof PodVolume.Ephemeral) {
                 mounts.add(new ContainerInfo.Mount(
                         mount.path(), mount.readOnly(), new ContainerInfo.Source.GroupFolder(volume.name())));
+            } else if (volume instanceof PodVolume.Persistent) {
+                mounts.add(new ContainerInfo.Mount(mount.path(), mount.readOnly(), persistent(volume.name(), spec)));
             } else if (volume instanceof PodVolume.Host host) {
                 mounts.add(new ContainerInfo.Mount(
                         mount.path(), mount.readOnly(), new ContainerInfo.Source.HostPath(host.path())));
@@ -228,9 +239,18 @@ final class PodTaskFactory {
                 pod.usesHostNetwork()
                         ? null
                         : AppContainer.network(pod.networks().get(0)),
-                AppContainer.portMappings(pod, hostPorts),
+                AppContainer.portMappings(pod, spec.ports()),
                 mounts,
                 null);
+    }
+
+    private static ContainerInfo.Source persistent(String name, TaskSpec spec) {
+        PersistentVolume volume = spec.volumes().stream()
+                .filter(one -> one.containerPath().equals(name))
+                .findFirst()
+                .orElseThrow();
+        return new ContainerInfo.Source.GroupFolder(
+                name, volume.persistenceId(), Residence.disk(volume, spec.resources()));
     }
 
     /** The variables that the scheduler sets for all containers. They override the pod's own. */

@@ -13,7 +13,6 @@ import io.slipway.mesosapi.ContainerInfo;
 import io.slipway.mesosapi.DiscoveryInfo;
 import io.slipway.mesosapi.KillPolicy;
 import io.slipway.mesosapi.Offer;
-import io.slipway.mesosapi.PersistentVolume;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.placement.Match;
@@ -64,7 +63,7 @@ public final class TaskFactory {
                 spec.agentId(),
                 spec.resources(),
                 command(spec),
-                volumes(spec),
+                spec.volumes(),
                 HealthChecks.of(app, reachable).orElse(null),
                 killPolicy,
                 portless == null ? discovery(spec) : portless,
@@ -105,7 +104,7 @@ public final class TaskFactory {
                         fit.ports(),
                         frontDoor,
                         false,
-                        Map.of()));
+                        List.of()));
     }
 
     /**
@@ -134,24 +133,6 @@ public final class TaskFactory {
     public static @Nullable KillPolicy killPolicy(AppDefinition app) {
         Integer grace = app.taskKillGracePeriodSeconds();
         return grace == null ? null : new KillPolicy(Duration.ofSeconds(grace));
-    }
-
-    /**
-     * The persistent volumes of the instance. A new volume gets a unique id, because an older one that is to be
-     * destroyed may still be on the disk.
-     */
-    private List<PersistentVolume> volumes(TaskSpec spec) {
-        List<PersistentVolume> volumes = new ArrayList<>();
-        for (Volume.Persistent volume : app.persistentVolumes()) {
-            String path = volume.containerPath();
-            String known = spec.volumes().get(path);
-            String id = known != null
-                    ? known
-                    : app.id().safe() + "#" + path + "#" + spec.index() + "-"
-                            + String.format("%08x", spec.taskId().value().hashCode());
-            volumes.add(new PersistentVolume(id, path, volume.size()));
-        }
-        return volumes;
     }
 
     private CommandInfo command(TaskSpec spec) {

@@ -2,10 +2,10 @@ package io.slipway.scheduler.launch;
 
 import io.slipway.marathonapi.PortRequest;
 import io.slipway.mesosapi.AgentId;
+import io.slipway.mesosapi.PersistentVolume;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.resources.Resources;
 import java.util.List;
-import java.util.Map;
 
 /**
  * The values of one task that differ from those of the app's other tasks.
@@ -19,7 +19,7 @@ import java.util.Map;
  * @param ports host ports in the order of the app's ports; -1 for a port without one
  * @param frontDoor the cluster's URL
  * @param enforceGroupRole whether the app's top-level group enforces its role
- * @param volumes the ids of the instance's existing persistent volumes, by container path
+ * @param volumes its persistent volumes
  */
 public record TaskSpec(
         TaskId taskId,
@@ -31,13 +31,13 @@ public record TaskSpec(
         List<Integer> ports,
         String frontDoor,
         boolean enforceGroupRole,
-        Map<String, String> volumes) {
+        List<PersistentVolume> volumes) {
     private static final int FIRST_UNPRIVILEGED_PORT = 1025;
 
     /** Copies the lists. */
     public TaskSpec {
         ports = List.copyOf(ports);
-        volumes = Map.copyOf(volumes);
+        volumes = List.copyOf(volumes);
     }
 
     /**

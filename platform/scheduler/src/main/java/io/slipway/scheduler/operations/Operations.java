@@ -10,6 +10,7 @@ import io.slipway.marathonapi.GroupSpecs;
 import io.slipway.marathonapi.GroupUpdate;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.PodDefinition;
+import io.slipway.marathonapi.PodSpecs;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.Task;
 import io.slipway.marathonapi.ValidationFailure;
@@ -189,6 +190,7 @@ public final class Operations {
         if (!create && !exists) {
             throw unknownPod(id);
         }
+        root.pod(id).ifPresent(before -> PodSpecs.checkChange(before, pod));
         if (!exists) {
             checkExistence(root, id, root.app(id), AppMode.CREATE);
             root = root.withoutGroup(id, version); // the pod replaces a group without apps
@@ -204,12 +206,14 @@ public final class Operations {
     }
 
     /** Deletes a pod. */
-    public Decision<Entry, Effect, SchedulerApi.Deployment> deletePod(PathId id, Options options) {
+    public Decision<Entry, Effect, SchedulerApi.Deployment> deletePod(PathId id, boolean wipe, Options options) {
         if (core.root().pod(id).isEmpty()) {
             throw unknownPod(id);
         }
         return deploy(
-                core.root().withoutRunSpec(id, version), options, new ChangeScope(id.parent(), Set.of(), Set.of()));
+                core.root().withoutRunSpec(id, version),
+                options,
+                new ChangeScope(id.parent(), Set.of(), Set.of()).wiping(wipe ? Set.of(id) : Set.of()));
     }
 
     /** Kills instances of a pod, which are replaced. */
@@ -256,7 +260,11 @@ public final class Operations {
     /** Deletes a group and its contents, and with {@code wipe} their volumes. */
     public Decision<Entry, Effect, SchedulerApi.Deployment> deleteGroup(PathId id, boolean wipe, Options options) {
         Group group = core.root().group(id).orElseThrow(() -> ApiError.unknownGroup(id));
-        Set<PathId> wiped = wipe ? group.allApps().keySet() : Set.of();
+        Set<PathId> wiped = new HashSet<>();
+        if (wipe) {
+            wiped.addAll(group.allApps().keySet());
+            wiped.addAll(group.allPods().keySet());
+        }
         return deploy(
                 core.root().withoutGroup(id, version), options, new ChangeScope(id, Set.of(), Set.of()).wiping(wiped));
     }

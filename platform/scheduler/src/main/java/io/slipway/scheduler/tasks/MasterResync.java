@@ -7,6 +7,7 @@ import io.slipway.replication.Decision;
 import io.slipway.runtime.loop.EventLoop;
 import io.slipway.scheduler.decision.DecisionBuilder;
 import io.slipway.scheduler.decision.Effect;
+import io.slipway.scheduler.instance.Claims;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.instance.InstanceId;
 import io.slipway.scheduler.instance.VolumeLocation;
@@ -21,9 +22,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Repeats what the master may have missed: kills and destroyed volumes. Also asks about tasks with
+ * Repeats what the master may have missed: kills, destroyed volumes and needed claims. Also asks about tasks with
  * {@link TaskReconciler}, and about agents with {@link GoneAgents}. On the owner's loop.
  *
  * <p>Calls are sent only after all earlier decisions are durable. Otherwise a task could be killed for a decision that
@@ -31,6 +33,8 @@ import java.util.function.Predicate;
  */
 public final class MasterResync {
     private static final Duration DESTROY_INTERVAL = Duration.ofSeconds(60);
+
+    private static final Duration CLAIMS_INTERVAL = Duration.ofSeconds(1);
 
     private final EventLoop loop;
     private final SchedulerCore core;
@@ -73,6 +77,7 @@ public final class MasterResync {
         taskReconciler.begin(core);
         kill();
         destroy(++subscription);
+        keepClaims(subscription, null);
         reconcileAgents(GoneAgents.withVolumes(core));
     }
 
@@ -113,6 +118,19 @@ public final class MasterResync {
         if (!kills.isEmpty()) {
             repeatedKills = send(kills);
         }
+    }
+
+    /** Tells the master whenever other claims are needed than it was last told. */
+    private void keepClaims(long started, Call.@Nullable KeepClaims told) {
+        EventLoop.Timer unused = loop.schedule(CLAIMS_INTERVAL, () -> {
+            if (started == subscription) {
+                Call.KeepClaims needed = Claims.needed(core.volumes(), core::runSpec, core::instances);
+                if (!needed.equals(told)) {
+                    CompletableFuture<Integer> unusedSent = send(List.of(needed));
+                }
+                keepClaims(started, needed);
+            }
+        });
     }
 
     /** Asks regularly about agents with volumes to destroy. Unreachable agents keep their volumes for now. */

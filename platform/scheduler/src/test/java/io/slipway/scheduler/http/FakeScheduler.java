@@ -41,6 +41,8 @@ import java.util.function.Supplier;
  * queue entries into it by hand.
  */
 final class FakeScheduler implements SchedulerApi {
+    int abdications;
+
     Instant now = Instant.parse("2026-01-01T00:00:00Z");
     Group root = Group.empty(PathId.ROOT, now);
     final List<Group> history = new ArrayList<>();
@@ -118,7 +120,7 @@ final class FakeScheduler implements SchedulerApi {
     }
 
     @Override
-    public CompletableFuture<Deployment> deletePod(PathId pod, Options options) {
+    public CompletableFuture<Deployment> deletePod(PathId pod, boolean wipe, Options options) {
         throw new UnsupportedOperationException("PodApiTest has the real scheduler");
     }
 
@@ -373,5 +375,10 @@ final class FakeScheduler implements SchedulerApi {
         public Optional<String> frameworkId() {
             return Optional.of("framework-1");
         }
+    }
+
+    @Override
+    public void abdicate() {
+        abdications++;
     }
 }

@@ -204,7 +204,8 @@ class MarathonApiTest extends MarathonApiCalls {
     @CsvSource(
             delimiter = '|',
             value = {
-                "'gpus':1,'container':{'type':'MESOS','docker':{'image':'nginx'}} | /gpus | not passed into containers",
+                "'container':{'type':'MESOS','volumes':[{'containerPath':'x','mode':'RW','persistent':{'size':1,'profileName':'fast'}}]}"
+                        + " | /container/volumes(0)/persistent/profileName | no storage plugins",
                 "'container':{'volumes':[]} | /container/docker | use MESOS",
                 "'networks':[{'mode':'container/bridge'}] | /networks | share the network of their agent",
                 "'container':{'type':'MESOS','volumes':[{'containerPath':'x','hostPath':'/x','mode':'RW'}]} "

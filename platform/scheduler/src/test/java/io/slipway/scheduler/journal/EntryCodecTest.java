@@ -99,7 +99,7 @@ class EntryCodecTest {
                 new Entry.DeploymentRemoved("d1"),
                 new Entry.TaskFailed(failure()),
                 new Entry.VolumePut(new VolumeLocation(
-                        "shop_web#data#3", APP, 3, "data", new AgentId("a1"), "host", List.of(31000), true)),
+                        "shop_web#data#3", APP, 3, "data", new AgentId("a1"), "host", List.of(31000), true, "/mnt/a")),
                 new Entry.VolumeRemoved("shop_web#data#3"),
                 new Entry.FrameworkIdChanged(new FrameworkId("f1")),
                 new Entry.FrameworkIdChanged(null),

@@ -23,7 +23,6 @@ import io.slipway.mesosapi.ContainerInfo.Mount;
 import io.slipway.mesosapi.ContainerInfo.Source;
 import io.slipway.mesosapi.HealthCheck;
 import io.slipway.mesosapi.KillPolicy;
-import io.slipway.mesosapi.PersistentVolume;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.resources.Resources;
@@ -170,17 +169,10 @@ class TaskFactoryTest {
     }
 
     @Test
-    void carriesFetchKillGraceVolumesAndDiscovery() {
+    void carriesFetchKillGraceAndDiscovery() {
         TaskInfo task = task(
                 app().fetch(List.of(new Fetch("mvn:g:a:1", false, false, true, "lib", "abc")))
                         .taskKillGracePeriodSeconds(7)
-                        .container(new Container(
-                                Container.Type.MESOS,
-                                null,
-                                List.of(),
-                                List.of(new Volume.Persistent(
-                                        "data", Volume.DiskType.ROOT, 100, null, null, List.of())),
-                                null))
                         .portDefinitions(List.of(new PortDefinition(10001, "udp,tcp", "dns", Map.of("VIP_0", "x:1"))))
                         .build(),
                 31000);
@@ -188,7 +180,7 @@ class TaskFactoryTest {
         assertThat(task.command().uris())
                 .containsExactly(new CommandInfo.Uri("mvn:g:a:1", false, false, true, "lib", "abc"));
         assertThat(task.killPolicy()).isEqualTo(new KillPolicy(Duration.ofSeconds(7)));
-        assertThat(task.volumes()).containsExactly(new PersistentVolume("shop_web#data#2-00000e3d", "data", 100));
+
         assertThat(task.discovery().ports()).hasSize(2);
         assertThat(task.discovery().ports().get(0).labels())
                 .containsOnly(entry("VIP_0", "x:1"), entry("network-scope", "host"));
@@ -258,7 +250,7 @@ class TaskFactoryTest {
                 List.of(),
                 frontDoor,
                 false,
-                Map.of());
+                List.of());
     }
 
     private static AppBuilder app() {
@@ -285,6 +277,6 @@ class TaskFactoryTest {
                         List.of(ports),
                         "http://127.0.0.1:7070",
                         false,
-                        Map.of()));
+                        List.of()));
     }
 }

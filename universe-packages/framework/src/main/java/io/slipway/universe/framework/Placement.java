@@ -57,7 +57,7 @@ final class Placement {
                         constraints(task.attributes()),
                         task.jdk(),
                         null,
-                        false),
+                        List.of()),
                 0,
                 null);
     }

@@ -1,0 +1,70 @@
+package io.slipway.scheduler.instance;
+
+import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.RunSpec;
+import io.slipway.mesosapi.Call;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * The {@linkplain io.slipway.resources.Traits.Claim claims} of instances with persistent volumes: their resources stay
+ * reserved between their tasks. Pure.
+ */
+public final class Claims {
+    private Claims() {}
+
+    /**
+     * The name of the claim of the instance with these volumes. It changes with all that a claim cannot be changed in,
+     * so that the old one ends and a new one is made for the same data.
+     */
+    public static String name(RunSpec app, Collection<String> volumeIds) {
+        return Collections.min(volumeIds) + " " + app.role() + " "
+                + app.persistentVolumes().stream()
+                        .map(volume -> String.valueOf(volume.size()))
+                        .collect(Collectors.joining("+"));
+    }
+
+    /**
+     * The claims that are needed: all resources of each instance that exists or is about to, and otherwise only the
+     * disk of volumes that are kept.
+     */
+    public static Call.KeepClaims needed(
+            Iterable<VolumeLocation> volumes,
+            Function<PathId, Optional<RunSpec>> apps,
+            Function<PathId, List<Instance>> instances) {
+        Map<PathId, Map<Integer, List<String>>> ids = new HashMap<>();
+        for (VolumeLocation volume : volumes) {
+            if (!volume.doomed()) {
+                ids.computeIfAbsent(volume.app(), app -> new HashMap<>())
+                        .computeIfAbsent(volume.index(), index -> new ArrayList<>())
+                        .add(volume.persistenceId());
+            }
+        }
+        Set<String> names = new HashSet<>();
+        Set<String> idle = new HashSet<>();
+        ids.forEach((id, byIndex) -> {
+            RunSpec app = apps.apply(id).filter(RunSpec::isResident).orElse(null);
+            List<Instance> present = instances.apply(id);
+            Set<Integer> indexes = present.stream().map(Instance::index).collect(Collectors.toSet());
+            boolean moreCome =
+                    app != null && present.stream().filter(Instance::counts).count() < app.instances();
+            byIndex.forEach((index, own) -> {
+                if (app != null && (indexes.contains(index) || (moreCome && index < app.instances()))) {
+                    names.add(name(app, own));
+                } else {
+                    idle.addAll(own);
+                }
+            });
+        });
+        return new Call.KeepClaims(names, idle);
+    }
+}
