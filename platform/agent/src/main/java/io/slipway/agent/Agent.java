@@ -8,8 +8,10 @@ import io.slipway.agent.executor.ExecutorPort;
 import io.slipway.agent.fetch.TaskFetcher;
 import io.slipway.agent.http.AgentApi;
 import io.slipway.agent.http.AgentSnapshots;
+import io.slipway.agent.http.DcosMetrics;
 import io.slipway.agent.http.ExecutorApi;
 import io.slipway.agent.http.FilesApi;
+import io.slipway.agent.http.ImagesApi;
 import io.slipway.agent.identity.AgentEvents;
 import io.slipway.agent.identity.AgentIdentity;
 import io.slipway.agent.jdk.JdkSearch;
@@ -41,6 +43,7 @@ import io.slipway.resources.Resources;
 import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.loop.EventLoop;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -111,14 +114,19 @@ public final class Agent {
         this.executorApi = new ExecutorApi(
                 loop, tasks.executors(), services.executorPort(), identity::info, config.executorTokens());
         this.execs = new ExecSessions(loop, services.ids());
+        AgentSnapshots snapshots =
+                new AgentSnapshots(identity, loop.clock().now(), connection, services, tasks, pressure);
+        DcosMetrics usage =
+                new DcosMetrics(snapshots, MachineReader.of(config.work()), threads.executor(), loop.clock());
         this.handler = new AgentApi(
-                        new AgentSnapshots(identity, loop.clock().now(), connection, services, tasks, pressure),
+                        snapshots,
                         new FilesApi(services.sandboxes(), config.log(), identity::id),
                         execs,
                         threads.executor(),
                         loop.clock(),
                         services.metrics())
-                .handler();
+                .handler(List.of(
+                        usage::register, new ImagesApi(services.containerizers().catalog())::register));
     }
 
     /**
@@ -161,7 +169,7 @@ public final class Agent {
                     fetcher,
                     checkpoints,
                     new Sandboxes(config.work()),
-                    new Volumes(config.work()),
+                    Volumes.of(config.work(), config.resources()),
                     new SecretFiles(config.work()),
                     jdks,
                     new NetworkProber(threads.executor()),

@@ -18,6 +18,7 @@ import io.slipway.cli.deploy.DeployCommand;
 import io.slipway.cli.deployment.DeploymentCommand;
 import io.slipway.cli.diagnose.DiagnoseCommand;
 import io.slipway.cli.group.GroupCommand;
+import io.slipway.cli.image.ImageCommand;
 import io.slipway.cli.job.JobCommand;
 import io.slipway.cli.master.BackupCommand;
 import io.slipway.cli.master.MasterCommands;
@@ -98,6 +99,7 @@ public final class CommandTree {
         nouns.put("ci", CiCommand.class);
         nouns.put("spark", SparkCommand.class);
         nouns.put("node", NodeCommand.class);
+        nouns.put("image", ImageCommand.class);
         nouns.put("quota", QuotaCommand.class);
         nouns.put("secret", SecretCommand.class);
         nouns.put("auth", AuthCommand.class);

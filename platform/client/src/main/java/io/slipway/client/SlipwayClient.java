@@ -119,6 +119,11 @@ public final class SlipwayClient {
         return new Bundles(api);
     }
 
+    /** The container images of agents. */
+    public Images images() {
+        return new Images(api);
+    }
+
     /** Agents and their tasks. */
     public Nodes nodes() {
         return new Nodes(api);

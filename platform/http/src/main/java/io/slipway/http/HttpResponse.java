@@ -116,6 +116,11 @@ public sealed interface HttpResponse {
          */
         boolean send(byte[] piece);
 
+        /** Whether pieces wait for the client, so that a sender that can wait should. */
+        default boolean isBehind() {
+            return false;
+        }
+
         /** Ends the body after the queued pieces. */
         void close();
 

@@ -9,6 +9,9 @@ import java.nio.charset.StandardCharsets;
  *     RecordIO</a>
  */
 public final class RecordIo {
+    /** The media type of a stream whose records have the type in the field {@code Message-Content-Type}. */
+    public static final String MEDIA_TYPE = "application/recordio";
+
     private RecordIo() {}
 
     /** Encodes one record. */

@@ -79,6 +79,13 @@ public final class StreamQueue implements HttpResponse.StreamSink {
         pump();
     }
 
+    @Override
+    public boolean isBehind() {
+        synchronized (lock) {
+            return !closing && !queue.isEmpty();
+        }
+    }
+
     /** Ends the stream immediately and drops the queue. No effect after {@link #close}. */
     public void fail(String why) {
         boolean abort;

@@ -1,6 +1,7 @@
 package io.slipway.membership;
 
 import io.slipway.http.HttpRequest;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -24,9 +25,10 @@ public final class MesosPaths {
             + "|/(?:state|state-summary|slaves|frameworks|tasks|roles|weights|quota)(?:\\.json)?"
             + "|/(?:flags|version|health|redirect)(?:\\.json)?"
             + "|/teardown|/quota/[^/]+|/metrics/snapshot|/system/stats\\.json|/maintenance/(?:schedule|status)"
+            + "|/(?:reserve|unreserve|create-volumes|destroy-volumes)"
             + "|/machine/(?:down|up)|/files/(?:browse|read|download|debug)");
 
-    private static final Pattern AGENT = Pattern.compile("/slave(/.*)");
+    private static final Pattern AGENT = Pattern.compile("/slave(/.*)|/system/v1/agent(/[^/]+/metrics/v0/.*)");
 
     private MesosPaths() {}
 
@@ -46,6 +48,6 @@ public final class MesosPaths {
             return "/mesos" + path;
         }
         Matcher agent = AGENT.matcher(path);
-        return agent.matches() ? "/agent" + agent.group(1) : path;
+        return agent.matches() ? "/agent" + Objects.requireNonNullElse(agent.group(1), agent.group(2)) : path;
     }
 }

@@ -1,6 +1,7 @@
 package io.slipway.membership;
 
 import io.slipway.http.HttpRequest;
+import io.slipway.http.RecordIo;
 import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.PathTable;
 import io.slipway.json.Json;
@@ -24,9 +25,21 @@ final class RequestKind {
 
     /** What a follower does with it. A stream cannot be forwarded, and the operator's has the path of other calls. */
     static Follower rule(PathTable paths, HttpRequest request) {
-        return OPERATOR_API.matcher(request.path()).matches() && isSubscription(request.body())
-                ? Follower.REDIRECT
-                : paths.follower(request);
+        boolean stream = OPERATOR_API.matcher(request.path()).matches()
+                ? isSubscription(request.body())
+                : isOutputOfTask(request);
+        return stream ? Follower.REDIRECT : paths.follower(request);
+    }
+
+    /** The output of a command in a task, or a log that is followed. */
+    private static boolean isOutputOfTask(HttpRequest request) {
+        String accept = request.headers().first("Accept").orElse("");
+        return accept.contains(RecordIo.MEDIA_TYPE)
+                ? request.path().startsWith("/agent/")
+                        && !request.headers().all("Content-Type").contains(RecordIo.MEDIA_TYPE)
+                : accept.contains("text/event-stream")
+                        && request.path().contains("/logs/v2/")
+                        && request.path().startsWith("/system/v1/");
     }
 
     private static boolean isSubscription(byte[] body) {

@@ -46,6 +46,25 @@ public enum Format {
         return object(request.body());
     }
 
+    /** The format that a field such as {@code Message-Accept} names for the records of a stream; JSON by default. */
+    public static Format ofRecords(HttpRequest request, String field) {
+        return request.headers()
+                        .first(field)
+                        .filter(PROTOBUF.mediaType::equalsIgnoreCase)
+                        .isPresent()
+                ? PROTOBUF
+                : JSON;
+    }
+
+    /**
+     * Decodes a message.
+     *
+     * @throws Refusal 400 if it is invalid
+     */
+    public JsonNode read(MessageType type, byte[] message) {
+        return this == JSON ? object(message) : FromProtobuf.read(type.descriptor(), message);
+    }
+
     /**
      * Parses a JSON object.
      *

@@ -12,7 +12,8 @@ public enum MessageType {
     MASTER_RESPONSE,
     MASTER_EVENT,
     AGENT_CALL,
-    AGENT_RESPONSE;
+    AGENT_RESPONSE,
+    PROCESS_IO;
 
     /** Loads the classes of Mesos, which a cluster without protobuf clients never does. */
     Descriptor descriptor() {
@@ -25,6 +26,7 @@ public enum MessageType {
             case MASTER_RESPONSE -> org.apache.mesos.v1.master.Protos.Response.getDescriptor();
             case MASTER_EVENT -> org.apache.mesos.v1.master.Protos.Event.getDescriptor();
             case AGENT_CALL -> org.apache.mesos.v1.agent.Protos.Call.getDescriptor();
+            case PROCESS_IO -> org.apache.mesos.v1.agent.Protos.ProcessIO.getDescriptor();
             case AGENT_RESPONSE -> org.apache.mesos.v1.agent.Protos.Response.getDescriptor();
         };
     }

@@ -47,7 +47,8 @@ public final class AgentKeys {
                     "such as cpus:4;mem:8192;disk:20000;ports:[31000-32000]",
                     OfferedResources::parse,
                     "Resources that the agent offers. What is missing is detected: the processors, memory and disk of"
-                            + " the machine, less some memory and disk, and the ports 31000 to 32000.")
+                            + " the machine, less some memory and disk, and the ports 31000 to 32000."
+                            + " disk[PATH:/data]:5000 and disk[MOUNT:/mnt/a]:5000 add disks for persistent volumes.")
             .optional();
     public static final Setting<Attributes> ATTRIBUTES = Setting.of(
                     "attributes",

@@ -120,6 +120,13 @@ public final class MasterKeys {
                             + " agents are silent, since the network may be the cause.")
             .or("5m");
 
+    public static final Setting<List<String>> ALLOW_ORIGIN = Setting.text(
+                    "allow-origin",
+                    "a site such as https://tools.example.com",
+                    "Other sites whose pages may use the APIs (CORS). They need a token of their own: cookies do not"
+                            + " count. `*`, for all sites, needs `auth`.")
+            .or("")
+            .list();
     public static final Setting<Placement> PLACEMENT = Setting.choice(
                     "placement",
                     Placement.class,
@@ -144,6 +151,7 @@ public final class MasterKeys {
             PORT,
             CommonKeys.HOSTNAME,
             CommonKeys.ALLOW_HOST,
+            ALLOW_ORIGIN,
             PUBLIC_URL,
             CommonKeys.JOIN_TOKEN,
             CommonKeys.TLS_FOLDER,

@@ -26,6 +26,9 @@ public final class Targets {
     private static final Pattern VIRTUAL = Pattern.compile("/framework/[^/]+/executor/([^/]+)/latest(?:/.*)?");
     private static final Pattern SANDBOX = Pattern.compile(".*?/frameworks/[^/]+/executors/([^/]+)(?:/.*)?");
 
+    /** Followed by the id of a task. */
+    private static final List<String> LOG_OF_TASK = List.of("system", "v1", "logs", "v2", "task");
+
     /** The number of segments in {@code /secrets/v1/secret/default}. */
     private static final int STORE_SEGMENTS = 4;
 
@@ -196,6 +199,11 @@ public final class Targets {
 
     /** The app whose files a request reads; the root for files of no app, such as the agent's log. */
     public static PathId ofFile(HttpRequest request) {
+        List<String> segments = PathSegments.canonical(request.path());
+        if (segments.size() > LOG_OF_TASK.size()
+                && segments.subList(0, LOG_OF_TASK.size()).equals(LOG_OF_TASK)) {
+            return ofTask(segments.get(LOG_OF_TASK.size()));
+        }
         String path = request.query().first("path").orElse("");
         if ((path + "/").contains("/../")) {
             return PathId.ROOT;

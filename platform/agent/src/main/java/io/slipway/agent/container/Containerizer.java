@@ -59,6 +59,11 @@ public interface Containerizer extends AutoCloseable {
      */
     List<String> asUser(@Nullable String user);
 
+    /** Its images, if its containers have any. */
+    default Optional<ImageCatalog> catalog() {
+        return Optional.empty();
+    }
+
     /** What limits and isolates these containers, for people. */
     String isolation();
 

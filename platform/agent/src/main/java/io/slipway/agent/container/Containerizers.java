@@ -4,6 +4,7 @@ import io.slipway.mesosapi.ContainerId;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,11 @@ public final class Containerizers implements AutoCloseable {
     /** Removes what is left of containers other than {@code known}. See {@link Containerizer#removeOrphans}. */
     public void removeOrphans(Set<ContainerId> known) {
         byKind.values().forEach(containerizer -> containerizer.removeOrphans(known));
+    }
+
+    /** The images of the agent's engine; empty without one. */
+    public Optional<ImageCatalog> catalog() {
+        return byKind.values().stream().flatMap(one -> one.catalog().stream()).findFirst();
     }
 
     /** What limits and isolates the containers here, for people. */

@@ -7,7 +7,6 @@ import io.slipway.agent.exec.ExecApi;
 import io.slipway.agent.exec.ExecSessions;
 import io.slipway.http.HealthPage;
 import io.slipway.http.HttpHandler;
-import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.MetricsPage;
 import io.slipway.http.ProcessPage;
@@ -21,7 +20,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -61,10 +60,16 @@ public final class AgentApi {
         this.metrics = new MetricsPage(metrics);
     }
 
-    /** The handler for all paths. */
-    public HttpHandler handler() {
+    /**
+     * The handler for all paths.
+     *
+     * @param more add further routes
+     */
+    public HttpHandler handler(List<Consumer<Router>> more) {
         Router router = new Router();
         exec.register(router);
+        files.register(router, blocking);
+        more.forEach(part -> part.accept(router));
         AgentCalls calls = new AgentCalls(snapshots, files, blocking, clock);
         for (String prefix : List.of("", "/slave(1)")) {
             router.on("POST", prefix + "/api/v1", (request, path) -> calls.handle(request))
@@ -80,21 +85,19 @@ public final class AgentApi {
                 .on("GET", "/system/process", (request, path) -> process.handle(request))
                 .on("GET", "/metrics", (request, path) -> metrics.handle(request))
                 .on("GET", "/metrics/prometheus", (request, path) -> metrics.handle(request))
-                .on("GET", "/files/browse", (request, path) -> inBackground(request, files::browse))
-                .on("GET", "/files/read", (request, path) -> inBackground(request, files::read))
-                .on("GET", "/files/download", (request, path) -> inBackground(request, files::download));
+                .on("GET", "/files/debug", (request, path) -> attached());
     }
 
-    private interface Answer {
-        HttpResponse answer(HttpRequest request);
-    }
-
-    private CompletionStage<HttpResponse> inBackground(HttpRequest request, Answer answer) {
-        try {
-            return CompletableFuture.supplyAsync(() -> answer.answer(request), blocking);
-        } catch (RejectedExecutionException e) {
-            return done(HttpResponse.message(503, "the agent is busy; try again"));
-        }
+    /** The folders and files that can be read, by the names under which they can. */
+    private CompletionStage<HttpResponse> attached() {
+        return snapshots.get().thenApply(snapshot -> {
+            ObjectNode paths = Json.object().put("/slave/log", "/slave/log");
+            for (AgentSnapshot.Task task : snapshot.withContainers()) {
+                String sandbox = task.record().sandbox().toString();
+                paths.put(sandbox, sandbox);
+            }
+            return json(paths);
+        });
     }
 
     private static CompletionStage<HttpResponse> done(HttpResponse response) {

@@ -45,9 +45,7 @@ record AgentCalls(
         String type = call.get("type").text();
         Format format = Format.accepted(request);
         CompletableFuture<ObjectNode> answer = switch (type) {
-            case "LIST_FILES", "READ_FILE" ->
-                CompletableFuture.supplyAsync(
-                        () -> OperatorJson.typed(type, member -> file(type, call, member)), blocking);
+            case "LIST_FILES", "READ_FILE" -> CompletableFuture.supplyAsync(() -> files.call(type, call), blocking);
             case "GET_CONTAINERS" ->
                 snapshots
                         .get()
@@ -72,17 +70,6 @@ record AgentCalls(
             return HttpResponse.text(400, "Failed to validate agent::Call: " + invalid.getMessage());
         }
         throw new CompletionException(cause);
-    }
-
-    private void file(String type, JsonPart call, ObjectNode member) {
-        JsonPart asked = call.get(type.toLowerCase(Locale.ROOT));
-        String path = asked.get("path").text();
-        if (type.equals("LIST_FILES")) {
-            member.set("file_infos", files.infos(path));
-        } else {
-            files.read(
-                    path, asked.get("offset", JsonPart::whole, 0L), asked.get("length", JsonPart::whole, -1L), member);
-        }
     }
 
     private void state(String type, AgentSnapshot snapshot, ObjectNode member) {
@@ -119,7 +106,7 @@ record AgentCalls(
                 throw new Refusal(
                         501,
                         "The agent call '" + type + "' is not supported; supported are " + SERVED
-                                + ". 'slipway app exec' runs a command in a task");
+                                + ". The masters also serve LAUNCH_NESTED_CONTAINER_SESSION and the calls for it");
         }
     }
 

@@ -7,7 +7,9 @@ import io.slipway.agent.sandbox.Sandboxes;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
+import io.slipway.http.Router;
 import io.slipway.json.Json;
+import io.slipway.json.JsonPart;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.json.OperatorJson;
 import io.slipway.mesoswire.Refusal;
@@ -28,9 +30,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +58,38 @@ public final class FilesApi {
      */
     public FilesApi(Sandboxes sandboxes, @Nullable Path log, Supplier<@Nullable AgentId> agentId) {
         this.files = new ServedFiles(sandboxes, log, agentId);
+    }
+
+    /** For a process without tasks. */
+    public static FilesApi ofLog(Path log) {
+        return new FilesApi(new Sandboxes(log.resolveSibling("no-tasks")), log, () -> null);
+    }
+
+    /** Adds its routes. */
+    public void register(Router router, Executor blocking) {
+        Map.<String, Function<HttpRequest, HttpResponse>>of(
+                        "browse", this::browse, "read", this::read, "download", this::download)
+                .forEach((name, answer) -> router.on("GET", "/files/" + name, (request, path) -> {
+                    try {
+                        return CompletableFuture.supplyAsync(() -> answer.apply(request), blocking);
+                    } catch (RejectedExecutionException e) {
+                        return CompletableFuture.completedFuture(
+                                HttpResponse.message(503, "the node is busy; try again"));
+                    }
+                }));
+    }
+
+    /** The response to {@code LIST_FILES} or {@code READ_FILE} of the operator API. */
+    public ObjectNode call(String type, JsonPart call) {
+        JsonPart asked = call.get(type.toLowerCase(Locale.ROOT));
+        String path = asked.get("path").text();
+        return OperatorJson.typed(type, member -> {
+            if (type.equals("LIST_FILES")) {
+                member.set("file_infos", infos(path));
+            } else {
+                read(path, asked.get("offset", JsonPart::whole, 0L), asked.get("length", JsonPart::whole, -1L), member);
+            }
+        });
     }
 
     /** Lists a folder. */
@@ -115,7 +154,7 @@ public final class FilesApi {
     }
 
     /** {@code LIST_FILES} of the operator API: as {@link #browse}, with a number for the mode and exact times. */
-    ArrayNode infos(String path) {
+    private ArrayNode infos(String path) {
         Path folder = files.resolve(path)
                 .filter(Files::isDirectory)
                 .orElseThrow(() -> new Refusal(404, "there is no folder '" + path + "'"));
@@ -153,7 +192,7 @@ public final class FilesApi {
      *
      * @param length negative for as much as one request can read
      */
-    void read(String path, long offset, long length, ObjectNode result) {
+    private void read(String path, long offset, long length, ObjectNode result) {
         Path file = files.resolve(path).orElseThrow(() -> new Refusal(404, "there is no file '" + path + "'"));
         if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) || offset < 0) {
             throw new Refusal(400, "expected a file and an offset of 0 or more, got '" + path + "' and " + offset);

@@ -21,13 +21,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which files the API serves: those of sandboxes, by their path or as {@code
- * /framework/ID/executor/ID/latest}, and the agent's log as {@code /slave/log}. Links are followed only within the
- * sandboxes of one task, because permissions to read a task's files are checked by the requested path. Blocks;
- * thread-safe.
+ * /framework/ID/executor/ID/latest}, and the process's log as {@code /slave/log} or {@code /master/log}. Links are
+ * followed only within the sandboxes of one task, because permissions to read a task's files are checked by the
+ * requested path. Blocks; thread-safe.
  */
 final class ServedFiles {
     private static final Pattern VIRTUAL = Pattern.compile("/framework/([^/]+)/executor/([^/]+)/latest(/.*)?");
-    private static final Set<String> LOG_NAMES = Set.of("/slave/log", "/agent/log");
+    private static final Set<String> LOG_NAMES = Set.of("/slave/log", "/agent/log", "/master/log");
     private static final Set<OpenOption> READ = Set.of(StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS);
 
     private final Sandboxes sandboxes;

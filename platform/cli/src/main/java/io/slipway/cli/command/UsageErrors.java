@@ -20,6 +20,11 @@ record UsageErrors(String program) implements CommandLine.IParameterExceptionHan
         if (!similar.isEmpty()) {
             command.getErr().println("Did you mean " + String.join(" or ", similar) + "?");
         }
+        if (failure instanceof CommandLine.UnmatchedArgumentException unmatched
+                && unmatched.isUnknownOption()
+                && command.getCommandName().equals("exec")) {
+            command.getErr().println("To pass options to the command in the task, put -- before that command.");
+        }
         command.getErr().println("Run '" + command.getCommandSpec().qualifiedName() + " --help' for usage.");
         command.getErr().flush();
         return 2;

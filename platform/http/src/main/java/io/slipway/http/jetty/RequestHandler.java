@@ -95,8 +95,24 @@ final class RequestHandler extends Handler.Abstract {
         String path = request.getHttpURI().getDecodedPath();
         if (path != null && relayed.test(path)) {
             answer(request, response, NO_BODY, false, completion);
-            return true;
+        } else if (RecordRequests.isOne(request)) {
+            readRecords(request, response, completion);
+        } else {
+            readBody(request, response, completion);
         }
+        return true;
+    }
+
+    private void readRecords(Request request, Response response, Callback completion) {
+        request.getComponents()
+                .getExecutor()
+                .execute(new RecordRequests(
+                        request,
+                        body -> handler.handle(convert(request, body, false)),
+                        answer -> refuse(request, response, completion, answer)));
+    }
+
+    private void readBody(Request request, Response response, Callback completion) {
         AtomicReference<@Nullable BodyReader> reading = new AtomicReference<>();
         Callback callback = Callback.from(completion, () -> {
             BodyReader read = reading.get();
@@ -126,7 +142,6 @@ final class RequestHandler extends Handler.Abstract {
         } else {
             reader.run();
         }
-        return true;
     }
 
     private static boolean hasBody(Request request) {

@@ -96,6 +96,7 @@ public final class LocalCluster implements Node {
         HttpServer server = process.listen(
                 door.port(settings.host(), settings.port(), Set.copyOf(settings.allowedHosts()), Optional.empty()),
                 OverloadLimits.DEFAULT,
+                settings.crossOrigin(),
                 door);
         String url = ProcessContext.url(settings.host(), server.port());
         ControlPlane controlPlane = ControlPlane.start(

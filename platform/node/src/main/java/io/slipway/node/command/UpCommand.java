@@ -87,6 +87,13 @@ final class UpCommand implements Callable<Integer> {
     private List<String> allowedHosts = List.of();
 
     @Option(
+            names = "--allow-origin",
+            paramLabel = "SITE",
+            split = ",",
+            description = "Other site whose pages may use the APIs (CORS), such as http://localhost:3000.")
+    private List<String> allowedOrigins = List.of();
+
+    @Option(
             names = "--auth",
             description = "Require a login. The first start creates the user admin and shows its password once.")
     private boolean auth;
@@ -102,7 +109,8 @@ final class UpCommand implements Callable<Integer> {
         try {
             UpSettings settings = UpSettings.of(
                             home, host, port, agents, Optional.ofNullable(resources), allowedHosts, stopTasks)
-                    .withAuth(auth);
+                    .withAuth(auth)
+                    .withOrigins(allowedOrigins);
             return run(settings, out, err);
         } catch (ConfigException e) {
             e.problems().forEach(problem -> err.println("slipway up: " + problem));

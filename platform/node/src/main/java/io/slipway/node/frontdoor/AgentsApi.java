@@ -5,11 +5,12 @@ import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Need;
+import io.slipway.node.output.NestedContainers;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** {@code /agent/<id>/...}: the APIs of agents, through the front door. Thread-safe. */
-public record AgentsApi(AgentRoutes agents) implements HttpHandler {
+public record AgentsApi(AgentRoutes agents, NestedContainers nested) implements HttpHandler {
     /** What it serves. */
     public static final Component COMPONENT = Component.of("agents", "/agent")
             .serves("GET", "/agent/*/files/browse", Need.FILES, "files of tasks")
@@ -21,6 +22,7 @@ public record AgentsApi(AgentRoutes agents) implements HttpHandler {
                     "/agent/*/slave(1)/api/v1",
                     Need.CALL,
                     "an agent's calls: GET_* read, the rest is for operators")
+            .serves("POST", "/agent/*/images/check", Need.DEVELOP, "asking a registry for an image")
             .serves("", "/agent/*/exec/**", Need.EXEC, "commands in tasks")
             .serves("GET", "/agent/*/**", Need.VIEW, "an agent's state");
 
@@ -39,7 +41,9 @@ public record AgentsApi(AgentRoutes agents) implements HttpHandler {
         String id = slash < 0 ? idAndRest : idAndRest.substring(0, slash);
         HttpRequest inside = request.withPath(slash < 0 ? "/" : idAndRest.substring(slash));
         return agents.find(id)
-                .<HttpResponse>thenCompose(
-                        agent -> agent.orElse(NO_AGENT).handle(inside).thenApply(response -> response));
+                .<HttpResponse>thenCompose(agent -> agent.map(nested::inFrontOf)
+                        .orElse(NO_AGENT)
+                        .handle(inside)
+                        .thenApply(response -> response));
     }
 }

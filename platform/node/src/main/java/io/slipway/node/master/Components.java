@@ -21,6 +21,8 @@ import io.slipway.node.frontdoor.IndexPage;
 import io.slipway.node.frontdoor.PrefixRouter;
 import io.slipway.node.frontdoor.ServiceAuthorization;
 import io.slipway.node.frontdoor.TaskSecrets;
+import io.slipway.node.output.LogsApi;
+import io.slipway.node.output.NestedContainers;
 import io.slipway.node.process.Distribution;
 import io.slipway.packages.http.CosmosHandler;
 import io.slipway.routing.ServiceProxy;
@@ -38,7 +40,8 @@ public final class Components {
     static final List<Wiring> ALL = List.of(
             Wiring.withoutPrefix(
                             MasterHttp.COMPONENT,
-                            context -> context.controlPlane().mesosApi())
+                            context -> context.log()
+                                    .inFrontOf(context.controlPlane().mesosApi()))
                     .withLifecycle(
                             controlPlane -> controlPlane.master().health(),
                             controlPlane -> controlPlane.master().close()),
@@ -80,7 +83,8 @@ public final class Components {
                     context -> new EventsApi(context.controlPlane().events())),
             Wiring.fullPath(PROCESS, context -> new ProcessPage()),
             Wiring.fullPath(AboutApi.COMPONENT, Components::about),
-            Wiring.fullPath(AgentsApi.COMPONENT, context -> new AgentsApi(context.agents())),
+            Wiring.fullPath(AgentsApi.COMPONENT, context -> new AgentsApi(context.agents(), new NestedContainers())),
+            Wiring.fullPath(LogsApi.COMPONENT, Components::logs),
             Wiring.fullPath(IndexPage.COMPONENT, context -> new IndexPage()));
 
     /** For all their paths: who may use them, what a follower does, and their names in the metrics. */
@@ -114,6 +118,15 @@ public final class Components {
                 controlPlane.shared().metrics(),
                 Distribution.VERSION,
                 controlPlane.config().frontDoor().toString());
+    }
+
+    private static HttpHandler logs(Wiring.Context context) {
+        ControlPlane controlPlane = context.controlPlane();
+        return new LogsApi(
+                controlPlane.master(),
+                context.agents()::find,
+                context.log().files(),
+                controlPlane.shared().clock());
     }
 
     private static HttpHandler about(Wiring.Context context) {

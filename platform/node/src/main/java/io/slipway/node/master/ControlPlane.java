@@ -30,6 +30,7 @@ import io.slipway.membership.LogMembership;
 import io.slipway.membership.MembershipEvents;
 import io.slipway.node.frontdoor.AgentRoutes;
 import io.slipway.node.frontdoor.FrontDoor;
+import io.slipway.node.output.MasterLog;
 import io.slipway.node.process.Distribution;
 import io.slipway.node.process.Home;
 import io.slipway.node.process.NodeException;
@@ -231,7 +232,8 @@ public record ControlPlane(
      * @param joinApi issues the certificates of agents
      */
     public void open(FrontDoor door, AgentRoutes agents, Optional<SSLContext> tls, Optional<JoinApi> joinApi) {
-        HttpHandler local = Components.router(new Wiring.Context(this, agents, tls.isPresent(), joinApi));
+        HttpHandler local = Components.router(
+                new Wiring.Context(this, agents, tls.isPresent(), joinApi, new MasterLog(home.resolve(""))));
         HttpHandler forwarder = new LeaderForwarder(
                 Components.PATHS,
                 leadership,

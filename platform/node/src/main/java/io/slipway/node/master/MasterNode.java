@@ -59,7 +59,10 @@ public final class MasterNode implements Node {
         Optional<ServerTls> serverTls = tls.map(
                 certificates -> new ServerTls(certificates.frontDoor(), ServerTls.Clients.ANYBODY, door::refusal));
         HttpServer server = process.listen(
-                door.port(listen.host(), listen.port(), listen.hostNames(), serverTls), settings.limits(), door);
+                door.port(listen.host(), listen.port(), listen.hostNames(), serverTls),
+                settings.limits(),
+                settings.crossOrigin(),
+                door);
         if (!settings.auth().on()) {
             listen.warnIfPublic(LOG, "anyone who can reach this address controls the cluster");
         }

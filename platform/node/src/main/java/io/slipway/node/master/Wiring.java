@@ -4,6 +4,7 @@ import io.slipway.admission.JoinApi;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.paths.Component;
 import io.slipway.node.frontdoor.AgentRoutes;
+import io.slipway.node.output.MasterLog;
 import io.slipway.runtime.health.UnitHealth;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -31,8 +32,10 @@ record Wiring(
      * @param agents forwards requests to agents
      * @param tls whether clients use TLS
      * @param joinApi issues the certificates of agents; only with TLS
+     * @param log the log of this process
      */
-    record Context(ControlPlane controlPlane, AgentRoutes agents, boolean tls, Optional<JoinApi> joinApi) {}
+    record Context(
+            ControlPlane controlPlane, AgentRoutes agents, boolean tls, Optional<JoinApi> joinApi, MasterLog log) {}
 
     /** A component whose handler gets whole paths. */
     static Wiring fullPath(Component component, Function<Context, HttpHandler> handler) {

@@ -16,7 +16,11 @@ import ch.qos.logback.core.spi.ContextAwareBase;
 import ch.qos.logback.core.util.FileSize;
 import io.slipway.settings.CommonKeys;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -59,6 +63,10 @@ public final class Logging extends ContextAwareBase implements Configurator {
     }
 
     /** Whether logging was configured before, so that there may be loggers. */
+    private static final String OWN = "io.slipway";
+
+    private static final AtomicLong CHANGES = new AtomicLong();
+
     private static volatile boolean configured;
 
     /** From now on, logs to a file in {@code home}. */
@@ -81,6 +89,26 @@ public final class Logging extends ContextAwareBase implements Configurator {
     public static void copyTo(Path home) {
         if (System.getProperty(STDOUT) != null && LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
             context.getLogger("ROOT").addAppender(rolling(context, file(home).toString(), COPIES, COPY_SIZE));
+        }
+    }
+
+    /** As Mesos counts it: 0 for the usual log, 1 with debugging messages, 2 with all. */
+    public static int verbosity() {
+        org.slf4j.Logger own = LoggerFactory.getLogger(OWN);
+        return own.isTraceEnabled() ? 2 : own.isDebugEnabled() ? 1 : 0;
+    }
+
+    /** Sets the {@link #verbosity} for a while; then the configured level applies again. */
+    public static void beVerbose(int verbosity, Duration time) {
+        if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
+            long change = CHANGES.incrementAndGet();
+            context.getLogger(OWN).setLevel(verbosity <= 0 ? null : verbosity == 1 ? Level.DEBUG : Level.TRACE);
+            CompletableFuture.delayedExecutor(time.toMillis(), TimeUnit.MILLISECONDS)
+                    .execute(() -> {
+                        if (CHANGES.get() == change) {
+                            context.getLogger(OWN).setLevel(null);
+                        }
+                    });
         }
     }
 

@@ -2,6 +2,7 @@ package io.slipway.node.process;
 
 import io.slipway.events.EventFile;
 import io.slipway.http.Admission;
+import io.slipway.http.CrossOrigin;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.MeasuredHandler;
 import io.slipway.http.RequestIds;
@@ -136,7 +137,8 @@ public final class ProcessContext implements AutoCloseable {
      * @throws NodeException when the port is not available
      */
     public HttpServer listenForTasks(int port, OverloadLimits limits, HttpHandler handler) {
-        return listen(HttpServerConfig.on("127.0.0.1", port, Set.of()), limits, handler, "--task-port");
+        return listen(
+                HttpServerConfig.on("127.0.0.1", port, Set.of()), limits, CrossOrigin.NONE, handler, "--task-port");
     }
 
     /**
@@ -145,16 +147,24 @@ public final class ProcessContext implements AutoCloseable {
      * @throws NodeException when the port is not available
      */
     public HttpServer listen(HttpServerConfig config, OverloadLimits limits, HttpHandler handler) {
-        return listen(config, limits, handler, "--port");
+        return listen(config, limits, CrossOrigin.NONE, handler);
+    }
+
+    /** The same, also for the pages of other sites. */
+    public HttpServer listen(HttpServerConfig config, OverloadLimits limits, CrossOrigin sites, HttpHandler handler) {
+        return listen(config, limits, sites, handler, "--port");
     }
 
     /** @param option the option that sets the port, for the message of an error */
-    private HttpServer listen(HttpServerConfig config, OverloadLimits limits, HttpHandler handler, String option) {
+    private HttpServer listen(
+            HttpServerConfig config, OverloadLimits limits, CrossOrigin sites, HttpHandler handler, String option) {
         try {
             return closers.add(
                     "server",
                     HttpServer.start(
-                            config.withMaxBodiesBytes(limits.bodiesBytes()), handler, safe -> measured(safe, limits)));
+                            config.withMaxBodiesBytes(limits.bodiesBytes()),
+                            handler,
+                            safe -> sites.around(measured(safe, limits), config.relayed())));
         } catch (HttpServerException e) {
             throw new NodeException(e.getMessage() + " (" + option + ").", e);
         }

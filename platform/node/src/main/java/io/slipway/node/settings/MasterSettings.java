@@ -3,6 +3,7 @@ package io.slipway.node.settings;
 import io.slipway.access.AuthConfig;
 import io.slipway.allocator.AllocatorConfig;
 import io.slipway.http.BearerToken;
+import io.slipway.http.CrossOrigin;
 import io.slipway.master.MasterConfig;
 import io.slipway.master.agents.UnreachablePolicy;
 import io.slipway.node.process.Distribution;
@@ -42,6 +43,11 @@ public record MasterSettings(
         Optional<TlsSettings> tls = TlsSettings.ofMaster(values, listen, membership, problems);
         Optional<BearerToken> token = CommonSettings.joinToken(values, tls, problems);
         AuthConfig auth = AuthSettings.of(values, listen.hostname(), token, tls, problems);
+        try {
+            CrossOrigin unused = CrossOrigin.of(values.get(MasterKeys.ALLOW_ORIGIN), auth.on());
+        } catch (IllegalArgumentException e) {
+            problems.add("allow-origin: " + e.getMessage());
+        }
         problems.throwIfAny();
         return new MasterSettings(
                 values.get(MasterKeys.HOME),
@@ -52,6 +58,11 @@ public record MasterSettings(
                 auth,
                 tls,
                 values);
+    }
+
+    /** The other sites whose pages may use the APIs. */
+    public CrossOrigin crossOrigin() {
+        return CrossOrigin.of(values.get(MasterKeys.ALLOW_ORIGIN), auth.on());
     }
 
     /** How the scheduler chooses between agents. */

@@ -1,12 +1,14 @@
 package io.slipway.node.settings;
 
 import io.slipway.agent.AgentConfig;
+import io.slipway.http.CrossOrigin;
 import io.slipway.node.process.Distribution;
 import io.slipway.node.process.Home;
 import io.slipway.node.process.Logging;
 import io.slipway.resources.Attributes;
 import io.slipway.resources.OfferedResources;
 import io.slipway.resources.Resources;
+import io.slipway.runtime.config.ConfigException;
 import io.slipway.runtime.config.Problems;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,6 +26,7 @@ import java.util.Optional;
  * @param allowedHosts further names that the {@code Host} of a request may have
  * @param stopTasks whether tasks are stopped with the cluster; default no
  * @param auth whether users must log in; default no
+ * @param crossOrigin the other sites whose pages may use the APIs
  */
 public record UpSettings(
         Path home,
@@ -33,7 +36,8 @@ public record UpSettings(
         Optional<OfferedResources> resources,
         List<String> allowedHosts,
         boolean stopTasks,
-        boolean auth) {
+        boolean auth,
+        CrossOrigin crossOrigin) {
     /** The limit up to which agents get disjoint port ranges below 31000. */
     static final int AGENTS_MAX = 20;
 
@@ -67,12 +71,34 @@ public record UpSettings(
         }
         problems.throwIfAny();
         return new UpSettings(
-                home.toAbsolutePath().normalize(), host, port, agents, parsed, allowedHosts, stopTasks, false);
+                home.toAbsolutePath().normalize(),
+                host,
+                port,
+                agents,
+                parsed,
+                allowedHosts,
+                stopTasks,
+                false,
+                CrossOrigin.NONE);
     }
 
     /** The same with a login, or without one. */
     public UpSettings withAuth(boolean on) {
-        return new UpSettings(home, host, port, agents, resources, allowedHosts, stopTasks, on);
+        return new UpSettings(home, host, port, agents, resources, allowedHosts, stopTasks, on, crossOrigin);
+    }
+
+    /**
+     * The same for the pages of other sites too.
+     *
+     * @throws ConfigException if an origin is invalid
+     */
+    public UpSettings withOrigins(List<String> origins) {
+        try {
+            return new UpSettings(
+                    home, host, port, agents, resources, allowedHosts, stopTasks, auth, CrossOrigin.of(origins, auth));
+        } catch (IllegalArgumentException e) {
+            throw new ConfigException(List.of("--allow-origin: " + e.getMessage()));
+        }
     }
 
     /**

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.agent.exec.ExecSessions;
 import io.slipway.agent.http.AgentApi;
+import io.slipway.agent.http.DcosMetrics;
 import io.slipway.agent.http.FilesApi;
+import io.slipway.agent.http.ImagesApi;
 import io.slipway.agent.sandbox.Sandboxes;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpHandler;
@@ -36,6 +38,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Every route of the front door has a row in the path table, so that none is open or closed by accident. */
@@ -82,7 +85,8 @@ class RoutesTest {
                         Runnable::run,
                         Clock.system(),
                         new Metrics())
-                .handler();
+                .handler(List.of(
+                        new DcosMetrics(null, null, null, null)::register, new ImagesApi(Optional.empty())::register));
     }
 
     private static CosmosHandler packages() {

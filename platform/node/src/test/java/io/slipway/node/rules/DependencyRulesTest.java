@@ -59,7 +59,7 @@ class DependencyRulesTest {
             may("cli", "client packages artifacts http runtime resources " + API),
             may(
                     "node",
-                    "cli client master scheduler jobs agent packages access routing services admission membership events"
+                    "cli client master scheduler jobs agent packages access routing services admission membership events mesoswire"
                             + " endpoints placement allocator artifacts replication certificates settings http runtime"
                             + " resources "
                             + API)));

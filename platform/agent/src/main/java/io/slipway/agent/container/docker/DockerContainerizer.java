@@ -7,6 +7,7 @@ import io.slipway.agent.container.ContainerExit;
 import io.slipway.agent.container.ContainerSpec;
 import io.slipway.agent.container.Containerizer;
 import io.slipway.agent.container.EndedContainer;
+import io.slipway.agent.container.ImageCatalog;
 import io.slipway.agent.container.ImageSource;
 import io.slipway.agent.container.ImageSpec;
 import io.slipway.agent.container.LaunchException;
@@ -49,6 +50,7 @@ public final class DockerContainerizer implements Containerizer {
     private final Images images;
     private final EngineCleanup cleanup;
     private final GroupNetworks networks;
+    private final Gpus gpus;
     private final Semaphore launches = new Semaphore(LAUNCHES_AT_ONCE, true);
     private final Semaphore cleanups = new Semaphore(1);
 
@@ -72,6 +74,7 @@ public final class DockerContainerizer implements Containerizer {
         this.images = new Images(engine, settings, loop.clock(), records);
         this.cleanup = new EngineCleanup(engine, settings, records);
         this.networks = new GroupNetworks(engine);
+        this.gpus = new Gpus(engine);
     }
 
     private static ImageSpec image(ContainerSpec spec) {
@@ -127,13 +130,15 @@ public final class DockerContainerizer implements Containerizer {
         output.create();
         records.saveCreating();
         String name = ContainerRequest.name(spec.id());
-        JsonNode created = engine.send(Engine.Call.post("/containers/create?name=" + Engine.encode(name), request));
+        NewVolumes volumes = NewVolumes.of(engine, image.container());
+        JsonNode created = gpus.create("/containers/create?name=" + Engine.encode(name), request, image.gpus());
         String id = created.path("Id").asText();
         String user = request.path("User")
                 .asText(present.inspected().at("/Config/User").asText(""));
         Optional<Owner> owner = ContainerUsers.of(engine, id, user);
         if (owner.isPresent()) {
             give(spec, owner.get());
+            volumes.give(engine, owner.get());
         }
         JsonNode unused = engine.send(Engine.Call.of("POST", "/containers/" + id + "/start"));
         Started started = started(spec, engine.get("/containers/" + id + "/json"));
@@ -267,6 +272,11 @@ public final class DockerContainerizer implements Containerizer {
     @Override
     public List<String> asUser(@Nullable String user) {
         return processes.asUser(user);
+    }
+
+    @Override
+    public Optional<ImageCatalog> catalog() {
+        return Optional.of(new EngineImages(engine, settings));
     }
 
     @Override

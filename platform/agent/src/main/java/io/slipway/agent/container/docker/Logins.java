@@ -25,13 +25,17 @@ final class Logins {
      *
      * @throws IllegalArgumentException if one of them is not valid; the message is for users
      */
-    static Optional<RegistryLogin> find(ImageName image, @Nullable String secret, Path sandbox, @Nullable Path ofAgent)
+    static Optional<RegistryLogin> find(
+            ImageName image, @Nullable String secret, @Nullable Path sandbox, @Nullable Path ofAgent)
             throws IOException {
         Optional<RegistryLogin> login = secret == null
                 ? Optional.empty()
                 : RegistryLogin.find(
                         secret.getBytes(StandardCharsets.UTF_8), image.registry(), "the secret for pulling the image");
         for (String name : List.of(".docker/config.json", ".dockercfg")) {
+            if (sandbox == null) {
+                break;
+            }
             Path file = sandbox.resolve(name);
             // A fetched link could lead to the logins of others.
             if (login.isEmpty()

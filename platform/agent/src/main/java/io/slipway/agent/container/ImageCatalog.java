@@ -1,0 +1,35 @@
+package io.slipway.agent.container;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** What a container engine knows about images. Thread-safe; futures fail with a {@link LaunchException}. */
+public interface ImageCatalog {
+    /**
+     * An image in the engine.
+     *
+     * @param names with tags, or else digests
+     * @param containers how many containers have it
+     */
+    record Image(String id, List<String> names, long bytes, Instant created, long containers) {}
+
+    /**
+     * What a registry says about an image.
+     *
+     * @param problem empty if the engine can pull it
+     * @param digest empty if the registry does not provide it
+     * @param present whether the engine has an image of this name
+     */
+    record Check(String problem, String digest, List<String> platforms, boolean present) {}
+
+    CompletableFuture<List<Image>> list();
+
+    /**
+     * Asks the image's registry as a pull would, without pulling.
+     *
+     * @param logins a Docker configuration to try before that of the agent; null for none
+     */
+    CompletableFuture<Check> check(String image, @Nullable String logins);
+}

@@ -1,0 +1,97 @@
+package io.slipway.agent.container.docker;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.agent.container.ImageCatalog;
+import io.slipway.agent.container.LaunchException;
+import io.slipway.artifacts.image.ImageName;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** The images of an engine, and of the registries that it reaches. */
+record EngineImages(Engine engine, DockerSettings settings) implements ImageCatalog {
+    /** Less than the masters wait for an agent. */
+    private static final Duration PATIENCE = Duration.ofSeconds(20);
+
+    private interface Work<T> {
+        T get() throws IOException;
+    }
+
+    private <T> CompletableFuture<T> later(Work<T> work) {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        return work.get();
+                    } catch (IOException | IllegalArgumentException e) {
+                        throw new LaunchException(String.valueOf(e.getMessage()), e);
+                    }
+                },
+                engine.threads());
+    }
+
+    @Override
+    public CompletableFuture<List<Image>> list() {
+        return later(() -> {
+            List<String> used = engine.get("/containers/json?all=1").findValuesAsText("ImageID");
+            List<Image> images = new ArrayList<>();
+            for (JsonNode image : engine.get("/images/json")) {
+                String id = image.path("Id").asText();
+                List<String> tags = names(image.path("RepoTags"));
+                images.add(new Image(
+                        id,
+                        tags.isEmpty() ? names(image.path("RepoDigests")) : tags,
+                        image.path("Size").asLong(),
+                        Instant.ofEpochSecond(image.path("Created").asLong()),
+                        Collections.frequency(used, id)));
+            }
+            return images;
+        });
+    }
+
+    private static List<String> names(JsonNode array) {
+        return array.valueStream()
+                .map(JsonNode::asText)
+                .filter(name -> !name.startsWith("<none>"))
+                .toList();
+    }
+
+    @Override
+    public CompletableFuture<Check> check(String image, @Nullable String logins) {
+        return later(() -> {
+            ImageName name = ImageName.parse(image);
+            Map<String, String> headers = Logins.find(name, logins, null, settings.logins())
+                    .map(login -> Map.of("X-Registry-Auth", Logins.header(login, name)))
+                    .orElse(Map.of());
+            boolean present = engine.find("/images/" + name + "/json").isPresent();
+            try {
+                Engine.Call call = new Engine.Call("GET", "/distribution/" + name + "/json", headers, null, null);
+                return check(engine.within(PATIENCE, call, Engine::json), engine.get("/version"), present);
+            } catch (EngineException e) {
+                return new Check(String.valueOf(e.getMessage()), "", List.of(), present);
+            }
+        });
+    }
+
+    private static Check check(JsonNode manifest, JsonNode version, boolean present) {
+        List<String> platforms = manifest.path("Platforms")
+                .valueStream()
+                .map(platform -> platform.path("os").asText() + "/"
+                        + platform.path("architecture").asText())
+                .distinct()
+                .toList();
+        String own = version.path("Os").asText() + "/" + version.path("Arch").asText();
+        return new Check(
+                platforms.isEmpty() || platforms.contains(own)
+                        ? ""
+                        : "it is for " + String.join(", ", platforms) + ", not for " + own,
+                manifest.at("/Descriptor/digest").asText(),
+                platforms,
+                present);
+    }
+}

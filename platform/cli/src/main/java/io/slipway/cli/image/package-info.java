@@ -1,0 +1,3 @@
+/** {@code slipway image}. */
+@org.jspecify.annotations.NullMarked
+package io.slipway.cli.image;

@@ -1,0 +1,185 @@
+package io.slipway.node.output;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.http.Headers;
+import io.slipway.http.HttpHandler;
+import io.slipway.http.HttpRequest;
+import io.slipway.http.HttpResponse;
+import io.slipway.http.Query;
+import io.slipway.http.RecordIo;
+import io.slipway.http.RecordIoDecoder;
+import io.slipway.json.Json;
+import io.slipway.json.JsonPart;
+import io.slipway.mesosapi.json.OperatorJson;
+import io.slipway.mesoswire.Format;
+import io.slipway.mesoswire.MessageType;
+import io.slipway.mesoswire.Refusal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+
+/**
+ * The calls of Mesos' agent API with which {@code dcos task exec} runs a command in a task. The nested container is a
+ * session of the agent's {@code /exec}; this master remembers which. Thread-safe.
+ *
+ * @see <a href="https://mesos.apache.org/documentation/latest/operator-http-api/#agent-api">Mesos: agent API</a>
+ */
+public final class NestedContainers {
+    /** How long the end of a session can be asked for. */
+    private static final Duration REMEMBERED = Duration.ofMinutes(5);
+
+    private static final String LAUNCH = "LAUNCH_NESTED_CONTAINER_SESSION";
+    private static final Pattern OTHERS = Pattern.compile("(WAIT|KILL|REMOVE)(_NESTED)?_CONTAINER");
+    private static final int ROWS = 24;
+    private static final int COLUMNS = 80;
+
+    private final Map<String, NestedSession> sessions = new ConcurrentHashMap<>();
+
+    /** The API of an agent with these calls. */
+    public HttpHandler inFrontOf(HttpHandler agent) {
+        return request -> request.method().equals("POST") && request.path().matches("(/slave\\(1\\))?/api/v1")
+                ? Polling.guarded(() -> call(agent, request))
+                : agent.handle(request);
+    }
+
+    private CompletionStage<? extends HttpResponse> call(HttpHandler agent, HttpRequest request) {
+        if (request.headers()
+                .first("Content-Type")
+                .filter(RecordIo.MEDIA_TYPE::equalsIgnoreCase)
+                .isPresent()) {
+            return input(request);
+        }
+        JsonPart call = JsonPart.root(Format.body(request, MessageType.AGENT_CALL));
+        String type = call.get("type").text();
+        if (type.equals(LAUNCH)) {
+            return launch(
+                    agent, call.get(LAUNCH.toLowerCase(Locale.ROOT)), Format.ofRecords(request, "Message-Accept"));
+        }
+        if (!OTHERS.matcher(type).matches()) {
+            return agent.handle(request);
+        }
+        NestedSession session = session(call.get(type.toLowerCase(Locale.ROOT)));
+        if (type.startsWith("WAIT")) {
+            Format format = Format.accepted(request);
+            return session.status()
+                    .thenApply(status -> format.response(
+                            MessageType.AGENT_RESPONSE,
+                            OperatorJson.typed(type, member -> member.put("exit_status", status))));
+        }
+        session.kill();
+        return CompletableFuture.completedStage(HttpResponse.empty(200));
+    }
+
+    private NestedSession session(JsonPart call) {
+        String id = call.get("container_id").get("value").text();
+        NestedSession session = sessions.get(id);
+        if (session == null) {
+            throw new Refusal(404, "Container " + id + " cannot be found; only those of " + LAUNCH + " are known here");
+        }
+        return session;
+    }
+
+    private CompletionStage<HttpResponse> launch(HttpHandler agent, JsonPart call, Format format) {
+        String id = call.get("container_id").get("value").text();
+        String parent = call.get("container_id").get("parent").get("value").text();
+        if (sessions.containsKey(id)) {
+            throw new Refusal(400, "Container " + id + " exists already");
+        }
+        ObjectNode start = start(call);
+        return Polling.json(agent, HttpRequest.get("/state")).thenCompose(state -> {
+            String query = new Query(Map.of("task", List.of(taskIn(parent, state)))).written();
+            return Polling.json(agent, HttpRequest.json("POST", "/exec" + query, start.toString()))
+                    .thenApply(started -> {
+                        NestedSession session =
+                                new NestedSession(agent, started.path("id").asText(), query);
+                        sessions.put(id, session);
+                        session.status().thenRunAsync(() -> sessions.remove(id), Polling.after(REMEMBERED.toMillis()));
+                        return new HttpResponse.Stream(
+                                200,
+                                Headers.of(
+                                        "Content-Type",
+                                        RecordIo.MEDIA_TYPE,
+                                        "Message-Content-Type",
+                                        format.mediaType()),
+                                sink -> session.stream(sink, format));
+                    });
+        });
+    }
+
+    private static String taskIn(String container, JsonNode state) {
+        for (JsonNode framework : state.path("frameworks")) {
+            for (JsonNode executor : framework.path("executors")) {
+                if (executor.path("container").asText().equals(container)
+                        && !executor.path("tasks").isEmpty()) {
+                    return executor.at("/tasks/0/id").asText();
+                }
+            }
+        }
+        throw new Refusal(404, "Parent container " + container + " cannot be found: no task of this agent runs in it");
+    }
+
+    /** The request for {@code /exec}. */
+    private static ObjectNode start(JsonPart call) {
+        JsonPart command = call.get("command");
+        if (!command.get("user", JsonPart::text, "").isEmpty()) {
+            throw command.get("user").wrong("is not supported; the command runs as the user of its task");
+        }
+        List<String> words = new ArrayList<>(command.get(
+                "environment",
+                environment -> environment.list(
+                        "variables",
+                        one -> one.get("name").text() + "=" + one.get("value").text()),
+                List.of()));
+        if (!words.isEmpty()) {
+            words.add(0, "env");
+        }
+        if (command.get("shell", JsonPart::bool, true)) {
+            words.addAll(List.of("/bin/sh", "-c", command.get("value").text()));
+        } else {
+            words.add(command.get("value").text());
+            command.list("arguments", JsonPart::text).stream().skip(1).forEach(words::add);
+        }
+        ObjectNode start = Json.object();
+        start.set("command", Json.texts(words));
+        JsonPart terminal = call.maybe("container", container -> container);
+        terminal = terminal == null ? null : terminal.find("tty_info");
+        if (terminal != null) {
+            start.putObject("terminal")
+                    .put(
+                            "rows",
+                            terminal.get("window_size", size -> size.get("rows").wholeInt(), ROWS))
+                    .put(
+                            "columns",
+                            terminal.get(
+                                    "window_size", size -> size.get("columns").wholeInt(), COLUMNS));
+        }
+        return start;
+    }
+
+    /** A part of the stream ATTACH_CONTAINER_INPUT; the server repeats its first record in each. */
+    private CompletionStage<HttpResponse> input(HttpRequest request) {
+        Format format = Format.ofRecords(request, "Message-Content-Type");
+        List<JsonPart> records = new RecordIoDecoder(request.body().length)
+                .feed(request.body()).stream()
+                        .map(record -> JsonPart.root(format.read(MessageType.AGENT_CALL, record))
+                                .get("attach_container_input"))
+                        .toList();
+        NestedSession session = session(records.get(0));
+        CompletionStage<Void> sent = CompletableFuture.completedStage(null);
+        for (JsonPart record : records.subList(1, records.size())) {
+            JsonPart data = record.get("process_io").find("data");
+            if (data != null) {
+                byte[] bytes = data.get("data", JsonPart::base64, new byte[0]);
+                sent = sent.thenCompose(unused -> session.input(bytes));
+            }
+        }
+        return sent.thenApply(unused -> HttpResponse.empty(200));
+    }
+}
