@@ -65,6 +65,18 @@
             <scope>test</scope>
         </dependency>
         <dependency>
+            <groupId>com.mesosphere</groupId>
+            <artifactId>marathon-client</artifactId>
+            <version>0.6.3</version>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.testcontainers</groupId>
+            <artifactId>testcontainers</artifactId>
+            <version>2.0.5</version>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
             <groupId>org.apache.kafka</groupId>
             <artifactId>kafka-clients</artifactId>
             <scope>test</scope>
@@ -118,6 +130,9 @@
                         <!-- Masters, agents and tasks of tests end before the optimising compiler pays off. -->
                         <SLIPWAY_JAVA_OPTS>-XX:TieredStopAtLevel=1</SLIPWAY_JAVA_OPTS>
                         <SLIPWAY_TASK_JAVA_OPTS>-XX:TieredStopAtLevel=1</SLIPWAY_TASK_JAVA_OPTS>
+                        <!-- Each test has an engine of its own, which ends with all its containers. -->
+                        <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
+                        <TESTCONTAINERS_CHECKS_DISABLE>true</TESTCONTAINERS_CHECKS_DISABLE>
                     </environmentVariables>
                 </configuration>
                 <executions>

@@ -17,12 +17,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import mesosphere.client.common.ModelUtils;
+import mesosphere.marathon.client.Marathon;
+import mesosphere.marathon.client.MarathonClient;
+import mesosphere.marathon.client.model.v2.App;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
+import org.testcontainers.containers.GenericContainer;
 
 /** Apps, pods and jobs with images on a public agent with a real Docker engine and real registries, all on a host of their own. */
 @DisabledIfSystemProperty(named = "slipway.skip.images", matches = "true", disabledReason = "no engine or registry")
@@ -61,7 +67,7 @@ class ContainersSystemTest {
         // Jobs only use what is not reserved.
         settings.put(
                 "resources",
-                "cpus(slave_public):4;mem(slave_public):4096;disk(slave_public):4096;ports(slave_public):[31000-32000];cpus:1;mem:512");
+                "cpus(slave_public):4;mem(slave_public):4096;disk(slave_public):4096;ports(slave_public):[31000-32000];cpus:1;mem:512;disk:100;ports:[30000-30010];gpus:1");
         settings.put("docker", engine.socket().toString());
         settings.put("pull-stall", "5s");
         agent = new RoleProcess("agent", folder, "agent", settings).on(Optional.of(host));
@@ -388,5 +394,140 @@ class ContainersSystemTest {
         Slipway.await(
                 "the note", SOON, () -> slipway.cli("pod", "log", "ipc").out().contains(" 9216 ") ? true : null);
         cli("pod", "remove", "ipc");
+    }
+
+    @Test
+    void thePackageRegistryKeepsImagesWhichTheAgentsPull() throws IOException {
+        TestImages.buildRegistry(engine, "registry:2.8.3");
+        cli("secret", "create", "registry-users", "--value-file", write("users", TestImages.HTPASSWD + "\n"));
+        String options = write(
+                "registry.json",
+                "{'service':{'port':30000},'node':{'disk':50},'security':{'users':'registry-users'}}"
+                        .replace('\'', '"'));
+        cli("package", "install", "registry", "--options", options);
+        awaitHealthy("registry");
+        String image = "127.0.0.1:30000/shop/web:7";
+        TestImages.build(engine);
+        String digest = TestImages.push(engine, image);
+        engine.docker("rmi", TestImages.NAME);
+        cli("app", "restart", "registry", "--force", "--wait");
+
+        String login = write("login.json", TestImages.LOGIN.formatted("127.0.0.1:30000"));
+        assertThat(cli("image", "check", image, "--login", login)).contains(" no ", "provides " + digest);
+        Slipway.Outcome refused = slipway.cli("image", "check", image);
+        assertThat(refused.exitCode()).isEqualTo(1);
+        assertThat(refused.out() + refused.err()).contains("basic auth", "1 of 1 agent cannot pull");
+        assertThat(slipway.cli("image", "check", "Not an image").err()).contains("Not an image");
+        assertThat(cli("image", "list"))
+                .containsPattern("registry:2.8.3 +[0-9a-f]{12} .* 1 +" + network.address("node"));
+    }
+
+    @Test
+    void newVolumesBelongToTheUserOfTheContainer() {
+        add("owner", """
+                'cmd':'touch /host/a /named/b && echo written; sleep 1000','user':'web',
+                'container':{'type':'MESOS','docker':{%s},'volumes':[{'containerPath':'/host','hostPath':'%s','mode':'RW'},
+                  {'containerPath':'/named','mode':'RW',
+                   'external':{'provider':'dvdi','name':'fresh','options':{'dvdi/driver':'local'}}}]}""".formatted(NGINX, folder.resolve("new/folder")));
+        post("{'id':'gpu','gpus':1,'cpus':0.1,'mem':32,'backoffSeconds':600,'container':{'docker':{" + NGINX + "}}}");
+        awaitOutput("owner", "written");
+        assertThat(awaitFailure("gpu"))
+                .as("the engine was asked for one, and has no driver")
+                .contains("device driver", "gpu");
+    }
+
+    private static String forClients(String id) {
+        return ("{'id':'" + id
+                        + "','cpus':0.1,'mem':32,'instances':1,'env':{'STEP':'one'},'taskKillGracePeriodSeconds':0,"
+                        + "'container':{'type':'DOCKER','docker':{" + NGINX + "}},'cmd':'sleep 1000'}")
+                .replace('\'', '"');
+    }
+
+    private static void awaitState(Marathon marathon, String step, int running) {
+        Slipway.await("the deployment", SOON, () -> marathon.getDeployments().isEmpty() ? true : null);
+        App app = marathon.getApp("java").getApp();
+        assertThat(app.getEnv()).containsEntry("STEP", step);
+        assertThat(app.getTasksRunning()).isEqualTo(running);
+    }
+
+    @Test
+    void marathonsJavaClientRunsAContainerThroughItsLife() {
+        Marathon marathon = MarathonClient.getInstance(slipway.url());
+        App app = ModelUtils.GSON.fromJson(forClients("/java"), App.class);
+        String version = marathon.createApp(app).getVersion();
+        awaitState(marathon, "one", 1);
+        app.setEnv(Map.of("STEP", "two"));
+        marathon.updateApp("java", app, false);
+        awaitState(marathon, "two", 1);
+        app.setInstances(2);
+        marathon.updateApp("java", app, false);
+        awaitState(marathon, "two", 2);
+        marathon.updateApp("java", marathon.getAppVersion("java", version), false);
+        awaitState(marathon, "one", 1);
+        marathon.deleteApp("java");
+        assertThat(marathon.getApps().getApps()).isEmpty();
+    }
+
+    @Test
+    void marathonsNodeClientRunsAContainerThroughItsLife() throws IOException {
+        Assumptions.assumeTrue(
+                !Commands.run("sh", "-c", "command -v npm || true").isBlank(), "no npm");
+        Path project = Files.createDirectory(folder.resolve("marathon-node"));
+        Files.copy(getClass().getResourceAsStream("/marathon-node/life.js"), project.resolve("life.js"));
+        Commands.run(
+                "npm",
+                "install",
+                "--prefix",
+                project.toString(),
+                "--ignore-scripts",
+                "--no-audit",
+                "--no-fund",
+                "marathon-node@1.1.0");
+        assertThat(Commands.run(
+                        "env",
+                        "NO_PROXY=*",
+                        "node",
+                        project.resolve("life.js").toString(),
+                        slipway.url(),
+                        forClients("/node")))
+                .contains("apps left: 0");
+    }
+
+    @Test
+    void anAppTalksToAContainerOfOthersWhichTheAgentLeavesAlone() {
+        OwnEngine.use(engine);
+        TestImages.build(engine);
+        try (GenericContainer<?> server = new GenericContainer<>(TestImages.NAME)) {
+            server.withImagePullPolicy(image -> false)
+                    .withNetworkMode("host")
+                    .withCommand("httpd", "-f", "-p", "8099", "-h", "/www")
+                    .start();
+            agent.kill();
+            agent.start(); // it removes its orphans now
+            add(
+                    "caller",
+                    "'cmd':'until wget -qO- 127.0.0.1:8099; do sleep 1; done; sleep 1000','container':{'docker':{"
+                            + NGINX + "}}");
+            awaitOutput("caller", "in the image");
+            assertThat(server.isRunning()).isTrue();
+        }
+        engine.docker("rmi", TestImages.NAME);
+    }
+
+    @Test
+    void aSecondAppWaitsForAFixedPortUntilAContainerThatIgnoresSigtermIsKilled() {
+        String port = "'networks':[{'mode':'container/bridge'}],'container':{'docker':{" + NGINX
+                + "},'portMappings':[{'containerPort':80,'hostPort':31999}]}";
+        add("stubborn", "'cmd':'trap \\u0022echo ignored\\u0022 TERM; echo up; while :; do sleep 0.2; done'," + port);
+        awaitOutput("stubborn", "up");
+        add("next", port);
+        Slipway.await(
+                "the reason",
+                SOON,
+                () -> slipway.cli("app", "status", "next").out().contains("does not have port 31999 free")
+                        ? true
+                        : null);
+        cli("app", "remove", "stubborn", "--wait");
+        assertThat(page(slipway.awaitRunning("next", 1, SOON).get(0))).isEqualTo("in the image\n");
     }
 }

@@ -17,7 +17,7 @@ final class TestImages {
     /** A Docker configuration with the login of {@link #registry}. */
     static final String LOGIN = "{\"auths\":{\"%s\":{\"username\":\"alice\",\"password\":\"open-sesame\"}}}";
 
-    private static final String HTPASSWD = "alice:$2b$04$GSxPbcKjw1exjQzwe./70unC9SIhsoJEX.Wzj5nibkz/FvET5Hkq2";
+    static final String HTPASSWD = "alice:$2b$04$GSxPbcKjw1exjQzwe./70unC9SIhsoJEX.Wzj5nibkz/FvET5Hkq2";
 
     private static final String PACK = """
             set -eu
@@ -28,6 +28,16 @@ final class TestImages {
             for program in $(bin/busybox --list); do [ -e "bin/$program" ] || ln -s busybox "bin/$program"; done
             printf 'root:x:0:0::/:/bin/sh\\nweb:x:101:102::/:/bin/sh\\n' >etc/passwd
             echo 'in the image' >www/index.html
+            tar --create --file ../image.tar .
+            """;
+
+    private static final String PACK_REGISTRY = """
+            set -eu
+            mkdir -p "$1/root"
+            cd "$1/root"
+            cp "$(command -v docker-registry)" registry
+            for library in $(ldd registry 2>/dev/null | grep -o '/[^ )]*'); do cp --parents "$library" .; done
+            echo '{version: 0.1, storage: {filesystem: {rootdirectory: /var/lib/registry}}, http: {addr: ":5000"}}' >config.yml
             tar --create --file ../image.tar .
             """;
 
@@ -42,6 +52,18 @@ final class TestImages {
                 "CMD [\"httpd\", \"-f\", \"-v\", \"-p\", \"80\", \"-h\", \"/www\"]",
                 folder.resolve("image.tar").toString(),
                 NAME);
+    }
+
+    /** Builds an image of this machine's registry, with the entry point and the configuration of the official one. */
+    static void buildRegistry(DockerEngine engine, String name) {
+        Path folder = engine.folder().resolve("registry-image");
+        Commands.run("sh", "-c", PACK_REGISTRY, "pack", folder.toString());
+        engine.docker(
+                "import",
+                "--change",
+                "CMD [\"/registry\", \"serve\", \"/config.yml\"]",
+                folder.resolve("image.tar").toString(),
+                name);
     }
 
     /**

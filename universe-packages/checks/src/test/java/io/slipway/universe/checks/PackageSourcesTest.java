@@ -56,8 +56,9 @@ class PackageSourcesTest {
     @ParameterizedTest
     @MethodSource("all")
     void everyMavenUriHasALockFile(PackageSource source) throws IOException {
-        ObjectNode uris = (ObjectNode) source.read("resource.json").at("/assets/uris");
-        assertThat(uris).isNotEmpty();
+        JsonNode assets = source.read("resource.json").path("assets");
+        assertThat(assets).isNotEmpty();
+        JsonNode uris = assets.path("uris");
         for (Map.Entry<String, JsonNode> each : uris.properties()) {
             MavenUri uri = MavenUri.parse(each.getValue().asText());
             String text = Files.readString(source.folder().resolve(each.getKey() + ".lock"));

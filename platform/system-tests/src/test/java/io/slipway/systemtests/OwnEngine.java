@@ -1,0 +1,40 @@
+package io.slipway.systemtests;
+
+import io.slipway.testing.DockerEngine;
+import java.net.URI;
+import org.testcontainers.dockerclient.DockerClientProviderStrategy;
+import org.testcontainers.dockerclient.TransportConfig;
+
+/** Lets Testcontainers use the engine that a test has started, before any other of this machine. */
+public final class OwnEngine extends DockerClientProviderStrategy {
+    private static volatile URI socket;
+
+    static void use(DockerEngine engine) {
+        socket = URI.create("unix://" + engine.socket());
+    }
+
+    @Override
+    public String getDescription() {
+        return "the test's engine at " + socket;
+    }
+
+    @Override
+    public TransportConfig getTransportConfig() {
+        return TransportConfig.builder().dockerHost(socket).build();
+    }
+
+    @Override
+    protected int getPriority() {
+        return Integer.MAX_VALUE;
+    }
+
+    @Override
+    protected boolean isPersistable() {
+        return false;
+    }
+
+    @Override
+    public String getDockerHostIpAddress() {
+        return "127.0.0.1";
+    }
+}
