@@ -193,7 +193,9 @@ final class Fleet implements AutoCloseable {
             } else if (message instanceof ToAgent.Acknowledge) {
                 underWay = Math.max(0, underWay - 1);
                 report();
-            } else if (message instanceof ToAgent.Kill || message instanceof ToAgent.ShutdownFramework) {
+            } else if (message instanceof ToAgent.Kill kill) {
+                kill(kill);
+            } else if (message instanceof ToAgent.ShutdownFramework) {
                 ended.incrementAndGet();
             } else if (message instanceof ToAgent.Refused || message instanceof ToAgent.Gone) {
                 throw new IllegalStateException("an agent was refused: " + message);
@@ -215,6 +217,21 @@ final class Fleet implements AutoCloseable {
             started.incrementAndGet();
             waiting.add(new FromAgent.Update(framework, status, TaskState.TASK_RUNNING));
             report();
+        }
+
+        private void kill(ToAgent.Kill kill) {
+            ended.incrementAndGet();
+            if (tasks.removeIf(task -> task.task().taskId().equals(kill.taskId()))) {
+                TaskStatus status = TaskStatus.of(
+                                kill.taskId(),
+                                TaskState.TASK_KILLED,
+                                TaskStatus.Source.SOURCE_EXECUTOR,
+                                loop.clock().now())
+                        .withUuid(ids.uuid())
+                        .on(Objects.requireNonNull(info.id()));
+                waiting.add(new FromAgent.Update(kill.frameworkId(), status, TaskState.TASK_KILLED));
+                report();
+            }
         }
 
         /** Reports are not sent again after a session ended: the next registration contains the task. */

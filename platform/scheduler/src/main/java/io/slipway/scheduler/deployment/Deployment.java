@@ -75,6 +75,13 @@ public record Deployment(
         return affected;
     }
 
+    /** Whether an app is among {@link #affected}. */
+    public boolean affects(PathId app) {
+        return steps.stream()
+                .anyMatch(step ->
+                        step.actions().stream().anyMatch(action -> action.app().equals(app)));
+    }
+
     /** Whether all steps are done. */
     public boolean isComplete() {
         return currentStep >= steps.size();

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.json.Json;
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.AppJson;
-import io.slipway.marathonapi.DeploymentInfo;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.Task;
 import io.slipway.marathonapi.TaskJson;
@@ -13,17 +12,18 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 
 /** Writes apps with the state of their tasks and deployments, as embedded in responses. */
 final class AppInfoJson {
     private final Snapshot snapshot;
-    private final List<DeploymentInfo> deployments;
+    private final Map<PathId, List<String>> deployments;
 
     AppInfoJson(Snapshot snapshot) {
         this.snapshot = snapshot;
-        this.deployments = snapshot.deployments();
+        this.deployments = snapshot.deploymentsByApp();
     }
 
     ObjectNode write(AppDefinition app, Embeds embeds) {
@@ -37,7 +37,9 @@ final class AppInfoJson {
         }
         if (embeds.deployments()) {
             ArrayNode list = json.putArray("deployments");
-            deploymentsOf(app.id()).forEach(id -> list.addObject().put("id", id));
+            deployments
+                    .getOrDefault(app.id(), List.of())
+                    .forEach(id -> list.addObject().put("id", id));
         }
         if (embeds.readiness()) {
             ArrayNode list = json.putArray("readinessCheckResults");
@@ -54,13 +56,6 @@ final class AppInfoJson {
             json.set("taskStats", stats(app, tasks));
         }
         return json;
-    }
-
-    private List<String> deploymentsOf(PathId app) {
-        return deployments.stream()
-                .filter(deployment -> deployment.affectedApps().contains(app))
-                .map(DeploymentInfo::id)
-                .toList();
     }
 
     private static int count(List<Task> tasks, Predicate<Task> kind) {

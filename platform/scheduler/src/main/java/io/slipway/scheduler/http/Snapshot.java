@@ -12,7 +12,10 @@ import io.slipway.marathonapi.Task;
 import io.slipway.marathonapi.TaskFailure;
 import io.slipway.scheduler.release.Release;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The scheduler's state at one time. Immutable and safe to read from any thread. */
@@ -43,6 +46,17 @@ public interface Snapshot {
 
     /** The active deployments, oldest first. */
     List<DeploymentInfo> deployments();
+
+    /** The ids of the active deployments by the apps that they affect; cheaper than {@link #deployments}. */
+    default Map<PathId, List<String>> deploymentsByApp() {
+        Map<PathId, List<String>> ids = new HashMap<>();
+        deployments()
+                .forEach(deployment -> deployment
+                        .affectedApps()
+                        .forEach(app -> ids.computeIfAbsent(app, unused -> new ArrayList<>())
+                                .add(deployment.id())));
+        return ids;
+    }
 
     /** The active releases and the last ones that ended, oldest first. */
     List<Release> releases();

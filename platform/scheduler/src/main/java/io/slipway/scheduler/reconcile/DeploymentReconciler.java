@@ -30,7 +30,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -53,6 +55,9 @@ public final class DeploymentReconciler {
     private final Instant now;
     private final Instant connectedAt;
     private final Ids ids;
+
+    /** The apps of the current step of each deployment. */
+    private final Map<String, Set<PathId>> actingOn = new HashMap<>();
 
     private DeploymentReconciler(DecisionBuilder builder, Instant connectedAt, Ids ids) {
         this.core = builder.core();
@@ -201,8 +206,10 @@ public final class DeploymentReconciler {
     /** Replaces lost instances of apps for which the running deployment currently has no action. */
     private void replaceLost(PathId id, Deployment deployment) {
         Optional<RunSpec> app = core.runSpec(id);
-        if (app.isEmpty()
-                || deployment.current().stream().anyMatch(action -> action.app().equals(id))) {
+        Set<PathId> acting = actingOn.computeIfAbsent(
+                deployment.id(),
+                unused -> deployment.current().stream().map(Action::app).collect(Collectors.toSet()));
+        if (app.isEmpty() || acting.contains(id)) {
             return;
         }
         boolean comes = deployment.steps().stream()

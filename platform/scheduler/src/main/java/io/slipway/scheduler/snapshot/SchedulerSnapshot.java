@@ -29,6 +29,7 @@ import io.slipway.scheduler.state.SchedulerCore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -122,12 +123,27 @@ public record SchedulerSnapshot(
 
     @Override
     public List<ReadinessResult> readiness(PathId app) {
-        boolean deploying =
-                active.stream().anyMatch(deployment -> deployment.affected().contains(app));
-        return root().app(app)
-                .filter(found -> deploying)
-                .map(found -> TaskViews.readiness(found, instances.getOrDefault(app, List.of())))
+        List<ReadinessResult> results = lastReadiness(app);
+        return results.isEmpty() || active.stream().anyMatch(deployment -> deployment.affects(app))
+                ? results
+                : List.of();
+    }
+
+    private List<ReadinessResult> lastReadiness(PathId app) {
+        return app(app).map(found -> TaskViews.readiness(found, instances.getOrDefault(app, List.of())))
                 .orElse(List.of());
+    }
+
+    @Override
+    public Map<PathId, List<String>> deploymentsByApp() {
+        Map<PathId, List<String>> ids = new HashMap<>();
+        for (Deployment deployment : active) {
+            deployment
+                    .affected()
+                    .forEach(app -> ids.computeIfAbsent(app, unused -> new ArrayList<>())
+                            .add(deployment.id()));
+        }
+        return ids;
     }
 
     @Override
@@ -142,7 +158,7 @@ public record SchedulerSnapshot(
                         deployment.describe(),
                         deployment.describeCurrent().stream()
                                 .map(one -> new DeploymentInfo.Action(
-                                        one.action(), one.app(), one.pod(), readiness(one.app())))
+                                        one.action(), one.app(), one.pod(), lastReadiness(one.app())))
                                 .toList(),
                         Math.min(
                                 deployment.currentStep() + 1, deployment.steps().size()),
