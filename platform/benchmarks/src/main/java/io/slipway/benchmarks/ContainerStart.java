@@ -14,9 +14,10 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Iterator;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 /**
  * What Slipway adds to the start of a container: the time from creating an app until its task is reported as
@@ -26,8 +27,7 @@ import java.util.concurrent.locks.LockSupport;
  * and the image in {@code IMAGE}, which must have {@code sleep}.
  */
 public final class ContainerStart {
-    private static final int WARM_UP = 10;
-    private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(10);
+    private static final int WARM_UP = 30;
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final String image = Objects.requireNonNullElse(System.getenv("IMAGE"), "busybox");
@@ -63,18 +63,26 @@ public final class ContainerStart {
         String app = "{\"id\":\"box\",\"args\":[\"sleep\",\"600\"],\"cpus\":0.01,\"mem\":32,"
                 + "\"taskKillGracePeriodSeconds\":0," + "\"instances\":" + instances
                 + ",\"container\":{\"docker\":{\"image\":\"" + image + "\"}}}";
-        long begin = System.nanoTime();
-        JsonNode state = send("POST", "/v2/apps", app);
-        while (state.path("tasksRunning").asInt() < instances) {
-            if (state.has("lastTaskFailure") || System.nanoTime() - begin > PATIENCE_NANOS) {
-                throw new IllegalStateException("the containers do not start: " + state.path("lastTaskFailure"));
+        HttpRequest updates = HttpRequest.newBuilder(URI.create(url + "/v2/events?event_type=status_update_event"))
+                .header("Accept", "text/event-stream")
+                .build();
+        double millis;
+        try (Stream<String> events =
+                http.send(updates, HttpResponse.BodyHandlers.ofLines()).body()) {
+            Iterator<String> lines = events.filter(
+                            line -> line.contains("\"TASK_") && !line.matches(".*\"TASK_STA(G|RT)ING\".*"))
+                    .iterator();
+            long begin = System.nanoTime();
+            send("POST", "/v2/apps", app);
+            for (int running = 0; running < instances; running++) {
+                String update = lines.next();
+                if (!update.contains("\"TASK_RUNNING\"")) {
+                    throw new IllegalStateException("a container does not start: " + update);
+                }
             }
-            LockSupport.parkNanos(instances * 3_000_000L);
-            state = send("GET", "/v2/apps/box?embed=app.counts&embed=app.lastTaskFailure", "")
-                    .path("app");
+            millis = (System.nanoTime() - begin) / 1e6;
         }
-        double millis = (System.nanoTime() - begin) / 1e6;
-        send("DELETE", "/v2/apps/box", "");
+        send("DELETE", "/v2/apps/box?force=true", "");
         while (!send("GET", "/v2/deployments", "").isEmpty()
                 || !engine("GET", "/containers/json?all=1&filters=%7B%22label%22:%5B%22slipway.agent%22%5D%7D", "")
                         .endsWith("[]")) {
