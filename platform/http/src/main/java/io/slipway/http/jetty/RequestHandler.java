@@ -21,6 +21,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpURI;
+import org.eclipse.jetty.http.HttpVersion;
 import org.eclipse.jetty.io.ByteBufferPool;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Handler;
@@ -283,6 +284,10 @@ final class RequestHandler extends Handler.Abstract {
         if (request.getMethod().equals("HEAD")) {
             response.write(true, null, callback);
             return;
+        }
+        if (request.getConnectionMetaData().getHttpVersion() == HttpVersion.HTTP_1_1) {
+            // Also after "Connection: close", which pymesos sends; it refuses a stream without chunks.
+            response.getHeaders().put(HttpHeader.TRANSFER_ENCODING, "chunked");
         }
         StreamQueue queue = new StreamQueue(maxStreamQueueBytes, new StreamWriter(request, response, callback));
         streams.add(queue);

@@ -244,6 +244,19 @@ class HttpServerTest {
     }
 
     @Test
+    void sendsAStreamInChunksAlsoIfTheConnectionIsClosedAfterIt() throws Exception {
+        handler.set(request -> CompletableFuture.completedFuture(new HttpResponse.Stream(200, Headers.NONE, sink -> {
+            sink.send("one".getBytes(UTF_8));
+            sink.close();
+        })));
+
+        assertThat(raw("GET / HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n"))
+                .contains("Transfer-Encoding: chunked")
+                .endsWith("\r\n3\r\none\r\n0\r\n\r\n");
+        assertThat(raw("GET / HTTP/1.0\r\nHost: localhost\r\n\r\n")).endsWith("\r\n\r\none");
+    }
+
+    @Test
     void endsTheStreamWhenTheClientLeaves() throws Exception {
         CompletableFuture<HttpResponse.StreamSink> sink = new CompletableFuture<>();
         CompletableFuture<Void> closed = new CompletableFuture<>();
