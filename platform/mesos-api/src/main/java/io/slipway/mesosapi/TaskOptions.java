@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param readiness null for a task that is ready when it runs
  * @param cpuLimit the most CPUs that it may use, infinity for any number; null for what the agent's settings say
  * @param memLimit the most MiB of memory that it may use, infinity for any amount; null for its resources
- * @param terminal whether a container with an image gets a pseudo-terminal
+ * @param terminal whether it gets a pseudo-terminal
  * @param linux for a container with an image
  */
 public record TaskOptions(

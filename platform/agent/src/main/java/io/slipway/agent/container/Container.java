@@ -55,6 +55,19 @@ public interface Container {
      */
     int exec(Exec exec) throws IOException, InterruptedException;
 
+    /** Whether the task has a terminal to {@link #attach} to. */
+    default boolean hasTerminal() {
+        return false;
+    }
+
+    /**
+     * Connects to the task's terminal. Blocks until the task has ended; an interrupt or the end of the input do not
+     * affect the task.
+     */
+    default void attach(Exec.Input input, Exec.Output output) throws IOException, InterruptedException {
+        throw new IOException("the task has no terminal");
+    }
+
     /** When it was started. */
     Instant started();
 

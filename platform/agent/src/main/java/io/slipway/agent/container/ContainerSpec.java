@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param secrets the names of the variables whose values must never be written to disk. They may be missing from {@code
  *     environment} when an earlier agent process launched the container
  * @param image null for a process
+ * @param terminal whether it gets a pseudo-terminal
  */
 public record ContainerSpec(
         ContainerId id,
@@ -35,7 +36,8 @@ public record ContainerSpec(
         @Nullable String user,
         ContainerLimits limits,
         Set<String> secrets,
-        @Nullable ImageSpec image) {
+        @Nullable ImageSpec image,
+        boolean terminal) {
     /**
      * Copies the collections.
      *
@@ -61,14 +63,14 @@ public record ContainerSpec(
             Map<String, String> environment,
             @Nullable String user,
             ContainerLimits limits) {
-        this(id, records, sandbox, folders, command, environment, user, limits, Set.of(), null);
+        this(id, records, sandbox, folders, command, environment, user, limits, Set.of(), null, false);
     }
 
     /** The same with more variables. */
     public ContainerSpec withVariables(Map<String, String> more) {
         Map<String, String> all = new LinkedHashMap<>(environment);
         all.putAll(more);
-        return new ContainerSpec(id, records, sandbox, folders, command, all, user, limits, secrets, image);
+        return new ContainerSpec(id, records, sandbox, folders, command, all, user, limits, secrets, image, terminal);
     }
 
     @Override

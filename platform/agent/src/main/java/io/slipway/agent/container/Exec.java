@@ -1,6 +1,8 @@
 package io.slipway.agent.container;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -10,7 +12,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param command the program and its arguments
  * @param terminal null for none
- * @param input blocks until there is more, and ends when the sender says so or the command has ended
+ * @param input ends when the sender says so or the command has ended
  */
 public record Exec(List<String> command, @Nullable Terminal terminal, Input input, Output output) {
     /** Copies the list. */
@@ -18,19 +20,38 @@ public record Exec(List<String> command, @Nullable Terminal terminal, Input inpu
         command = List.copyOf(command);
     }
 
-    /** The size of a pseudo-terminal. */
-    public record Terminal(int rows, int columns) {}
+    /** The size of a pseudo-terminal; 0 if it is not known. */
+    public record Terminal(int rows, int columns) {
+        /** Whether there is a size to set. */
+        public boolean isKnown() {
+            return rows > 0 && columns > 0;
+        }
+    }
 
     /** What the command reads. */
     public interface Input {
-        /** Blocks; empty at the end. */
-        byte[] next() throws InterruptedException;
+        /** Passes on bytes and new sizes of the terminal in their order. Blocks until the input has ended. */
+        void passTo(Receiver<byte[]> bytes, Receiver<Terminal> sizes) throws IOException, InterruptedException;
+    }
+
+    /** Takes one kind of input; may block. */
+    public interface Receiver<T> {
+        /** Takes the next piece. */
+        void accept(T piece) throws IOException, InterruptedException;
     }
 
     /** What the command writes. */
     public interface Output {
         /** Blocks while the reader is behind. */
         void write(boolean error, byte[] bytes) throws InterruptedException;
+
+        /** Writes what a stream has, up to its end. */
+        default void copyFrom(InputStream stream, boolean error) throws IOException, InterruptedException {
+            byte[] buffer = new byte[1 << 16];
+            for (int got = stream.read(buffer); got >= 0; got = stream.read(buffer)) {
+                write(error, Arrays.copyOf(buffer, got));
+            }
+        }
     }
 
     /** Work that blocks. */

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param entrypoint the program to which the container's command is passed; null for that of the image
  * @param task whose container it is
  * @param group identifies the task's group on this agent; null without one
- * @param options for its terminal and its settings of the kernel
+ * @param options for its settings of the kernel
  * @param gpus how many GPUs it gets
  */
 public record ImageSpec(

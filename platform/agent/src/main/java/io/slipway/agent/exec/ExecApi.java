@@ -42,6 +42,10 @@ public record ExecApi(ExecSessions sessions, Function<TaskId, CompletableFuture<
                         "/exec/{id}",
                         (request, path) -> with(request, path.get("id"), session -> input(request, session)))
                 .on(
+                        "PUT",
+                        "/exec/{id}",
+                        (request, path) -> with(request, path.get("id"), session -> resize(request, session)))
+                .on(
                         "DELETE",
                         "/exec/{id}",
                         (request, path) -> with(request, path.get("id"), session -> {
@@ -54,27 +58,59 @@ public record ExecApi(ExecSessions sessions, Function<TaskId, CompletableFuture<
         TaskId task = task(request);
         try {
             JsonPart body = JsonPart.root(Json.parse(request.body()));
-            List<String> command = body.list("command", JsonPart::text);
-            if (command.isEmpty()
-                    || command.get(0).isEmpty()
-                    || command.stream().anyMatch(word -> word.indexOf(0) >= 0)) {
-                throw body.wrong("'command' must be a program with its arguments, such as [\"ls\", \"-l\"]");
-            }
-            Exec.Terminal terminal = body.maybe(
-                    "terminal", size -> new Exec.Terminal(size(size.get("rows")), size(size.get("columns"))));
+            Function<Container, HttpResponse> starter = body.get("attach", JsonPart::bool, false)
+                    ? container -> attach(task, container)
+                    : command(task, body);
             return containers
                     .apply(task)
-                    .thenApply(found -> found.isEmpty()
-                            ? HttpResponse.message(404, "this agent runs no task '" + task + "'")
-                            : started(sessions.start(task, found.get(), command, terminal)));
+                    .thenApply(found -> found.map(starter)
+                            .orElseGet(() -> HttpResponse.message(404, "this agent runs no task '" + task + "'")));
         } catch (JsonException e) {
             return done(HttpResponse.message(400, String.valueOf(e.getMessage())));
         }
     }
 
+    private Function<Container, HttpResponse> command(TaskId task, JsonPart body) {
+        List<String> command = body.list("command", JsonPart::text);
+        if (command.isEmpty() || command.get(0).isEmpty() || command.stream().anyMatch(word -> word.indexOf(0) >= 0)) {
+            throw body.wrong("'command' must be a program with its arguments, such as [\"ls\", \"-l\"]");
+        }
+        Exec.Terminal terminal = body.maybe("terminal", ExecApi::terminal);
+        return container -> started(sessions.start(
+                task,
+                "run " + command.get(0),
+                streams -> container.exec(new Exec(command, terminal, streams, streams))));
+    }
+
+    private HttpResponse attach(TaskId task, Container container) {
+        if (!container.hasTerminal()) {
+            return HttpResponse.message(
+                    400,
+                    "task '" + task + "' has no terminal to attach to; give its app \"tty\": true,"
+                            + " or follow its output with 'slipway app log --follow'");
+        }
+        return started(sessions.start(task, "attach to its terminal", streams -> {
+            container.attach(streams, streams);
+            return 0;
+        }));
+    }
+
+    private static CompletionStage<HttpResponse> resize(HttpRequest request, ExecSession session) {
+        try {
+            session.resize(terminal(JsonPart.root(Json.parse(request.body()))));
+            return done(HttpResponse.empty(204));
+        } catch (JsonException e) {
+            return done(HttpResponse.message(400, String.valueOf(e.getMessage())));
+        }
+    }
+
+    private static Exec.Terminal terminal(JsonPart size) {
+        return new Exec.Terminal(size(size.get("rows")), size(size.get("columns")));
+    }
+
     private static int size(JsonPart number) {
-        if (number.wholeInt() < 1 || number.wholeInt() > MAX_SIZE) {
-            throw number.wrong("expected 1 to " + MAX_SIZE);
+        if (number.wholeInt() < 0 || number.wholeInt() > MAX_SIZE) {
+            throw number.wrong("expected 0 to " + MAX_SIZE);
         }
         return number.wholeInt();
     }

@@ -1,6 +1,7 @@
 package io.slipway.agent.exec;
 
 import io.slipway.agent.container.Exec;
+import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -16,7 +17,7 @@ final class ExecSession implements Exec.Input, Exec.Output {
     static final int MAX_WAITING_BYTES = 1 << 20;
 
     private final Deque<Piece> output = new ArrayDeque<>();
-    private final Deque<byte[]> input = new ArrayDeque<>();
+    private final Deque<Typed> input = new ArrayDeque<>();
     private long firstPiece;
     private int outputBytes;
     private int inputBytes;
@@ -26,6 +27,9 @@ final class ExecSession implements Exec.Input, Exec.Output {
 
     /** @param error whether it is of stderr */
     record Piece(boolean error, byte[] bytes) {}
+
+    /** @param size null if these are bytes */
+    private record Typed(byte[] bytes, Exec.@Nullable Terminal size) {}
 
     /** @param problem why the command could not be run; empty if it has an exit code */
     record End(int code, String problem) {}
@@ -86,20 +90,41 @@ final class ExecSession implements Exec.Input, Exec.Output {
         if (bytes.length == 0) {
             inputEnded = true;
         } else if (!inputEnded) {
-            input.add(bytes);
+            input.add(new Typed(bytes, null));
             inputBytes += bytes.length;
         }
         notifyAll();
         return true;
     }
 
+    /** Changes the size of the terminal, after the input so far. */
+    synchronized void resize(Exec.Terminal size) {
+        if (!input.isEmpty() && input.getLast().size() != null) {
+            input.removeLast();
+        }
+        input.add(new Typed(new byte[0], size));
+        notifyAll();
+    }
+
     @Override
-    public synchronized byte[] next() throws InterruptedException {
+    public void passTo(Exec.Receiver<byte[]> bytes, Exec.Receiver<Exec.Terminal> sizes)
+            throws IOException, InterruptedException {
+        for (Typed typed = next(); typed != null; typed = next()) {
+            Exec.Terminal size = typed.size();
+            if (size == null) {
+                bytes.accept(typed.bytes());
+            } else if (size.isKnown()) {
+                sizes.accept(size);
+            }
+        }
+    }
+
+    private synchronized @Nullable Typed next() throws InterruptedException {
         while (input.isEmpty() && !inputEnded) {
             wait();
         }
-        byte[] piece = input.isEmpty() ? new byte[0] : input.remove();
-        inputBytes -= piece.length;
-        return piece;
+        Typed typed = input.poll();
+        inputBytes -= typed == null ? 0 : typed.bytes().length;
+        return typed;
     }
 }

@@ -1,18 +1,15 @@
 package io.slipway.agent.exec;
 
-import io.slipway.agent.container.Container;
 import io.slipway.agent.container.Exec;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.loop.EventLoop;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,9 +36,18 @@ public final class ExecSessions implements AutoCloseable {
         this.ids = ids;
     }
 
-    /** Starts a command, and returns the id of its session; empty if there are too many. */
-    synchronized Optional<String> start(
-            TaskId task, Container container, List<String> command, Exec.@Nullable Terminal terminal) {
+    /** What a session does. */
+    interface Work {
+        /** Blocks, and returns the exit code. */
+        int run(ExecSession streams) throws IOException, InterruptedException;
+    }
+
+    /**
+     * Starts a session, and returns its id; empty if there are too many.
+     *
+     * @param what for messages, such as "run ls"
+     */
+    synchronized Optional<String> start(TaskId task, String what, Work work) {
         if (all.size() >= MAX) {
             return Optional.empty();
         }
@@ -49,12 +55,12 @@ public final class ExecSessions implements AutoCloseable {
         ExecSession session = new ExecSession();
         Thread thread = Exec.copying(() -> {
             try {
-                session.ended(new ExecSession.End(container.exec(new Exec(command, terminal, session, session)), ""));
+                session.ended(new ExecSession.End(work.run(session), ""));
             } catch (IOException | RuntimeException e) {
-                session.ended(new ExecSession.End(0, "cannot run the command: " + e.getMessage()));
+                session.ended(new ExecSession.End(0, "cannot " + what + ": " + e.getMessage()));
             }
         });
-        LOG.info("running {} in task {}", command.get(0), task);
+        LOG.info("a session in task {}: {}", task, what);
         all.put(
                 id,
                 new Running(task, session, thread, new AtomicLong(loop.clock().nanoTime())));

@@ -194,7 +194,8 @@ final class TaskContainer {
                 record.user(),
                 ContainerLimits.of(task.resources(), task.options()),
                 task.command().secrets().variables().keySet(),
-                image);
+                image,
+                task.options().terminal());
         return task.runsExecutor() ? spec.withVariables(services.executorPort().variables(record)) : spec;
     }
 }

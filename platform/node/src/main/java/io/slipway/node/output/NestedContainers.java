@@ -26,7 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
 /**
- * The calls of Mesos' agent API with which {@code dcos task exec} runs a command in a task. The nested container is a
+ * The calls of Mesos' agent API with which {@code dcos task exec} runs a command in a task, and {@code dcos task attach} connects to its terminal. Each is a
  * session of the agent's {@code /exec}; this master remembers which. Thread-safe.
  *
  * @see <a href="https://mesos.apache.org/documentation/latest/operator-http-api/#agent-api">Mesos: agent API</a>
@@ -37,10 +37,12 @@ public final class NestedContainers {
 
     private static final String LAUNCH = "LAUNCH_NESTED_CONTAINER_SESSION";
     private static final Pattern OTHERS = Pattern.compile("(WAIT|KILL|REMOVE)(_NESTED)?_CONTAINER");
-    private static final int ROWS = 24;
-    private static final int COLUMNS = 80;
+    private static final String ATTACH = "ATTACH_CONTAINER_OUTPUT";
 
     private final Map<String, NestedSession> sessions = new ConcurrentHashMap<>();
+
+    /** The sessions at terminals of tasks, with the ids of their containers. */
+    private final Map<NestedSession, String> attached = new ConcurrentHashMap<>();
 
     /** The API of an agent with these calls. */
     public HttpHandler inFrontOf(HttpHandler agent) {
@@ -62,10 +64,16 @@ public final class NestedContainers {
             return launch(
                     agent, call.get(LAUNCH.toLowerCase(Locale.ROOT)), Format.ofRecords(request, "Message-Accept"));
         }
+        if (type.equals(ATTACH)) {
+            return attach(
+                    agent,
+                    containerId(call.get(ATTACH.toLowerCase(Locale.ROOT))),
+                    Format.ofRecords(request, "Message-Accept"));
+        }
         if (!OTHERS.matcher(type).matches()) {
             return agent.handle(request);
         }
-        NestedSession session = session(call.get(type.toLowerCase(Locale.ROOT)));
+        NestedSession session = session(containerId(call.get(type.toLowerCase(Locale.ROOT))));
         if (type.startsWith("WAIT")) {
             Format format = Format.accepted(request);
             return session.status()
@@ -77,8 +85,11 @@ public final class NestedContainers {
         return CompletableFuture.completedStage(HttpResponse.empty(200));
     }
 
-    private NestedSession session(JsonPart call) {
-        String id = call.get("container_id").get("value").text();
+    private static String containerId(JsonPart call) {
+        return call.get("container_id").get("value").text();
+    }
+
+    private NestedSession session(String id) {
         NestedSession session = sessions.get(id);
         if (session == null) {
             throw new Refusal(404, "Container " + id + " cannot be found; only those of " + LAUNCH + " are known here");
@@ -87,30 +98,40 @@ public final class NestedContainers {
     }
 
     private CompletionStage<HttpResponse> launch(HttpHandler agent, JsonPart call, Format format) {
-        String id = call.get("container_id").get("value").text();
+        String id = containerId(call);
         String parent = call.get("container_id").get("parent").get("value").text();
         if (sessions.containsKey(id)) {
             throw new Refusal(400, "Container " + id + " exists already");
         }
-        ObjectNode start = start(call);
-        return Polling.json(agent, HttpRequest.get("/state")).thenCompose(state -> {
-            String query = new Query(Map.of("task", List.of(taskIn(parent, state)))).written();
-            return Polling.json(agent, HttpRequest.json("POST", "/exec" + query, start.toString()))
-                    .thenApply(started -> {
-                        NestedSession session =
-                                new NestedSession(agent, started.path("id").asText(), query);
-                        sessions.put(id, session);
-                        session.status().thenRunAsync(() -> sessions.remove(id), Polling.after(REMEMBERED.toMillis()));
-                        return new HttpResponse.Stream(
-                                200,
-                                Headers.of(
-                                        "Content-Type",
-                                        RecordIo.MEDIA_TYPE,
-                                        "Message-Content-Type",
-                                        format.mediaType()),
-                                sink -> session.stream(sink, format));
-                    });
+        return open(agent, parent, start(call)).thenApply(session -> {
+            sessions.put(id, session);
+            session.status().thenRunAsync(() -> sessions.remove(id), Polling.after(REMEMBERED.toMillis()));
+            return output(session, format);
         });
+    }
+
+    private CompletionStage<HttpResponse> attach(HttpHandler agent, String container, Format format) {
+        return open(agent, container, Json.object().put("attach", true)).thenApply(session -> {
+            attached.put(session, container);
+            session.status().thenRun(() -> attached.remove(session));
+            return output(session, format);
+        });
+    }
+
+    private static CompletionStage<NestedSession> open(HttpHandler agent, String container, ObjectNode start) {
+        return Polling.json(agent, HttpRequest.get("/state")).thenCompose(state -> {
+            String query = new Query(Map.of("task", List.of(taskIn(container, state)))).written();
+            return Polling.json(agent, HttpRequest.json("POST", "/exec" + query, start.toString()))
+                    .thenApply(started ->
+                            new NestedSession(agent, started.path("id").asText(), query));
+        });
+    }
+
+    private static HttpResponse output(NestedSession session, Format format) {
+        return new HttpResponse.Stream(
+                200,
+                Headers.of("Content-Type", RecordIo.MEDIA_TYPE, "Message-Content-Type", format.mediaType()),
+                sink -> session.stream(sink, format));
     }
 
     private static String taskIn(String container, JsonNode state) {
@@ -122,7 +143,7 @@ public final class NestedContainers {
                 }
             }
         }
-        throw new Refusal(404, "Parent container " + container + " cannot be found: no task of this agent runs in it");
+        throw new Refusal(404, "Container " + container + " cannot be found: no task of this agent runs in it");
     }
 
     /** The request for {@code /exec}. */
@@ -151,16 +172,17 @@ public final class NestedContainers {
         JsonPart terminal = call.maybe("container", container -> container);
         terminal = terminal == null ? null : terminal.find("tty_info");
         if (terminal != null) {
-            start.putObject("terminal")
-                    .put(
-                            "rows",
-                            terminal.get("window_size", size -> size.get("rows").wholeInt(), ROWS))
-                    .put(
-                            "columns",
-                            terminal.get(
-                                    "window_size", size -> size.get("columns").wholeInt(), COLUMNS));
+            start.set("terminal", size(terminal));
         }
         return start;
+    }
+
+    private static ObjectNode size(JsonPart ttyInfo) {
+        ObjectNode size = Json.object();
+        for (String name : List.of("rows", "columns")) {
+            size.put(name, ttyInfo.get("window_size", window -> window.get(name, JsonPart::wholeInt, 0), 0));
+        }
+        return size;
     }
 
     /** A part of the stream ATTACH_CONTAINER_INPUT; the server repeats its first record in each. */
@@ -171,13 +193,28 @@ public final class NestedContainers {
                         .map(record -> JsonPart.root(format.read(MessageType.AGENT_CALL, record))
                                 .get("attach_container_input"))
                         .toList();
-        NestedSession session = session(records.get(0));
+        String id = containerId(records.get(0));
+        // All sessions at one terminal lead to the same input.
+        NestedSession session = attached.entrySet().stream()
+                .filter(one -> one.getValue().equals(id))
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .orElse(sessions.get(id));
+        if (session == null) {
+            // Clients take this status for the end of the task, and read the rest of its output.
+            throw new Refusal(
+                    500, "Container " + id + " has ended, or its output is not attached; send " + ATTACH + " first");
+        }
         CompletionStage<Void> sent = CompletableFuture.completedStage(null);
         for (JsonPart record : records.subList(1, records.size())) {
             JsonPart data = record.get("process_io").find("data");
+            JsonPart control = record.get("process_io").find("control");
+            JsonPart terminal = control == null ? null : control.find("tty_info");
             if (data != null) {
                 byte[] bytes = data.get("data", JsonPart::base64, new byte[0]);
                 sent = sent.thenCompose(unused -> session.input(bytes));
+            } else if (terminal != null) {
+                sent = sent.thenCompose(unused -> session.resize(size(terminal)));
             }
         }
         return sent.thenApply(unused -> HttpResponse.empty(200));

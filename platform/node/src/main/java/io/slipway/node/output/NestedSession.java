@@ -97,6 +97,12 @@ final class NestedSession {
                         : CompletableFuture.completedStage(response).thenAccept(this::checkUnlessEnded));
     }
 
+    /** Changes the size of its terminal. A failure is not worth the session. */
+    CompletionStage<Void> resize(ObjectNode size) {
+        return Polling.send(agent, HttpRequest.json("PUT", url, size.toString()))
+                .thenRun(() -> {});
+    }
+
     private void checkUnlessEnded(HttpResponse.Full response) {
         if (!status.isDone()) {
             HttpResponse.Full unused = Polling.checked(response);

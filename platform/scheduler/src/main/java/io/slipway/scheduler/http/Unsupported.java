@@ -144,13 +144,8 @@ final class Unsupported {
         List<String> warnings = new ArrayList<>();
         for (AppUpdate app : apps) {
             JsonNode fields = app.fields();
-            // A change of tty alone may be for an app that has an image.
-            boolean isProcess = !fields.path("container").hasNonNull("docker")
-                    && (fields.hasNonNull("container") || fields.hasNonNull("cmd") || fields.hasNonNull("args"));
-            for (String field : List.of("/tty", "/container/linuxInfo")) {
-                if (isProcess && !isNothing(fields.at(field))) {
-                    warnings.add(withoutEffect(field, app));
-                }
+            if (!fields.path("container").hasNonNull("docker") && !isNothing(fields.at("/container/linuxInfo"))) {
+                warnings.add(withoutEffect("/container/linuxInfo", app));
             }
         }
         return warnings;

@@ -110,10 +110,8 @@ final class UnsupportedPods {
 
     private void container(String path, PodContainer container) {
         boolean hasImage = container.image() != null;
-        if (!hasImage
-                && (Boolean.TRUE.equals(container.options().tty())
-                        || container.options().linuxInfo() != null)) {
-            add(path, "tty and linuxInfo need a container image; give it one, or leave them out");
+        if (!hasImage && container.options().linuxInfo() != null) {
+            add(path, "linuxInfo needs a container image; give it one, or leave linuxInfo out");
         }
         for (int i = 0; i < container.mounts().size(); i++) {
             String given = container.mounts().get(i).path();

@@ -40,7 +40,7 @@ final class Options {
                         : readiness(app.readinessChecks().get(0), app.portNames(), ports),
                 limits == null ? null : limits.cpus(),
                 limits == null ? null : limits.mem(),
-                hasImage && Boolean.TRUE.equals(given.tty()),
+                Boolean.TRUE.equals(given.tty()),
                 hasImage ? linux(given.linuxInfo(), null) : LinuxInfo.NONE);
     }
 
@@ -61,7 +61,7 @@ final class Options {
                 null,
                 limits == null ? null : limits.cpus(),
                 limits == null ? null : limits.mem(),
-                hasImage && Boolean.TRUE.equals(given.tty()),
+                Boolean.TRUE.equals(given.tty()),
                 hasImage ? linux(given.linuxInfo(), pod.shared().linuxInfo()) : LinuxInfo.NONE);
     }
 

@@ -232,7 +232,6 @@ class MarathonApiTest extends MarathonApiCalls {
         assertThat(all(response, "X-Slipway-Warning"))
                 .containsExactly(
                         "/tty is given twice in line 1; the last one counts",
-                        "/tty of /a is stored, but has no effect on a task without an image",
                         "/container/linuxInfo of /a is stored, but has no effect on a task without an image");
     }
 

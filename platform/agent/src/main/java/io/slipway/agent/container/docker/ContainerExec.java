@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -89,27 +88,39 @@ record ContainerExec(Engine engine, Started container) {
     }
 
     private void feed(Exec exec, String path, EngineStream stream) throws IOException, InterruptedException {
-        Exec.Terminal size = exec.terminal();
-        if (size != null) {
-            JsonNode unused =
-                    engine.send(Engine.Call.of("POST", path + "/resize?h=" + size.rows() + "&w=" + size.columns()));
+        Exec.Terminal first = exec.terminal();
+        if (first == null) {
+            exec.input().passTo(stream::write, size -> {});
+            stream.endInput(); // with a terminal, the engine would end the output too
+            return;
         }
-        for (byte[] piece = exec.input().next();
-                piece.length > 0;
-                piece = exec.input().next()) {
-            stream.write(piece);
+        if (first.isKnown()) {
+            resize(path, first);
         }
-        if (size == null) { // with a terminal, the engine would end the output too
-            stream.endInput();
+        exec.input().passTo(stream::write, size -> resize(path, size));
+    }
+
+    /** Connects to the container's own terminal, until the container has ended. */
+    void attach(Exec.Input input, Exec.Output output) throws IOException, InterruptedException {
+        String path = "/containers/" + container.id();
+        try (EngineStream stream = engine.takeOver(path + "/attach?stream=1&stdin=1&stdout=1&stderr=1", null)) {
+            Thread feeding = Exec.copying(() -> input.passTo(stream::write, size -> resize(path, size)));
+            try {
+                output.copyFrom(stream, false);
+            } finally {
+                feeding.interrupt();
+            }
         }
+    }
+
+    private void resize(String path, Exec.Terminal size) throws EngineException {
+        JsonNode unused =
+                engine.send(Engine.Call.of("POST", path + "/resize?h=" + size.rows() + "&w=" + size.columns()));
     }
 
     private static void copy(InputStream stream, Exec exec) throws IOException, InterruptedException {
         if (exec.terminal() != null) {
-            byte[] buffer = new byte[1 << 16];
-            for (int got = stream.read(buffer); got >= 0; got = stream.read(buffer)) {
-                exec.output().write(false, Arrays.copyOf(buffer, got));
-            }
+            exec.output().copyFrom(stream, false);
             return;
         }
         Frames frames = new Frames(stream, false);

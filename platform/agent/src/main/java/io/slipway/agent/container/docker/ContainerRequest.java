@@ -68,7 +68,7 @@ record ContainerRequest(
         ObjectNode host = request.putObject("HostConfig").put("Privileged", container.privileged());
         // A shell that is the first process of a container ignores SIGTERM.
         host.put("Init", image.entrypoint() != null);
-        if (image.options().terminal()) {
+        if (spec.terminal()) {
             request.put("Tty", true).put("OpenStdin", true);
         }
         KernelSettings.add(image, settings.profiles(), host);

@@ -165,7 +165,19 @@ final class DockerContainer implements Container {
                         : null,
                 lostNetwork
                         ? "the container that holds the network of its pod has ended"
-                        : state.path("Error").asText(""));
+                        : state.path("Error").asText("") + (code == 0 || stopping ? "" : otherArchitecture(inspected)));
+    }
+
+    /** Engines start such an image, because there may be an emulator; without one it fails with an obscure message. */
+    private String otherArchitecture(JsonNode inspected) throws EngineException {
+        String wanted = engine.find("/images/" + inspected.path("Image").asText() + "/json")
+                .map(image -> image.path("Architecture").asText())
+                .orElse("");
+        String own = engine.get("/version").path("Arch").asText();
+        return wanted.isEmpty() || wanted.equals(own)
+                ? ""
+                : "its image is for " + wanted + " and this agent is " + own + "; build it with --platform linux/"
+                        + own;
     }
 
     /** With cgroups of version 2 the engine may learn of the kill after the exit; then it only has an event. */
@@ -298,6 +310,16 @@ final class DockerContainer implements Container {
     @Override
     public int exec(Exec exec) throws IOException, InterruptedException {
         return new ContainerExec(engine, started).run(exec);
+    }
+
+    @Override
+    public boolean hasTerminal() {
+        return started.terminal();
+    }
+
+    @Override
+    public void attach(Exec.Input input, Exec.Output output) throws IOException, InterruptedException {
+        new ContainerExec(engine, started).attach(input, output);
     }
 
     @Override

@@ -178,7 +178,7 @@ final class Engine implements AutoCloseable {
     }
 
     /** Sends a request whose connection then carries the streams of a command. */
-    EngineStream takeOver(String path, JsonNode json) throws IOException {
+    EngineStream takeOver(String path, @Nullable JsonNode json) throws IOException {
         return EngineStream.open(socket, version() + path, json);
     }
 

@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A request whose connection the engine takes over for the streams of a command. The library cannot close one direction
@@ -25,10 +26,10 @@ final class EngineStream extends InputStream {
     }
 
     /** Sends the request, and reads the head of the response. */
-    static EngineStream open(Path socket, String path, JsonNode json) throws IOException {
+    static EngineStream open(Path socket, String path, @Nullable JsonNode json) throws IOException {
         EngineStream stream = new EngineStream(SocketChannel.open(UnixDomainSocketAddress.of(socket)));
         try {
-            byte[] body = Json.bytes(json);
+            byte[] body = json == null ? new byte[0] : Json.bytes(json);
             stream.write(String.join(
                             "\r\n",
                             "POST " + path + " HTTP/1.1",

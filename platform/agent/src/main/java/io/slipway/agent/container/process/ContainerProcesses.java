@@ -61,6 +61,13 @@ record ContainerProcesses(ProcessTable table, @Nullable Cgroup cgroup, String ma
         }
     }
 
+    /** The same processes, if the leader only holds a terminal: it would give the task two seconds to end. */
+    ContainerProcesses insideTerminal() {
+        return PseudoTerminal.inside(leader)
+                .map(inside -> new ContainerProcesses(table, cgroup, marker, inside.pid()))
+                .orElse(this);
+    }
+
     /** Sends SIGTERM to the task's process group. */
     void terminate() {
         boolean led =

@@ -10,6 +10,7 @@ import io.slipway.agent.container.ContainerUsage;
 import io.slipway.agent.container.Exec;
 import io.slipway.mesosapi.ContainerId;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -51,6 +52,7 @@ final class ProcessContainer implements Container {
     private final SupervisorFiles.TaskProcess recorded;
     private final ContainerProcesses processes;
     private final boolean sameBoot;
+    private final boolean terminal;
     private final Instant started;
     private final Duration period;
     private final CompletableFuture<ContainerExit> exited = new CompletableFuture<>();
@@ -83,6 +85,7 @@ final class ProcessContainer implements Container {
         this.processes =
                 new ContainerProcesses(runtime.table(), cgroup, ProcessContainerizer.marker(spec), recorded.task());
         this.sameBoot = recorded.bootId().equals(runtime.table().bootId());
+        this.terminal = Files.exists(records.keys());
         this.started = records.started();
         this.period = recovered ? RECOVERED : SLOW;
     }
@@ -135,7 +138,7 @@ final class ProcessContainer implements Container {
         long deadline = runtime.loop().clock().nanoTime() + grace.toNanos();
         stopDeadlineNanos = stopDeadlineNanos == null ? deadline : Math.min(stopDeadlineNanos, deadline);
         if (first && !grace.isZero() && !exited.isDone()) {
-            processes.terminate();
+            (terminal ? processes.insideTerminal() : processes).terminate();
         }
     }
 
@@ -170,6 +173,16 @@ final class ProcessContainer implements Container {
     @Override
     public int exec(Exec exec) throws IOException, InterruptedException {
         return new ProcessExec(runtime, spec).run(exec);
+    }
+
+    @Override
+    public boolean hasTerminal() {
+        return terminal;
+    }
+
+    @Override
+    public void attach(Exec.Input input, Exec.Output output) throws IOException, InterruptedException {
+        new ProcessAttach(spec, pid(), exited::isDone).run(input, output);
     }
 
     @Override

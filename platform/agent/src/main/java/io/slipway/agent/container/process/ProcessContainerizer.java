@@ -7,6 +7,7 @@ import io.slipway.agent.container.ContainerSpec;
 import io.slipway.agent.container.Containerizer;
 import io.slipway.agent.container.DiskFull;
 import io.slipway.agent.container.EndedContainer;
+import io.slipway.agent.container.Exec;
 import io.slipway.agent.container.LaunchException;
 import io.slipway.mesosapi.ContainerId;
 import io.slipway.runtime.loop.EventLoop;
@@ -49,6 +50,7 @@ public final class ProcessContainerizer implements Containerizer {
     private static final String LAUNCH_MECHANISM = "jdk.lang.Process.launchMechanism";
 
     private static final int LAST_WITH_VFORK = 23;
+    private static final Exec.Terminal FIRST_SIZE = new Exec.Terminal(24, 80);
 
     private final ProcessSettings settings;
     private final ProcessRuntime runtime;
@@ -165,10 +167,11 @@ public final class ProcessContainerizer implements Containerizer {
         SupervisorFiles records = new SupervisorFiles(spec.records());
         ProcessContainer container = null;
         try {
-            records.prepare(supervisorSettings(spec, cgroup, account), environment(spec));
+            boolean terminal = hasTerminal(spec);
+            records.prepare(supervisorSettings(spec, cgroup, account, terminal), environment(spec));
+            List<String> command = terminal ? PseudoTerminal.around(spec.command(), FIRST_SIZE) : spec.command();
             SecretVariables secrets = SecretVariables.of(spec);
-            Process process = secrets.openInput(
-                            runtime.supervisor().builder("supervise", spec.records(), spec.command()))
+            Process process = secrets.openInput(runtime.supervisor().builder("supervise", spec.records(), command))
                     .redirectError(supervisorLog(spec))
                     .start();
             SupervisorFiles.TaskProcess recorded = awaitStart(process, spec, cgroup);
@@ -184,8 +187,16 @@ public final class ProcessContainerizer implements Containerizer {
         }
     }
 
+    private static boolean hasTerminal(ContainerSpec spec) {
+        if (spec.terminal() && PseudoTerminal.program().isEmpty()) {
+            LOG.warn("{} runs without the terminal that it asks for: that needs Linux and the program 'script'", spec);
+            return false;
+        }
+        return spec.terminal();
+    }
+
     private SupervisorFiles.Settings supervisorSettings(
-            ContainerSpec spec, @Nullable Cgroup cgroup, Optional<TaskUsers.Account> account) {
+            ContainerSpec spec, @Nullable Cgroup cgroup, Optional<TaskUsers.Account> account, boolean terminal) {
         String joinFiles = cgroup == null
                 ? ""
                 : cgroup.joinFiles().stream().map(Path::toString).collect(Collectors.joining(" "));
@@ -196,7 +207,8 @@ public final class ProcessContainerizer implements Containerizer {
                 joinFiles,
                 account.map(users::prefix).orElse(""),
                 runtime.supervisor().setsid(),
-                !spec.secrets().isEmpty());
+                !spec.secrets().isEmpty(),
+                terminal);
     }
 
     /** Waits until the supervisor reports that the task runs. */

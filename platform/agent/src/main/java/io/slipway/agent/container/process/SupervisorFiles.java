@@ -29,7 +29,8 @@ record SupervisorFiles(Path folder) {
             String joinFiles,
             String asUser,
             @Nullable Path setsid,
-            boolean secrets) {}
+            boolean secrets,
+            boolean terminal) {}
 
     /** Writes the files that the supervisor reads. It may start after this. */
     void prepare(Settings settings, Map<String, String> environment) throws IOException {
@@ -45,7 +46,13 @@ record SupervisorFiles(Path folder) {
                                 settings.setsid() == null
                                         ? ""
                                         : settings.setsid().toString()) + "\nsecrets="
-                        + (settings.secrets() ? "yes" : "") + "\n");
+                        + (settings.secrets() ? "yes" : "") + "\nterminal=" + (settings.terminal() ? "yes" : "")
+                        + "\n");
+    }
+
+    /** The input of the task's terminal; it only exists if the task has one. */
+    Path keys() {
+        return folder.resolve("in");
     }
 
     /** Whether a launch was started. */

@@ -4,11 +4,13 @@
 #   supervisor.sh supervise CONTROL PROGRAM [ARGUMENT...]
 #
 # Only the agent has access to the folder CONTROL. The agent writes to it, before the start:
-#   settings     a shell script that sets sandbox, log_bytes, log_files, cgroups, as_user, new_session, secrets
+#   settings     a shell script that sets sandbox, log_bytes, log_files, cgroups, as_user, new_session, secrets,
+#                terminal
 #   environment  a shell script that exports the task's variables, and nothing else
 #   exit.new     a file with content, so that the exit code can be written when the disk is full
 #   abandoned    when a restarted agent finds no running task and has given up this launch
 # The supervisor writes to it:
+#   in           the task's stdin if terminal is set, a named pipe
 #   out, err     the task's stdout and stderr, named pipes
 #   process      "task-pid task-start supervisor-pid supervisor-start boot-id", before the task's program starts
 #   exit         the exit code, 128 + signal when a signal ended the task
@@ -146,8 +148,14 @@ supervise() { # PROGRAM...
     mkfifo -m 622 "$control/out" "$control/err" || fail "cannot create pipes in $control"
     $as_user sh "$0" pump stdout "$log_bytes" "$log_files" <"$control/out" 2>/dev/null 3>&- 5<&- &
     $as_user sh "$0" pump stderr "$log_bytes" "$log_files" <"$control/err" 2>/dev/null 3>&- 5<&- &
+    input=/dev/null
+    if [ -n "$terminal" ]; then
+        input=$control/in
+        mkfifo -m 600 "$input" || fail "cannot create pipes in $control"
+    fi
     [ -n "$new_session" ] || set -m
-    $new_session sh "$0" start "$control" "$@" </dev/null >"$control/out" 2>"$control/err"
+    # The pipe is open for writing too, so that it does not end when a client has gone.
+    $new_session sh "$0" start "$control" "$@" 0<>"$input" >"$control/out" 2>"$control/err"
     code=$?
     exec 3>&-
     printf '%s\n' "$code" 1<>"$control/exit.new"

@@ -50,7 +50,8 @@ class ContainerRequestTest {
                 "alice",
                 new ContainerLimits(500, 64 << 20),
                 Set.of(),
-                image);
+                image,
+                false);
         DockerSettings settings = new DockerSettings(
                 Path.of("/socket"),
                 Path.of("/state"),

@@ -324,7 +324,8 @@ class ProcessContainerizerTest {
         ContainerSpec spec = fixture.shell("true");
         assertThat(Await.get(fixture.containers.recover(spec))).isEmpty();
         new SupervisorFiles(spec.records())
-                .prepare(new SupervisorFiles.Settings(spec.sandbox(), 1 << 20, 1, "", "", null, false), Map.of());
+                .prepare(
+                        new SupervisorFiles.Settings(spec.sandbox(), 1 << 20, 1, "", "", null, false, false), Map.of());
         Container container = Await.get(fixture.containers.recover(spec)).orElseThrow();
         assertThat(Await.get(container.exited()).problem()).isEqualTo("the agent ended while it started the task");
         Path trace = work.resolve("ran");

@@ -1,0 +1,74 @@
+package io.slipway.agent.container.process;
+
+import io.slipway.agent.container.Exec;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/** Terminals for processes. Java cannot open one; the program {@code script} of util-linux does. Blocks. */
+final class PseudoTerminal {
+    private static final int CHILD_CHECKS = 100;
+    private static final int CHECK_MS = 20;
+
+    private PseudoTerminal() {}
+
+    /** Other systems have a program of this name with other options. */
+    static Optional<Path> program() {
+        return Programs.find("script").filter(unused -> Files.isDirectory(Path.of("/proc/self")));
+    }
+
+    /** The command that runs {@code command} in a terminal, which is connected to its own stdin and stdout. */
+    static List<String> around(List<String> command, Exec.Terminal size) throws IOException {
+        Path script = program()
+                .orElseThrow(() -> new IOException("a terminal needs Linux and the program 'script' on the agent;"
+                        + " install util-linux there, or run the command without one"));
+        String line = (size.isKnown() ? "stty rows " + size.rows() + " cols " + size.columns() + "; " : "") + "exec "
+                + command.stream().map(ShellText::quote).collect(Collectors.joining(" "));
+        return List.of("env", "TERM=xterm", "SHELL=/bin/sh", script.toString(), "-qefc", line, "/dev/null");
+    }
+
+    /** The process in the terminal, which leads a session and a process group of its own. */
+    static Optional<ProcessHandle> inside(long script) {
+        return ProcessHandle.of(script)
+                .flatMap(parent ->
+                        parent.children().filter(PseudoTerminal::isInTerminal).findFirst());
+    }
+
+    private static boolean isInTerminal(ProcessHandle process) {
+        try {
+            String stat = Files.readString(Path.of("/proc/" + process.pid() + "/stat"), StandardCharsets.ISO_8859_1);
+            String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
+            return !fields[4].equals("0"); // tty_nr
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Changes the size of the terminal of a process of {@link #around}, which may still be starting. */
+    static void resize(long script, Exec.Terminal size) throws IOException, InterruptedException {
+        for (int check = 0; check < CHILD_CHECKS && inside(script).isEmpty(); check++) {
+            TimeUnit.MILLISECONDS.sleep(CHECK_MS);
+        }
+        Optional<ProcessHandle> inside = inside(script);
+        if (inside.isPresent()) {
+            String stty = Programs.find("stty").map(Path::toString).orElse("stty");
+            new ProcessBuilder(
+                            stty,
+                            "-F",
+                            "/proc/" + inside.get().pid() + "/fd/0",
+                            "rows",
+                            "" + size.rows(),
+                            "cols",
+                            "" + size.columns())
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .start()
+                    .waitFor();
+        }
+    }
+}
