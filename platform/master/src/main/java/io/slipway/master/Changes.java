@@ -59,29 +59,38 @@ final class Changes {
         if (!watched || after.info().runsExecutor()) {
             return;
         }
-        if (!agents.contains(after.agentId()) || !frameworks.containsKey(after.frameworkId())) {
-            compare();
+        Agent agent = state.agents.find(after.agentId());
+        if (agent != null) {
+            compare(agent);
+        }
+        Framework framework = state.frameworks.find(after.frameworkId());
+        if (framework != null && !frameworks.containsKey(framework.id())) {
+            compare(framework);
         }
         if (before == null) {
             tell(new Change.TaskAdded(after));
-        } else if (!after.statuses().equals(before.statuses())) {
+        } else if (after.state() != before.state() || !after.statuses().equals(before.statuses())) {
             tell(new Change.TaskUpdated(after));
         }
     }
 
+    private void compare(Agent agent) {
+        if (agents.add(agent.id())) {
+            tell(new Change.AgentAdded(views.withoutUse(agent)));
+        }
+    }
+
+    private void compare(Framework framework) {
+        Known now = new Known(framework.info(), framework.isConnected());
+        Known before = frameworks.put(framework.id(), now);
+        if (!now.equals(before)) {
+            tell(new Change.FrameworkChanged(Views.withoutUse(framework), before == null));
+        }
+    }
+
     private void compare() {
-        for (Agent agent : state.agents.registered()) {
-            if (agents.add(agent.id())) {
-                tell(new Change.AgentAdded(views.withoutUse(agent)));
-            }
-        }
-        for (Framework framework : state.frameworks.all()) {
-            Known now = new Known(framework.info(), framework.isConnected());
-            Known before = frameworks.put(framework.id(), now);
-            if (!now.equals(before)) {
-                tell(new Change.FrameworkChanged(Views.withoutUse(framework), before == null));
-            }
-        }
+        state.agents.registered().forEach(this::compare);
+        state.frameworks.all().forEach(this::compare);
         for (AgentId id : agents.stream()
                 .filter(id -> state.agents.find(id) == null)
                 .sorted()

@@ -23,6 +23,7 @@ import io.slipway.mesosapi.FrameworkInfo;
 import io.slipway.mesosapi.SchedulerGateway;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.agent.AgentGateway;
+import io.slipway.mesosapi.agent.AgentInfo;
 import io.slipway.mesosapi.agent.FromAgent;
 import io.slipway.replication.LogException;
 import io.slipway.replication.NotLeadingException;
@@ -201,6 +202,12 @@ public final class Master implements MasterAccess, AutoCloseable {
     @Override
     public CompletableFuture<MasterView> view() {
         return query((present, moment) -> present.view(moment));
+    }
+
+    /** Without a snapshot of the cluster, which would be taken for each key that somebody types in a task. */
+    @Override
+    public CompletableFuture<Optional<AgentInfo>> agent(AgentId id) {
+        return query((present, moment) -> present.agent(id));
     }
 
     /** Returns why free resources are not offered. */

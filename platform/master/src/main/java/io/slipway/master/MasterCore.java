@@ -16,6 +16,7 @@ import io.slipway.mesosapi.Conversion;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.FrameworkInfo;
 import io.slipway.mesosapi.TaskId;
+import io.slipway.mesosapi.agent.AgentInfo;
 import io.slipway.mesosapi.agent.FromAgent;
 import io.slipway.replication.Decision;
 import io.slipway.runtime.metrics.Metrics;
@@ -257,5 +258,9 @@ final class MasterCore {
         return why == null || rejection.reason() != Rejection.Reason.AGENT_INACTIVE
                 ? rejection
                 : new Rejection(rejection.holder(), rejection.agent(), rejection.reason(), why);
+    }
+
+    Optional<AgentInfo> agent(AgentId id) {
+        return Optional.ofNullable(state.agents.find(id)).map(Agent::info);
     }
 }

@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
  * <ul>
  *   <li>{@code /master/state}, {@code /state}, {@code /api/v1/scheduler}: below {@code /mesos}
  *   <li>{@code /slave/<id>/...}: below {@code /agent/<id>}
+ *   <li>{@code /marathon/...}: below {@code /service}
  *   <li>{@code /cache/master/...}: what the gateway of DC/OS (Admin Router) caches
  * </ul>
  *
@@ -30,6 +31,8 @@ public final class MesosPaths {
 
     private static final Pattern AGENT = Pattern.compile("/slave(/.*)|/system/v1/agent(/[^/]+/metrics/v0/.*)");
 
+    private static final Pattern MARATHON = Pattern.compile("/marathon(/.*)?");
+
     private MesosPaths() {}
 
     /** The request at the path where it is served. */
@@ -46,6 +49,9 @@ public final class MesosPaths {
         }
         if (ROOT.matcher(path).matches()) {
             return "/mesos" + path;
+        }
+        if (MARATHON.matcher(path).matches()) {
+            return "/service" + path;
         }
         Matcher agent = AGENT.matcher(path);
         return agent.matches() ? "/agent" + Objects.requireNonNullElse(agent.group(1), agent.group(2)) : path;

@@ -20,6 +20,7 @@ class MesosPathsTest {
         "/master/api/v1/scheduler, /mesos/api/v1/scheduler",
         "/master/redirect, /mesos/redirect",
         "/version, /mesos/version",
+        "/marathon/v2/apps, /service/marathon/v2/apps",
         "/health, /mesos/health",
         "/quota/dev, /mesos/quota/dev",
         "/metrics/snapshot, /mesos/metrics/snapshot",

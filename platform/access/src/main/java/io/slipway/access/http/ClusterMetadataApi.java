@@ -36,6 +36,7 @@ final class ClusterMetadataApi {
     void register(Router router) {
         router.on("GET", "/metadata", (request, path) -> done(metadata()))
                 .on("GET", "/dcos-metadata/dcos-version.json", (request, path) -> done(Bodies.json(200, version())))
+                .on("GET", "/dcos-metadata/ui-config.json", (request, path) -> done(Bodies.json(200, ui())))
                 .on("GET", "/pkgpanda/active.buildinfo.full.json", (request, path) -> done(Bodies.json(200, build())))
                 .on("GET", "/ca/dcos-ca.crt", (request, path) -> done(certificate()));
     }
@@ -54,6 +55,14 @@ final class ClusterMetadataApi {
                 .put("bootstrap-id", "")
                 .put("dcos-variant", "open")
                 .put("slipway-version", version);
+    }
+
+    /** Clients read the cluster's id there. */
+    private ObjectNode ui() {
+        ObjectNode body = Json.object();
+        body.putObject("uiConfiguration").putObject("plugins");
+        body.putObject("clusterConfiguration").put("firstUser", false).put("id", cluster.get());
+        return body;
     }
 
     private ObjectNode build() {

@@ -37,8 +37,12 @@ final class LegacyState {
         this.endpoint = endpoint;
     }
 
-    /** {@code /version}. */
-    ObjectNode version() {
+    /** {@code /version}: that of Mesos' API, by which clients choose the features that they use. */
+    ObjectNode apiVersion() {
+        return version().put("version", "1.11.0").put("slipway_version", endpoint.version());
+    }
+
+    private ObjectNode version() {
         return object().put("build_date", "")
                 .put("build_time", 0)
                 .put("build_user", "")

@@ -4,6 +4,7 @@ import io.slipway.allocator.Quota;
 import io.slipway.allocator.Rejection;
 import io.slipway.master.journal.Deactivation;
 import io.slipway.master.journal.Maintenance;
+import io.slipway.master.view.AgentView;
 import io.slipway.master.view.Change;
 import io.slipway.master.view.ConversionResult;
 import io.slipway.master.view.MasterView;
@@ -13,9 +14,11 @@ import io.slipway.mesosapi.Conversion;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.FrameworkInfo;
 import io.slipway.mesosapi.SchedulerGateway;
+import io.slipway.mesosapi.agent.AgentInfo;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -33,6 +36,14 @@ public interface MasterAccess {
      * each framework.
      */
     CompletableFuture<List<Rejection>> rejections();
+
+    /** Returns a registered agent. */
+    default CompletableFuture<Optional<AgentInfo>> agent(AgentId id) {
+        return view().thenApply(view -> view.agents().stream()
+                .filter(agent -> agent.id().equals(id))
+                .map(AgentView::info)
+                .findFirst());
+    }
 
     /** Returns whether a framework is known and subscribed. */
     CompletableFuture<Presence> presence(FrameworkId id);

@@ -62,7 +62,7 @@ final class OperatorApi {
         view("GET_MAINTENANCE_SCHEDULE", (view, member) -> member.set("schedule", MaintenanceApi.schedule(view)));
         view("GET_MAINTENANCE_STATUS", (view, member) -> member.set("status", MaintenanceApi.status(view)));
         own("GET_HEALTH", member -> member.put("healthy", true));
-        own("GET_VERSION", member -> member.set("version_info", new LegacyState(endpoint).version()));
+        own("GET_VERSION", member -> member.set("version_info", new LegacyState(endpoint).apiVersion()));
         own(
                 "GET_FLAGS",
                 member -> member.set(

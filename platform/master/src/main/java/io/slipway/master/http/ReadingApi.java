@@ -61,7 +61,8 @@ final class ReadingApi {
             return Answers.answer(page, answers::json);
         });
         view(router, "metrics/snapshot", (view, query) -> metrics(view));
-        on(router, "version", request -> answered(answers.json(legacy.version())));
+        on(router, "version", request -> answered(answers.json(legacy.apiVersion())));
+        on(router, "system/stats", request -> answered(answers.json(MachineStats.now())));
         on(router, "flags", request -> answered(answers.json(legacy.flags())));
         on(router, "health", request -> answered(HttpResponse.empty(200)));
         on(router, "redirect", this::redirect);

@@ -58,7 +58,7 @@ public final class TaskTable {
 
     /** Moves an ended task to the history. */
     public void complete(Task task) {
-        forget(task);
+        leaves(task);
         Tasks tasks = of(task.frameworkId());
         if (!task.info().runsExecutor()) {
             bounded(tasks.completed, task);
@@ -67,7 +67,7 @@ public final class TaskTable {
 
     /** Marks a task as unreachable. */
     public void moveToUnreachable(Task task) {
-        forget(task);
+        leaves(task);
         bounded(of(task.frameworkId()).unreachable, task);
     }
 
@@ -130,7 +130,7 @@ public final class TaskTable {
         return List.copyOf(of(framework).executors.getOrDefault(agent, Set.of()));
     }
 
-    /** Calls {@code changed} for each task that is added or replaced, with the one before or null. */
+    /** Calls {@code changed} for each task that is added, replaced or moved, with the one before or null. */
     public void onChange(BiConsumer<@Nullable Task, Task> changed) {
         listener = changed;
     }
@@ -149,6 +149,15 @@ public final class TaskTable {
     public void removeFramework(FrameworkId framework) {
         present(framework).forEach(this::forget);
         byFramework.remove(framework);
+    }
+
+    private void leaves(Task task) {
+        Task present = find(task.frameworkId(), task.id());
+        Task before = present == null ? findUnreachable(task.frameworkId(), task.id()) : present;
+        forget(task);
+        if (before != null) {
+            listener.accept(before, task);
+        }
     }
 
     private void forget(Task task) {

@@ -130,7 +130,10 @@ class ReadingApiTest {
 
     @Test
     void versionAndFlags() throws IOException {
-        assertThat(json(get("/version")).path("version").asText()).isEqualTo("0.1.0");
+        assertThat(json(get("/version")).path("version").asText()).isEqualTo("1.11.0");
+        assertThat(json(get("/version")).path("slipway_version").asText()).isEqualTo("0.1.0");
+        assertThat(json(get("/system/stats.json")).path("mem_total_bytes").asLong())
+                .isPositive();
         assertThat(json(get("/flags")).path("flags").path("agent_ping_timeout").asText())
                 .isEqualTo("15.0secs");
     }
@@ -214,7 +217,7 @@ class ReadingApiTest {
                         .path("version_info")
                         .path("version")
                         .asText())
-                .isEqualTo("0.1.0");
+                .isEqualTo("1.11.0");
         assertThat(json(post("/api/v1", "{\"type\":\"GET_FLAGS\"}"))
                         .path("get_flags")
                         .path("flags"))

@@ -9,6 +9,7 @@ import io.slipway.http.HttpTransport;
 import io.slipway.http.NetworkTransport;
 import io.slipway.http.RecentTransports;
 import io.slipway.master.http.MasterAccess;
+import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.agent.AgentInfo;
 import io.slipway.node.process.ProcessContext;
 import java.io.ByteArrayOutputStream;
@@ -58,13 +59,12 @@ public final class RemoteAgents implements AgentRoutes {
 
     @Override
     public CompletionStage<Optional<HttpHandler>> find(String id) {
-        return master.view()
-                .handle((view, notLeading) -> notLeading != null
-                        ? Optional.of(RemoteAgents::noLeader)
-                        : view.agents().stream()
-                                .filter(agent -> agent.id().value().equals(id))
-                                .findFirst()
-                                .map(agent -> handler(agent.info())));
+        if (id.isEmpty()) {
+            return CompletableFuture.completedStage(Optional.empty());
+        }
+        return master.agent(new AgentId(id))
+                .handle((agent, notLeading) ->
+                        notLeading != null ? Optional.of(RemoteAgents::noLeader) : agent.map(this::handler));
     }
 
     @Override
