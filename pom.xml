@@ -41,6 +41,7 @@
         <module>platform/packages</module>
         <module>platform/access</module>
         <module>platform/routing</module>
+        <module>platform/dns</module>
         <module>platform/services</module>
         <module>platform/client</module>
         <module>platform/cli</module>
@@ -175,6 +176,11 @@
             <dependency>
                 <groupId>io.slipway</groupId>
                 <artifactId>slipway-access</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.slipway</groupId>
+                <artifactId>slipway-dns</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

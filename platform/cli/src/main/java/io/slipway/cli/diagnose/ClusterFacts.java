@@ -22,6 +22,7 @@ final class ClusterFacts {
     private static final long ANSWER_SECONDS = 20;
     private static final int AGENTS_MAX = 50;
     private static final String SECRETS = "/secrets/v1/secret/default";
+    private static final String LOG = "/logs/v2/component?skip=-2000";
     private static final Map<String, String> PAGES = pages();
     private static final Map<String, String> AGENT_PAGES = Map.of(
             "state.json", "/state",
@@ -49,6 +50,7 @@ final class ClusterFacts {
         pages.put("cluster/metrics.txt", "/metrics/prometheus");
         pages.put("cluster/metrics-mesos.json", "/mesos/metrics/snapshot");
         pages.put("cluster/process.txt", "/system/process");
+        pages.put("cluster/log.txt", "/system/v1" + LOG);
         pages.put("cluster/events.json", "/system/events?limit=1000");
         pages.put("cluster/version.json", "/mesos/version");
         pages.put("cluster/flags.json", "/mesos/flags");
@@ -69,6 +71,7 @@ final class ClusterFacts {
             String id = agent.get("id").text("");
             String folder = "agents/" + fileName(agent.get("hostname").text(id)) + "-" + fileName(id) + "/";
             AGENT_PAGES.forEach((name, path) -> fetch(folder + name, "/agent/" + id + path));
+            fetch(folder + "log.txt", "/system/v1/agent/" + id + LOG);
         }
         if (agents.size() > AGENTS_MAX) {
             bundle.missing("agents", "only " + AGENTS_MAX + " of " + agents.size() + " agents were queried");
@@ -127,7 +130,8 @@ final class ClusterFacts {
     }
 
     private HttpResponse.@org.jspecify.annotations.Nullable Full ask(String path) {
-        HttpRequest request = HttpRequest.of("GET", path, Headers.of("Accept", "application/json"), new byte[0]);
+        HttpRequest request = HttpRequest.of(
+                "GET", path, Headers.of("Accept", path.endsWith(LOG) ? "text/plain" : "application/json"), new byte[0]);
         try {
             return CompletableFuture.supplyAsync(() -> transport.send(request))
                     .thenCompose(answer -> answer)

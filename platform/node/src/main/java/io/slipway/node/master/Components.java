@@ -3,6 +3,8 @@ package io.slipway.node.master;
 import io.slipway.access.http.AuthApi;
 import io.slipway.access.secrets.Secrets;
 import io.slipway.admission.JoinApi;
+import io.slipway.dns.http.MesosDnsApi;
+import io.slipway.dns.http.NodesApi;
 import io.slipway.events.EventsApi;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.ProcessPage;
@@ -21,6 +23,7 @@ import io.slipway.node.frontdoor.IndexPage;
 import io.slipway.node.frontdoor.PrefixRouter;
 import io.slipway.node.frontdoor.ServiceAuthorization;
 import io.slipway.node.frontdoor.TaskSecrets;
+import io.slipway.node.output.DiagnosticsApi;
 import io.slipway.node.output.LogsApi;
 import io.slipway.node.output.NestedContainers;
 import io.slipway.node.process.Distribution;
@@ -77,6 +80,12 @@ public final class Components {
                     JoinApi.COMPONENT,
                     context -> context.joinApi().<HttpHandler>map(api -> api).orElse(PrefixRouter.NOT_FOUND)),
             Wiring.withoutPrefix(
+                    DiagnosticsApi.COMPONENT,
+                    context -> new DiagnosticsApi(
+                            context.controlPlane().home().resolve("diagnostics"),
+                            context.door(),
+                            context.controlPlane().shared().clock())),
+            Wiring.withoutPrefix(
                     HealthApi.COMPONENT, context -> context.controlPlane().health(context.agents())),
             Wiring.withoutPrefix(
                     EventsApi.COMPONENT,
@@ -85,6 +94,12 @@ public final class Components {
             Wiring.fullPath(AboutApi.COMPONENT, Components::about),
             Wiring.fullPath(AgentsApi.COMPONENT, context -> new AgentsApi(context.agents(), new NestedContainers())),
             Wiring.fullPath(LogsApi.COMPONENT, Components::logs),
+            Wiring.withoutPrefix(
+                    MesosDnsApi.COMPONENT,
+                    context -> context.controlPlane().names().api()),
+            Wiring.fullPath(
+                    NodesApi.COMPONENT,
+                    context -> new NodesApi(context.controlPlane().names()::zone)),
             Wiring.fullPath(IndexPage.COMPONENT, context -> new IndexPage()));
 
     /** For all their paths: who may use them, what a follower does, and their names in the metrics. */

@@ -30,6 +30,7 @@ import io.slipway.membership.LogMembership;
 import io.slipway.membership.MembershipEvents;
 import io.slipway.node.frontdoor.AgentRoutes;
 import io.slipway.node.frontdoor.FrontDoor;
+import io.slipway.node.names.ClusterNames;
 import io.slipway.node.output.MasterLog;
 import io.slipway.node.process.Distribution;
 import io.slipway.node.process.Home;
@@ -89,6 +90,7 @@ import javax.net.ssl.SSLContext;
  * @param admission which agents may get certificates
  * @param auth logins and permissions
  * @param secrets the secret store
+ * @param names the names of tasks and nodes
  */
 public record ControlPlane(
         Config config,
@@ -106,7 +108,8 @@ public record ControlPlane(
         EventFile events,
         Admission admission,
         Auth auth,
-        Secrets secrets) {
+        Secrets secrets,
+        ClusterNames names) {
     private static final Duration READY_LIMIT = Duration.ofSeconds(60);
 
     /** If connecting to the leader takes longer, it is considered unreachable. */
@@ -193,7 +196,8 @@ public record ControlPlane(
                 events,
                 admission,
                 auth,
-                secrets);
+                secrets,
+                process.closers().add("names", new ClusterNames(shared.loop(), master, raft, leadership)));
         all.closeInReverse(process.closers(), log);
         all.startLog(log, process.metrics());
         return all;
@@ -232,8 +236,15 @@ public record ControlPlane(
      * @param joinApi issues the certificates of agents
      */
     public void open(FrontDoor door, AgentRoutes agents, Optional<SSLContext> tls, Optional<JoinApi> joinApi) {
-        HttpHandler local = Components.router(
-                new Wiring.Context(this, agents, tls.isPresent(), joinApi, new MasterLog(home.resolve(""))));
+        CompletableFuture<HttpHandler> guarded = new CompletableFuture<>();
+        HttpHandler local = Components.router(new Wiring.Context(
+                this,
+                agents,
+                tls.isPresent(),
+                joinApi,
+                new MasterLog(home.resolve("")),
+                request -> guarded.join().handle(request)));
+        guarded.complete(auth.gate(local));
         HttpHandler forwarder = new LeaderForwarder(
                 Components.PATHS,
                 leadership,

@@ -33,9 +33,15 @@ record Wiring(
      * @param tls whether clients use TLS
      * @param joinApi issues the certificates of agents; only with TLS
      * @param log the log of this process
+     * @param door all components of this master, behind the check of permissions
      */
     record Context(
-            ControlPlane controlPlane, AgentRoutes agents, boolean tls, Optional<JoinApi> joinApi, MasterLog log) {}
+            ControlPlane controlPlane,
+            AgentRoutes agents,
+            boolean tls,
+            Optional<JoinApi> joinApi,
+            MasterLog log,
+            HttpHandler door) {}
 
     /** A component whose handler gets whole paths. */
     static Wiring fullPath(Component component, Function<Context, HttpHandler> handler) {

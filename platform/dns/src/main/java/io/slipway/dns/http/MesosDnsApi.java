@@ -1,0 +1,172 @@
+package io.slipway.dns.http;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.dns.names.Answer;
+import io.slipway.dns.names.Entry;
+import io.slipway.dns.names.Zone;
+import io.slipway.http.HttpHandler;
+import io.slipway.http.HttpRequest;
+import io.slipway.http.HttpResponse;
+import io.slipway.http.Router;
+import io.slipway.http.paths.Component;
+import io.slipway.http.paths.Need;
+import io.slipway.json.Json;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * The HTTP API v1 of Mesos-DNS. For an unknown name it has one entry of empty texts, as the original has. Thread-safe.
+ *
+ * @see <a href="https://mesosphere.github.io/mesos-dns/docs/http.html">Mesos-DNS: HTTP interface</a>
+ */
+public final class MesosDnsApi implements HttpHandler {
+    /** What it serves. */
+    public static final Component COMPONENT = Component.of("names", "/mesos_dns")
+            .serves("GET", "/mesos_dns/v1/**", Need.VIEW, "names of tasks and nodes");
+
+    /** Of the pages with all records, of which a task has about twenty. */
+    static final int TASKS_MAX = 20_000;
+
+    private static final String SUFFIX = "." + Zone.ORIGIN + ".";
+
+    private final Router router = new Router();
+
+    /**
+     * @param version of the software
+     * @param blocking for the pages with all records
+     */
+    public MesosDnsApi(Supplier<Zone> zone, String version, Executor blocking) {
+        ObjectNode about = Json.object()
+                .put("Service", "Mesos-DNS")
+                .put("Version", version)
+                .put("URL", "");
+        router.on("GET", "/v1/version", (request, path) -> done(about))
+                .on("GET", "/v1/config", (request, path) -> done(config(zone.get())))
+                .on("GET", "/v1/hosts/{name}", (request, path) -> done(hosts(zone.get(), relative(path.get("name")))))
+                .on("GET", "/v1/services/{name}", (request, path) -> done(services(zone.get(), path.get("name"))))
+                .on("GET", "/v1/enumerate", (request, path) -> whole(zone.get(), MesosDnsApi::enumerate, blocking))
+                .on("GET", "/v1/axfr", (request, path) -> whole(zone.get(), MesosDnsApi::transfer, blocking));
+    }
+
+    @Override
+    public CompletionStage<? extends HttpResponse> handle(HttpRequest request) {
+        return router.handle(request);
+    }
+
+    private static CompletionStage<HttpResponse> done(JsonNode json) {
+        return CompletableFuture.completedStage(HttpResponse.json(200, Json.bytes(json)));
+    }
+
+    private static CompletionStage<HttpResponse> whole(Zone zone, Function<Zone, JsonNode> page, Executor blocking) {
+        if (zone.entries().size() > TASKS_MAX) {
+            return CompletableFuture.completedStage(
+                    HttpResponse.message(
+                            400,
+                            "the cluster has more than " + TASKS_MAX
+                                    + " tasks and nodes, too many for one page; ask for single names at /v1/hosts and /v1/services"));
+        }
+        return CompletableFuture.supplyAsync(() -> HttpResponse.json(200, Json.bytes(page.apply(zone))), blocking);
+    }
+
+    /** For a name outside the zone, one that does not exist. */
+    private static String relative(String name) {
+        String absolute = name.toLowerCase(Locale.ROOT) + (name.endsWith(".") ? "" : ".");
+        return absolute.endsWith(SUFFIX) ? absolute.substring(0, absolute.length() - SUFFIX.length()) : "";
+    }
+
+    private static <T extends Answer> List<T> found(Zone zone, String name, Class<T> type) {
+        return zone.find(name).orElse(List.of()).stream()
+                .filter(type::isInstance)
+                .map(type::cast)
+                .toList();
+    }
+
+    private static JsonNode config(Zone zone) {
+        ObjectNode config =
+                Json.object().put("Domain", Zone.ORIGIN).put("HTTPOn", true).put("EnforceRFC952", false);
+        config.set(
+                "Masters",
+                Json.texts(zone.masters().stream().map(Entry.Master::host).toList()));
+        return config.set("IPSources", Json.texts(List.of("host")));
+    }
+
+    private static JsonNode hosts(Zone zone, String name) {
+        ArrayNode hosts = Json.array(
+                found(zone, name, Answer.Address.class),
+                address -> Json.object().put("host", name + SUFFIX).put("ip", address.ip()));
+        return hosts.isEmpty() ? hosts.add(Json.object().put("host", "").put("ip", "")) : hosts;
+    }
+
+    private static JsonNode services(Zone zone, String name) {
+        ArrayNode services = Json.array();
+        for (Answer.Service service : found(zone, relative(name), Answer.Service.class)) {
+            for (Answer.Address address : found(zone, service.target(), Answer.Address.class)) {
+                services.add(service(name, service.target() + SUFFIX, address.ip(), String.valueOf(service.port())));
+            }
+        }
+        return services.isEmpty() ? services.add(service("", "", "", "")) : services;
+    }
+
+    private static ObjectNode service(String name, String host, String ip, String port) {
+        return Json.object()
+                .put("service", name)
+                .put("host", host)
+                .put("ip", ip)
+                .put("port", port);
+    }
+
+    private static JsonNode enumerate(Zone zone) {
+        Map<String, ArrayNode> tasks = new TreeMap<>();
+        for (Entry.Task task : zone.tasks()) {
+            ArrayNode records = tasks.computeIfAbsent(task.framework(), name -> Json.array())
+                    .addObject()
+                    .put("name", task.name())
+                    .put("id", task.id())
+                    .putArray("records");
+            zone.recordsOf(task)
+                    .forEach((name, answers) -> answers.forEach(answer -> records.addObject()
+                            .put("name", name + SUFFIX)
+                            .put("host", text(answer))
+                            .put("rtype", type(answer))));
+        }
+        return Json.object()
+                .set(
+                        "frameworks",
+                        Json.array(
+                                tasks.entrySet(),
+                                one -> Json.object().put("name", one.getKey()).set("tasks", one.getValue())));
+    }
+
+    private static JsonNode transfer(Zone zone) {
+        ObjectNode page = Json.object()
+                .put("Domain", Zone.ORIGIN)
+                .put("Mname", "ns1" + SUFFIX)
+                .put("Rname", "root.ns1" + SUFFIX);
+        ObjectNode records = page.putObject("Records");
+        List.of("As", "AAAAs", "SRVs").forEach(records::putObject);
+        zone.records()
+                .forEach((name, answers) -> answers.forEach(answer -> records.withObjectProperty(type(answer) + "s")
+                        .withArrayProperty(name + SUFFIX)
+                        .add(text(answer))));
+        return page;
+    }
+
+    private static String type(Answer answer) {
+        return answer instanceof Answer.Address address ? address.isV6() ? "AAAA" : "A" : "SRV";
+    }
+
+    private static String text(Answer answer) {
+        return answer instanceof Answer.Service service
+                ? service.target() + SUFFIX + ":" + service.port()
+                : ((Answer.Address) answer).ip();
+    }
+}

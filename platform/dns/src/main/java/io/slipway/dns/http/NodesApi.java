@@ -1,0 +1,63 @@
+package io.slipway.dns.http;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.dns.names.Entry;
+import io.slipway.dns.names.Zone;
+import io.slipway.http.HttpHandler;
+import io.slipway.http.HttpRequest;
+import io.slipway.http.HttpResponse;
+import io.slipway.http.paths.Component;
+import io.slipway.http.paths.Need;
+import io.slipway.json.Json;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** The lists of nodes that DC/OS has beside those of Mesos: for {@code dcos node}, and for scripts. Thread-safe. */
+public record NodesApi(Supplier<Zone> zone) implements HttpHandler {
+    /** What it serves. */
+    public static final Component COMPONENT = Component.of("nodes", "/net", "/exhibitor")
+            .serves("GET", "/net/v1/nodes", Need.VIEW, "addresses of nodes")
+            .serves("GET", "/exhibitor/exhibitor/v1/cluster/status", Need.VIEW, "the masters, as Exhibitor lists them");
+
+    private static final int SERVING = 3;
+
+    @Override
+    public CompletionStage<HttpResponse> handle(HttpRequest request) {
+        return CompletableFuture.completedStage(
+                switch (request.path()) {
+                    case "/net/v1/nodes" -> HttpResponse.json(200, Json.bytes(nodes(zone.get())));
+                    case "/exhibitor/exhibitor/v1/cluster/status" ->
+                        HttpResponse.json(200, Json.bytes(masters(zone.get())));
+                    default ->
+                        HttpResponse.message(404, "expected /net/v1/nodes or /exhibitor/exhibitor/v1/cluster/status");
+                });
+    }
+
+    private static JsonNode nodes(Zone zone) {
+        List<String> hosts = Stream.concat(zone.masters().stream(), zone.agents().stream())
+                .map(Entry.Located::host)
+                .distinct()
+                .toList();
+        return Json.array(
+                hosts,
+                host -> Json.object()
+                        .put("hostname", host)
+                        .put(
+                                "private_ip",
+                                zone.addresses(host).stream().findFirst().orElse(""))
+                        .set("public_ips", Json.array()));
+    }
+
+    private static JsonNode masters(Zone zone) {
+        return Json.array(
+                zone.masters(),
+                master -> Json.object()
+                        .put("hostname", master.host())
+                        .put("isLeader", master.leads())
+                        .put("code", master.answers() ? SERVING : 1)
+                        .put("description", master.answers() ? "serving" : "down"));
+    }
+}

@@ -1,0 +1,127 @@
+package io.slipway.dns.names;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Something in the cluster that has names. A host is a name or an address of a machine. */
+public sealed interface Entry {
+    /** Identifies it in a {@link Zone}. */
+    String key();
+
+    /** The addresses of a machine that is known by its name. */
+    record Host(String name, List<String> addresses) implements Entry {
+        static final String KEYS = "host/";
+
+        /** Copies the list. */
+        public Host {
+            addresses = List.copyOf(addresses);
+        }
+
+        @Override
+        public String key() {
+            return KEYS + name;
+        }
+    }
+
+    /** A master or an agent, or the scheduler of a framework. */
+    sealed interface Located extends Entry {
+        /** Its machine; may be empty. */
+        String host();
+    }
+
+    /**
+     * @param port of its front door; only known for the leader
+     * @param answers whether the leader has contact with it
+     */
+    record Master(String id, String host, int port, boolean leads, boolean answers) implements Located {
+        static final String KEYS = "master/";
+
+        @Override
+        public String key() {
+            return KEYS + id;
+        }
+    }
+
+    /** An agent. */
+    record Agent(String id, String host, int port) implements Located {
+        static final String KEYS = "agent/";
+
+        /** The key of the agent with this id. */
+        public static String key(String id) {
+            return KEYS + id;
+        }
+
+        @Override
+        public String key() {
+            return key(id);
+        }
+    }
+
+    /** @param name as in DNS; see {@link Labels#framework} */
+    record Framework(String id, String name, String host) implements Located {
+        static final String KEYS = "framework/";
+
+        /** The key of the framework with this id. */
+        public static String key(String id) {
+            return KEYS + id;
+        }
+
+        @Override
+        public String key() {
+            return key(id);
+        }
+    }
+
+    /** @param name may be empty */
+    record Port(int number, String name, String protocol) {}
+
+    /**
+     * A task that runs and is not unhealthy.
+     *
+     * @param framework its name as in DNS
+     * @param name from its {@code DiscoveryInfo}, or else its own
+     * @param announced the ports of its {@code DiscoveryInfo}; null without one
+     * @param hostPorts the ports among its resources
+     * @param unique see {@link Labels#unique}
+     */
+    record Task(
+            String frameworkId,
+            String id,
+            String framework,
+            String name,
+            String agentId,
+            @Nullable List<Port> announced,
+            List<Integer> hostPorts,
+            String unique)
+            implements Entry {
+        static final String KEYS = "task/";
+
+        /** Copies the lists. */
+        public Task {
+            announced = announced == null ? null : List.copyOf(announced);
+            hostPorts = List.copyOf(hostPorts);
+        }
+
+        /** Computes {@link #unique}. */
+        public Task(
+                String frameworkId,
+                String id,
+                String framework,
+                String name,
+                String agentId,
+                @Nullable List<Port> announced,
+                List<Integer> hostPorts) {
+            this(frameworkId, id, framework, name, agentId, announced, hostPorts, Labels.unique(id, agentId));
+        }
+
+        /** The key of the task with these ids. */
+        public static String key(String frameworkId, String id) {
+            return KEYS + frameworkId + "/" + id;
+        }
+
+        @Override
+        public String key() {
+            return key(frameworkId, id);
+        }
+    }
+}

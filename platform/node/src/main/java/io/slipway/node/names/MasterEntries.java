@@ -1,0 +1,140 @@
+package io.slipway.node.names;
+
+import io.slipway.dns.Directory;
+import io.slipway.dns.names.Entry;
+import io.slipway.dns.names.Labels;
+import io.slipway.dns.names.Zone;
+import io.slipway.master.tasks.Task;
+import io.slipway.master.view.AgentView;
+import io.slipway.master.view.Change;
+import io.slipway.master.view.FrameworkView;
+import io.slipway.master.view.MasterView;
+import io.slipway.mesosapi.DiscoveryInfo;
+import io.slipway.mesosapi.FrameworkId;
+import io.slipway.mesosapi.TaskState;
+import io.slipway.mesosapi.TaskStatus;
+import io.slipway.resources.Resources;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/** Writes what the leading master knows into a directory. Owned by the master's loop. */
+final class MasterEntries implements Change.Listener {
+    /** A task with a wide range of ports would get as many SRV records. */
+    private static final int PORTS_MAX = 100;
+
+    private final Directory directory;
+    private final Runnable closed;
+    private final Map<FrameworkId, String> frameworks = new HashMap<>();
+
+    /** @param closed called when the master does not lead */
+    MasterEntries(Directory directory, Runnable closed) {
+        this.directory = directory;
+        this.closed = closed;
+    }
+
+    @Override
+    public boolean onChange(Change change) {
+        directory.change(zone -> changed(zone, change));
+        return true;
+    }
+
+    @Override
+    public void onClosed() {
+        closed.run();
+    }
+
+    private Zone changed(Zone zone, Change change) {
+        if (change instanceof Change.TaskUpdated updated) {
+            return task(zone, updated.task());
+        } else if (change instanceof Change.TaskAdded added) {
+            return task(zone, added.task());
+        } else if (change instanceof Change.AgentAdded added) {
+            return agent(zone, added.agent());
+        } else if (change instanceof Change.AgentRemoved removed) {
+            return zone.without(Entry.Agent.key(removed.id().value()));
+        } else if (change instanceof Change.FrameworkChanged changed) {
+            return framework(zone, changed.framework());
+        } else if (change instanceof Change.FrameworkRemoved removed) {
+            FrameworkId id = Objects.requireNonNull(removed.info().id());
+            frameworks.remove(id);
+            return zone.without(Entry.Framework.key(id.value()));
+        }
+        return change instanceof Change.Subscribed subscribed ? all(zone, subscribed.state()) : zone;
+    }
+
+    private Zone all(Zone before, MasterView view) {
+        Zone zone = Zone.EMPTY;
+        for (Entry kept : Stream.<Entry>concat(before.masters().stream(), before.hosts().stream())
+                .toList()) {
+            zone = zone.with(kept);
+        }
+        for (AgentView agent : view.agents()) {
+            zone = agent(zone, agent);
+        }
+        for (FrameworkView framework : view.frameworks()) {
+            zone = framework(zone, framework);
+            for (Task task : framework.tasks()) {
+                zone = task(zone, task);
+            }
+        }
+        return zone;
+    }
+
+    private static Zone agent(Zone zone, AgentView agent) {
+        return zone.with(new Entry.Agent(
+                agent.id().value(), agent.info().hostname(), agent.info().port()));
+    }
+
+    private Zone framework(Zone zone, FrameworkView framework) {
+        String name = Labels.framework(framework.info().name());
+        frameworks.put(framework.id(), name);
+        return zone.with(new Entry.Framework(
+                framework.id().value(), name, framework.info().hostname()));
+    }
+
+    private Zone task(Zone zone, Task task) {
+        String framework = frameworks.get(task.frameworkId());
+        if (framework == null || task.state() != TaskState.TASK_RUNNING || isUnhealthy(task)) {
+            return zone.without(
+                    Entry.Task.key(task.frameworkId().value(), task.id().value()));
+        }
+        DiscoveryInfo discovery = task.info().discovery();
+        return zone.with(new Entry.Task(
+                task.frameworkId().value(),
+                task.id().value(),
+                framework,
+                discovery == null || discovery.name().isEmpty() ? task.info().name() : discovery.name(),
+                task.agentId().value(),
+                discovery == null ? null : announced(discovery),
+                hostPorts(task)));
+    }
+
+    private static boolean isUnhealthy(Task task) {
+        boolean unhealthy = false;
+        for (TaskStatus status : task.statuses()) {
+            Boolean healthy = status.healthy();
+            unhealthy = healthy == null ? unhealthy : !healthy;
+        }
+        return unhealthy;
+    }
+
+    /** Names lead to agents, where a port that only a container has cannot be reached. */
+    private static List<Entry.Port> announced(DiscoveryInfo discovery) {
+        return discovery.ports().stream()
+                .filter(port -> !"container".equals(port.labels().get("network-scope")))
+                .map(port -> new Entry.Port(port.number(), port.name(), port.protocol()))
+                .toList();
+    }
+
+    private static List<Integer> hostPorts(Task task) {
+        return task.info().resources().ranges(Resources.PORTS).ranges().stream()
+                .flatMapToLong(range -> LongStream.rangeClosed(range.begin(), range.end()))
+                .limit(PORTS_MAX)
+                .mapToObj(port -> (int) port)
+                .toList();
+    }
+}
