@@ -16,6 +16,8 @@
         <slipway.skip.network>false</slipway.skip.network>
         <slipway.skip.containers>false</slipway.skip.containers>
         <slipway.skip.images>false</slipway.skip.images>
+        <slipway.skip.podman>false</slipway.skip.podman>
+        <slipway.skip.go>false</slipway.skip.go>
     </properties>
 
     <dependencies>
@@ -125,6 +127,8 @@
                         <slipway.skip.network>${slipway.skip.network}</slipway.skip.network>
                         <slipway.skip.containers>${slipway.skip.containers}</slipway.skip.containers>
                         <slipway.skip.images>${slipway.skip.images}</slipway.skip.images>
+                        <slipway.skip.podman>${slipway.skip.podman}</slipway.skip.podman>
+                        <slipway.skip.go>${slipway.skip.go}</slipway.skip.go>
                     </systemPropertyVariables>
                     <environmentVariables>
                         <!-- Masters, agents and tasks of tests end before the optimising compiler pays off. -->

@@ -9,13 +9,16 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import mesosphere.client.common.ModelUtils;
 import mesosphere.marathon.client.Marathon;
@@ -299,6 +302,36 @@ class ContainersSystemTest {
     }
 
     @Test
+    void aPullThatFillsTheDiskFailsWithThatCauseAndWorksLater() throws IOException {
+        TestImages.build(engine);
+        TestImages.push(engine, "127.0.0.1:5000/large:1");
+        engine.docker("rmi", TestImages.NAME);
+        String inEngine = "nsenter -t " + engine.pid() + " --mount ";
+        Path downloads = engine.folder().resolve("data/tmp");
+        Commands.run("sh", "-c", inEngine + "mount -t tmpfs -o size=64k small " + downloads);
+        try {
+            add("large", "'cmd':'echo pulled; sleep 1000','container':{'docker':{'image':'127.0.0.1:5000/large:1'}}");
+            assertThat(awaitFailure("large")).contains("cannot pull 127.0.0.1:5000/large:1", "no space left on device");
+        } finally {
+            Commands.run("sh", "-c", inEngine + "umount --lazy " + downloads);
+        }
+
+        cli("app", "restart", "large", "--force");
+        awaitOutput("large", "pulled");
+    }
+
+    @Test
+    void anImageForAnotherArchitectureSaysSo() throws IOException {
+        TestImages.buildForeign(engine);
+        TestImages.push(engine, "127.0.0.1:5000/foreign:1");
+        engine.docker("rmi", TestImages.NAME);
+
+        add("foreign", "'container':{'docker':{'image':'127.0.0.1:5000/foreign:1'}}");
+
+        assertThat(awaitFailure("foreign")).contains("its image is for s390x and this agent is", "--platform linux/");
+    }
+
+    @Test
     void aPrivateImageNeedsALoginAlsoWhenTheEngineHasIt() throws IOException {
         String image = "'image':'" + PRIVATE + "/team/web:1'";
         cli("secret", "create", "team/login", "--value-file", write("login", TestImages.LOGIN.formatted(PRIVATE)));
@@ -377,6 +410,36 @@ class ContainersSystemTest {
                         Slipway.LAUNCHER.toString(),
                         slipway.url()))
                 .contains("33 99");
+    }
+
+    @Test
+    void aClientAttachesToTheTerminalOfAContainer() {
+        add(
+                "shell",
+                "'cmd':'read word; echo got $word $(stty size); sleep 1000','tty':true,'container':{'docker':{" + NGINX
+                        + "}}");
+        JsonNode task = slipway.awaitRunning("shell", 1, SOON).get(0);
+        String exec = "/agent/" + task.path("slaveId").asText() + "/exec%s?task="
+                + task.path("id").asText();
+        String id = slipway.send("POST", exec.formatted(""), "{\"attach\":true}")
+                .body()
+                .replaceFirst(".*:\"(.*)\"}", "$1");
+        String session = exec.formatted("/" + id);
+
+        slipway.send("PUT", session, "{\"rows\":35,\"columns\":95}");
+        slipway.send("POST", session, "hello\n");
+
+        Slipway.await(
+                "the answer",
+                SOON,
+                () -> slipway.json(session).findValuesAsText("data").stream()
+                                .map(piece -> new String(Base64.getDecoder().decode(piece), StandardCharsets.UTF_8))
+                                .collect(Collectors.joining())
+                                .contains("got hello 35 95")
+                        ? true
+                        : null);
+        slipway.send("DELETE", session, "");
+        assertThat(cli("app", "exec", "shell", "--", "echo", "still there")).contains("still there");
     }
 
     @Test

@@ -13,6 +13,9 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
@@ -220,6 +223,91 @@ class TaskOutputSystemTest {
                 .body();
         assertThat(level.get()).contains("\"level\":1");
         Slipway.await("the usual level", SOON, () -> level.get().contains("\"level\":0") ? true : null);
+    }
+
+    @Test
+    void onlyATaskWithATerminalCanBeAttachedTo() {
+        String call = "{'type':'ATTACH_CONTAINER_OUTPUT','attach_container_output':{'container_id':{'value':'"
+                + container + "'}}}";
+        HttpResponse<String> refused = slipway.send("POST", "/agent/" + agentId + "/api/v1", call.replace('\'', '"'));
+
+        assertThat(refused.statusCode()).isEqualTo(400);
+        assertThat(refused.body()).contains("has no terminal", "slipway app log --follow");
+    }
+
+    private static void awaitAddress(String name, String expected) {
+        Slipway.await(
+                name + " to be '" + expected + "'",
+                SOON,
+                () -> slipway.json("/mesos_dns/v1/hosts/" + name)
+                                .at("/0/ip")
+                                .asText()
+                                .equals(expected)
+                        ? true
+                        : null);
+    }
+
+    @Test
+    void nodesAndTasksHaveNamesWhileTheyAreHealthy() throws IOException {
+        Path well = Files.createFile(folder.resolve("well"));
+        slipway.send(
+                "POST",
+                "/v2/apps",
+                ("{'id':'shop/web','cpus':0.1,'mem':32,'cmd':'sleep 1000','portDefinitions':[{'name':'api'}],'healthChecks':"
+                                + "[{'protocol':'COMMAND','command':{'value':'test -e " + well
+                                + "'},'delaySeconds':0,'intervalSeconds':2,'timeoutSeconds':1,"
+                                + "'gracePeriodSeconds':0,'maxConsecutiveFailures':0}]}")
+                        .replace('\'', '"'));
+        JsonNode web = slipway.awaitRunning("shop/web", 1, SOON).get(0);
+        awaitAddress("master.mesos", "127.0.0.1");
+        awaitAddress("web.shop.marathon.mesos", "127.0.0.1");
+        assertThat(slipway.json("/mesos_dns/v1/services/_api._web-shop._tcp.marathon.mesos")
+                        .at("/0/port")
+                        .asText())
+                .isEqualTo(web.at("/ports/0").asText());
+        assertThat(slipway.json("/net/v1/nodes").findValuesAsText("private_ip")).contains("127.0.0.1");
+        assertThat(slipway.json("/exhibitor/exhibitor/v1/cluster/status")
+                        .at("/0/isLeader")
+                        .asBoolean())
+                .isTrue();
+
+        Files.delete(well);
+        awaitAddress("web-shop.marathon.mesos", "");
+        Files.createFile(well);
+        awaitAddress("web-shop.marathon.mesos", "127.0.0.1");
+        slipway.send("DELETE", "/v2/apps/shop/web", "");
+        awaitAddress("web-shop.marathon.mesos", "");
+    }
+
+    @Test
+    void aSupportArchiveIsCollectedDownloadedAndDeleted() throws Exception {
+        String bundles = "/system/health/v1/diagnostics";
+        slipway.send(
+                "POST",
+                "/v2/apps",
+                "{'id':'idle','cmd':'true','instances':0,'env':{'PASSWORD':'planted-secret'}}".replace('\'', '"'));
+        assertThat(slipway.send("PUT", bundles + "/b-1", "").body()).contains("\"id\":\"b-1\"", "InProgress");
+        Slipway.await(
+                "the archive",
+                SOON,
+                () -> slipway.json(bundles).at("/0/status").asText().equals("Done") ? true : null);
+        Path file = HTTP.send(
+                        request(bundles + "/b-1/file", "Accept", "*/*").build(),
+                        HttpResponse.BodyHandlers.ofFile(folder.resolve("b.zip")))
+                .body();
+
+        try (FileSystem zip = FileSystems.newFileSystem(file)) {
+            assertThat(Files.readString(zip.getPath("README.txt"))).contains("nothing is missing");
+            assertThat(Files.readString(zip.getPath("cluster/apps.json")))
+                    .contains("/idle")
+                    .doesNotContain("planted-secret");
+            assertThat(Files.readString(zip.getPath("agents/127.0.0.1-" + agentId + "/log.txt")))
+                    .contains("agent ready at");
+        }
+        assertThat(slipway.send("PUT", bundles + "/b-1", "").statusCode()).isEqualTo(409);
+        assertThat(slipway.send("PUT", bundles + "/.b", "").statusCode()).isEqualTo(400);
+        assertThat(slipway.send("DELETE", bundles + "/b-1", "").statusCode()).isEqualTo(200);
+        assertThat(slipway.get(bundles + "/b-1/file").statusCode()).isEqualTo(404);
     }
 
     @Test

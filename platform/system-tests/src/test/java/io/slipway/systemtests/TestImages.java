@@ -41,16 +41,41 @@ final class TestImages {
             tar --create --file ../image.tar .
             """;
 
+    private static final String PACK_FOREIGN = """
+            set -eu
+            mkdir -p "$1"
+            cd "$1"
+            printf '\\177ELF\\2\\2\\1' >program
+            chmod +x program
+            tar --create --file layer.tar program
+            printf '{"architecture":"s390x","os":"linux","config":{"Cmd":["/program"]},"rootfs":{"type":"layers","diff_ids":["sha256:%s"]}}' \\
+              "$(sha256sum layer.tar | cut -c1-64)" >config.json
+            printf '[{"Config":"config.json","RepoTags":["%s:latest"],"Layers":["layer.tar"]}]' "$2" >manifest.json
+            tar --create --file image.tar manifest.json config.json layer.tar
+            """;
+
     private TestImages() {}
 
-    static void build(DockerEngine engine) {
-        Path folder = engine.folder().resolve("image");
+    /** Leaves an image as {@link #NAME} whose program is for a mainframe. */
+    static void buildForeign(DockerEngine engine) {
+        Path folder = engine.folder().resolve("foreign-image");
+        Commands.run("sh", "-c", PACK_FOREIGN, "pack", folder.toString(), NAME);
+        engine.docker("load", "--input", folder.resolve("image.tar").toString());
+    }
+
+    /** Returns an archive with the files of the web server. */
+    static Path pack(Path folder) {
         Commands.run("sh", "-c", PACK, "pack", folder.toString());
+        return folder.resolve("image.tar");
+    }
+
+    static void build(DockerEngine engine) {
+        Path archive = pack(engine.folder().resolve("image"));
         engine.docker(
                 "import",
                 "--change",
                 "CMD [\"httpd\", \"-f\", \"-v\", \"-p\", \"80\", \"-h\", \"/www\"]",
-                folder.resolve("image.tar").toString(),
+                archive.toString(),
                 NAME);
     }
 

@@ -1,0 +1,135 @@
+package io.slipway.systemtests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.testing.Commands;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An agent whose engine is Podman's compatible socket, on a host of its own. */
+@DisabledIfSystemProperty(named = "slipway.skip.podman", matches = "true", disabledReason = "no Podman or registry")
+class PodmanSystemTest {
+    private static final Duration SOON = Duration.ofMinutes(2);
+    private static final String IMAGE = "127.0.0.1:5000/web:1";
+
+    @TempDir
+    Path folder;
+
+    private Host host;
+    private Slipway slipway;
+
+    private List<String> podman(String... arguments) {
+        List<String> command = new ArrayList<>(List.of(
+                "env",
+                "CONTAINERS_CONF=" + folder.resolve("containers.conf"),
+                "CONTAINERS_REGISTRIES_CONF=" + folder.resolve("registries.conf"),
+                "podman",
+                "--storage-driver",
+                "vfs"));
+        command.addAll(List.of(arguments));
+        return host.inside(command);
+    }
+
+    private void startPodman() throws IOException {
+        Files.writeString(
+                folder.resolve("registries.conf"), "[[registry]]\nlocation = '127.0.0.1:5000'\ninsecure = true\n");
+        Files.writeString(folder.resolve("containers.conf"), """
+                [containers]
+                default_ulimits = ["nofile=1024:1024", "nproc=1024:1024"]
+                log_driver = "k8s-file"
+                [engine]
+                cgroup_manager = "cgroupfs"
+                events_logger = "file"
+                runtime = "runc"
+                """);
+        for (String own : List.of("/run", "/var/lib", "/dev/shm")) {
+            host.run("mount", "-t", "tmpfs", "own", own);
+        }
+        TestImages.registry(host, folder, 5000, false);
+        Commands.run(podman("import", TestImages.pack(folder.resolve("image")).toString(), IMAGE), "");
+        Commands.run(podman("push", IMAGE), "");
+        Commands.run(podman("rmi", IMAGE), "");
+        new ProcessBuilder(podman("system", "service", "--time", "0", "unix://" + folder.resolve("podman.sock")))
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("podman.log").toFile())
+                .start();
+        Slipway.await("Podman's socket", SOON, () -> Files.exists(folder.resolve("podman.sock")) ? true : null);
+    }
+
+    private void add(String id, String fields) {
+        String app = "{'id':'" + id + "','cpus':0.1,'mem':32,'backoffSeconds':600,'container':{'docker':{'image':'"
+                + IMAGE + "'}}," + fields + "}";
+        assertThat(slipway.send("POST", "/v2/apps", app.replace('\'', '"')).statusCode())
+                .isEqualTo(201);
+    }
+
+    @Test
+    void pullsRunsChecksAndRemovesContainers() throws IOException {
+        try (HostNetwork network = new HostNetwork(Files.createDirectory(folder.resolve("hosts")))) {
+            host = network.host("node");
+            startPodman();
+            slipway = Slipway.at("http://" + network.address("node") + ":7070");
+            Map<String, String> settings =
+                    new HashMap<>(Map.of("host", network.address("node"), "join-token", MasterFleet.TOKEN));
+            try (RoleProcess master = new RoleProcess("master", folder, "master", settings).on(Optional.of(host))) {
+                master.start();
+                settings.putAll(Map.of(
+                        "masters",
+                        slipway.url(),
+                        "docker",
+                        folder.resolve("podman.sock").toString()));
+                try (RoleProcess agent = new RoleProcess("agent", folder, "agent", settings).on(Optional.of(host))) {
+                    agent.start();
+                    useContainers(agent);
+                }
+            }
+        }
+    }
+
+    private void useContainers(RoleProcess agent) {
+        add(
+                "web",
+                "'cmd':'echo serving; exec httpd -f -p $PORT0 -h /www',"
+                        + "'healthChecks':[{'protocol':'COMMAND','delaySeconds':0,'intervalSeconds':6,'timeoutSeconds':5,'command':{'value':'wget -qO- 127.0.0.1:$PORT0'}}]");
+        add("fails", "'args':['sh','-c','exit 3']");
+        Slipway.await(
+                "a healthy task",
+                SOON,
+                () -> slipway.json("/v2/apps/web").at("/app/tasksHealthy").asInt() == 1 ? true : null);
+        JsonNode task = slipway.running("web").get(0);
+        assertThat(Slipway.await(
+                        "the failure",
+                        SOON,
+                        () -> slipway.json("/v2/apps/fails?embed=app.lastTaskFailure")
+                                .at("/app/lastTaskFailure/message")
+                                .textValue()))
+                .contains("exited with 3");
+
+        agent.kill();
+        agent.start();
+        assertThat(Slipway.await("a command in the task", SOON, () -> {
+                    Slipway.Outcome outcome = slipway.cli("app", "exec", "web", "--", "cat", "/www/index.html");
+                    return outcome.exitCode() == 0 ? outcome.out() : null;
+                }))
+                .isEqualTo("in the image\n");
+        assertThat(slipway.cli("app", "log", "web").out()).isEqualTo("serving\n");
+        assertThat(slipway.running("web")).extracting(one -> one.path("id")).containsExactly(task.path("id"));
+
+        slipway.send("DELETE", "/v2/apps/web", "");
+        Slipway.await(
+                "all containers to be removed",
+                SOON,
+                () -> Commands.run(podman("ps", "-aq"), "").isBlank() ? true : null);
+    }
+}
