@@ -15,7 +15,9 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The present zone. It resolves the names of machines, so that their addresses are at hand for queries. Thread-safe. */
+/**
+ * The present zone. It resolves the names of machines, so that their addresses are at hand for queries. Thread-safe.
+ */
 public final class Directory {
     private static final Logger LOG = LoggerFactory.getLogger(Directory.class);
 

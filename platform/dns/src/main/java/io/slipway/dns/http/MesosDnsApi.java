@@ -68,11 +68,10 @@ public final class MesosDnsApi implements HttpHandler {
 
     private static CompletionStage<HttpResponse> whole(Zone zone, Function<Zone, JsonNode> page, Executor blocking) {
         if (zone.entries().size() > TASKS_MAX) {
-            return CompletableFuture.completedStage(
-                    HttpResponse.message(
-                            400,
-                            "the cluster has more than " + TASKS_MAX
-                                    + " tasks and nodes, too many for one page; ask for single names at /v1/hosts and /v1/services"));
+            return CompletableFuture.completedStage(HttpResponse.message(
+                    400,
+                    "the cluster has more than " + TASKS_MAX + " tasks and nodes, too many for one page;"
+                            + " ask for single names at /v1/hosts and /v1/services"));
         }
         return CompletableFuture.supplyAsync(() -> HttpResponse.json(200, Json.bytes(page.apply(zone))), blocking);
     }

@@ -14,6 +14,7 @@ record Lookup(Zone zone) {
     private static final Pattern SERVICE = Pattern.compile("_(.+?)\\._(tcp|udp)\\.(.+)");
     private static final Pattern BELOW_PROTOCOL = Pattern.compile("(?:_?(.+?)\\.)?_(?:tcp|udp)\\.(.+)");
     private static final Pattern CANONICAL = Pattern.compile("(.+)-([a-z0-9]{5}-[a-z0-9]+)");
+    private static final Pattern UNIQUE = Pattern.compile("-[a-z0-9]{5}-[a-z0-9]+(?=\\.)");
     private static final Pattern NUMBERED = Pattern.compile("master(0|[1-9][0-9]?)");
     private static final List<String> FIXED =
             List.of("leader", "master", "ns1", "slave", "_leader._tcp", "_leader._udp", "_slave._tcp");
@@ -129,7 +130,11 @@ record Lookup(Zone zone) {
     private boolean isAboveServices(String name) {
         Matcher below = BELOW_PROTOCOL.matcher(name);
         if (!below.matches()) {
-            return zone.hasServicesBelow(name);
+            return zone.hasServicesBelow(name)
+                    || UNIQUE.matcher(name)
+                            .results()
+                            .anyMatch(part -> zone.hasServicesBelow(
+                                    name.substring(0, part.start()) + name.substring(part.end())));
         }
         return zone.hasServicesBelow(below.group(1) == null ? below.group(2) : below.group(1) + "." + below.group(2));
     }

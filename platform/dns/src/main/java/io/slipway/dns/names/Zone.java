@@ -12,8 +12,8 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
- * Everything that has names. Records are computed when they are asked for, because a task has about twenty. Names are in
- * lower case and relative to {@link #ORIGIN}. Immutable.
+ * Everything that has names. Records are computed when they are asked for, because a task has about twenty. Names are
+ * in lower case and relative to {@link #ORIGIN}. Immutable.
  *
  * @see <a href="https://mesosphere.github.io/mesos-dns/docs/naming.html">Mesos-DNS: service naming</a>
  */

@@ -31,8 +31,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Support archives for {@code dcos diagnostics}, which calls them bundles. They are files of the master that led when they
- * were made. Thread-safe.
+ * Support archives for {@code dcos diagnostics}, which calls them bundles. They are files of the master that led when
+ * they were made. Thread-safe.
  */
 public final class DiagnosticsApi implements HttpHandler {
     private static final String PREFIX = "/system/health/v1/diagnostics";

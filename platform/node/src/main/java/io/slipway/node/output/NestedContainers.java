@@ -26,8 +26,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
 /**
- * The calls of Mesos' agent API with which {@code dcos task exec} runs a command in a task, and {@code dcos task attach} connects to its terminal. Each is a
- * session of the agent's {@code /exec}; this master remembers which. Thread-safe.
+ * The calls of Mesos' agent API with which {@code dcos task exec} runs a command in a task, and {@code dcos task
+ * attach} connects to its terminal. Each is a session of the agent's {@code /exec}; this master remembers which.
+ * Thread-safe.
  *
  * @see <a href="https://mesos.apache.org/documentation/latest/operator-http-api/#agent-api">Mesos: agent API</a>
  */
