@@ -33,7 +33,10 @@ import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.testcontainers.containers.GenericContainer;
 
-/** Apps, pods and jobs with images on a public agent with a real Docker engine and real registries, all on a host of their own. */
+/**
+ * Apps, pods and jobs with images on a public agent with a real Docker engine and real registries, all on a host of
+ * their own.
+ */
 @DisabledIfSystemProperty(named = "slipway.skip.images", matches = "true", disabledReason = "no engine or registry")
 class ContainersSystemTest {
     private static final Duration SOON = Duration.ofMinutes(2);
@@ -306,7 +309,7 @@ class ContainersSystemTest {
         TestImages.build(engine);
         TestImages.push(engine, "127.0.0.1:5000/large:1");
         engine.docker("rmi", TestImages.NAME);
-        String inEngine = "nsenter -t " + engine.pid() + " --mount ";
+        String inEngine = "nsenter -t " + engine.pid() + " --mount --pid ";
         Path downloads = engine.folder().resolve("data/tmp");
         Commands.run("sh", "-c", inEngine + "mount -t tmpfs -o size=64k small " + downloads);
         try {

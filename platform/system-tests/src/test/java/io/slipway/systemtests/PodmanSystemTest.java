@@ -103,10 +103,12 @@ class PodmanSystemTest {
                 "'cmd':'echo serving; exec httpd -f -p $PORT0 -h /www',"
                         + "'healthChecks':[{'protocol':'COMMAND','delaySeconds':0,'intervalSeconds':6,'timeoutSeconds':5,'command':{'value':'wget -qO- 127.0.0.1:$PORT0'}}]");
         add("fails", "'args':['sh','-c','exit 3']");
-        Slipway.await(
-                "a healthy task",
-                SOON,
-                () -> slipway.json("/v2/apps/web").at("/app/tasksHealthy").asInt() == 1 ? true : null);
+        Slipway.await("a healthy task", SOON, () -> {
+            JsonNode app = slipway.json("/v2/apps/web?embed=app.lastTaskFailure&embed=app.counts")
+                    .path("app");
+            assertThat(app.at("/lastTaskFailure/message").asText()).isEmpty();
+            return app.path("tasksHealthy").asInt() == 1 ? true : null;
+        });
         JsonNode task = slipway.running("web").get(0);
         assertThat(Slipway.await(
                         "the failure",
