@@ -375,6 +375,11 @@
                 <version>2.22.4</version>
             </dependency>
             <dependency>
+                <groupId>dnsjava</groupId>
+                <artifactId>dnsjava</artifactId>
+                <version>3.7.1</version>
+            </dependency>
+            <dependency>
                 <groupId>com.github.docker-java</groupId>
                 <artifactId>docker-java-transport-zerodep</artifactId>
                 <version>3.7.1</version>

@@ -5,6 +5,7 @@ import io.slipway.resources.Resources;
 import io.slipway.runtime.config.Problems;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,17 +64,19 @@ public record AgentConfig(
      * @param socket of the engine; null to find it
      * @param logins a Docker configuration with the logins that all tasks use; null for none
      * @param pullStall a pull fails when it has made no progress for so long
+     * @param nameServers for containers with a network of their own; empty for those of the engine
      */
     public record Docker(
             boolean enabled,
             @Nullable Path socket,
             @Nullable Path logins,
-            Duration pullStall) {
+            Duration pullStall,
+            List<String> nameServers) {
         /** With the engine that the machine has; pulls may stall for 5 minutes. */
-        public static final Docker DEFAULT = new Docker(true, null, null, Duration.ofMinutes(5));
+        public static final Docker DEFAULT = new Docker(true, null, null, Duration.ofMinutes(5), List.of());
 
         /** Only processes are run. */
-        public static final Docker NONE = new Docker(false, null, null, DEFAULT.pullStall());
+        public static final Docker NONE = new Docker(false, null, null, DEFAULT.pullStall(), List.of());
     }
 
     /** Reports all problems at once. @throws io.slipway.runtime.config.ConfigException when there is one */

@@ -71,6 +71,7 @@ record ContainerSetup(
                 config.hostname(),
                 config.docker().logins(),
                 config.docker().pullStall(),
+                config.docker().nameServers(),
                 new DockerSettings.Limits(
                         containment.controlGroups(),
                         containment.capCpu(),

@@ -25,6 +25,7 @@ public final class Directory {
     private final Executor blocking;
     private final Set<String> resolving = ConcurrentHashMap.newKeySet();
     private volatile Zone zone = Zone.EMPTY;
+    private volatile boolean complete;
 
     /** Finds the addresses of a machine. Blocks. */
     public interface Resolver {
@@ -47,6 +48,16 @@ public final class Directory {
     /** As it is now. */
     public Zone zone() {
         return zone;
+    }
+
+    /** Whether names that it does not have do not exist. Not so until this master has learnt what runs. */
+    public boolean isComplete() {
+        return complete;
+    }
+
+    /** From now on it is complete. */
+    public void markComplete() {
+        complete = true;
     }
 
     /** Makes a change that queries see as a whole or not at all. */

@@ -3,19 +3,26 @@ package io.slipway.dns.http;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.dns.Directory;
+import io.slipway.dns.copy.ZoneChanges;
 import io.slipway.dns.names.Answer;
 import io.slipway.dns.names.Entry;
 import io.slipway.dns.names.Zone;
+import io.slipway.dns.source.MasterNames;
+import io.slipway.dns.source.Names;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
+import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.Need;
 import io.slipway.json.Json;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -31,7 +38,11 @@ import java.util.function.Supplier;
 public final class MesosDnsApi implements HttpHandler {
     /** What it serves. */
     public static final Component COMPONENT = Component.of("names", "/mesos_dns")
-            .serves("GET", "/mesos_dns/v1/**", Need.VIEW, "names of tasks and nodes");
+            .serves("GET", MasterNames.PATH, Need.NODE, "names for the DNS servers of agents")
+            .serves("GET", ZoneChanges.PATH, Need.NODE, "names for the other masters")
+            .serves("GET", "/mesos_dns/v1/**", Need.VIEW, "names of tasks and nodes")
+            .followers("", "/mesos_dns/v1/(records|config|version)", Follower.HERE)
+            .followers("GET HEAD", "/mesos_dns/v1/(hosts|services)/.*", Follower.READ);
 
     /** Of the pages with all records, of which a task has about twenty. */
     static final int TASKS_MAX = 20_000;
@@ -41,16 +52,39 @@ public final class MesosDnsApi implements HttpHandler {
     private final Router router = new Router();
 
     /**
+     * @param server where the DNS server of this master listens, if it has one
      * @param version of the software
      * @param blocking for the pages with all records
      */
-    public MesosDnsApi(Supplier<Zone> zone, String version, Executor blocking) {
+    public MesosDnsApi(
+            Directory directory,
+            ZoneChanges changes,
+            Supplier<Optional<InetSocketAddress>> server,
+            String version,
+            Executor blocking) {
+        Supplier<Zone> zone = directory::zone;
+        Names names = Names.of(directory);
         ObjectNode about = Json.object()
                 .put("Service", "Mesos-DNS")
                 .put("Version", version)
                 .put("URL", "");
         router.on("GET", "/v1/version", (request, path) -> done(about))
-                .on("GET", "/v1/config", (request, path) -> done(config(zone.get())))
+                .on("GET", "/v1/config", (request, path) -> done(config(server.get())))
+                .on(
+                        "GET",
+                        "/v1/records",
+                        (request, path) -> names.find(
+                                        request.query().first("name").orElse(""))
+                                .handle((found, failure) -> failure == null
+                                        ? json(found.toJson())
+                                        : HttpResponse.message(503, String.valueOf(failure.getMessage()))))
+                .on(
+                        "GET",
+                        "/v1/changes",
+                        (request, path) -> CompletableFuture.supplyAsync(
+                                () -> json(changes.since(
+                                        request.query().first("since").orElse(""))),
+                                blocking))
                 .on("GET", "/v1/hosts/{name}", (request, path) -> done(hosts(zone.get(), relative(path.get("name")))))
                 .on("GET", "/v1/services/{name}", (request, path) -> done(services(zone.get(), path.get("name"))))
                 .on("GET", "/v1/enumerate", (request, path) -> whole(zone.get(), MesosDnsApi::enumerate, blocking))
@@ -63,7 +97,11 @@ public final class MesosDnsApi implements HttpHandler {
     }
 
     private static CompletionStage<HttpResponse> done(JsonNode json) {
-        return CompletableFuture.completedStage(HttpResponse.json(200, Json.bytes(json)));
+        return CompletableFuture.completedStage(json(json));
+    }
+
+    private static HttpResponse json(JsonNode json) {
+        return HttpResponse.json(200, Json.bytes(json));
     }
 
     private static CompletionStage<HttpResponse> whole(Zone zone, Function<Zone, JsonNode> page, Executor blocking) {
@@ -73,7 +111,7 @@ public final class MesosDnsApi implements HttpHandler {
                     "the cluster has more than " + TASKS_MAX + " tasks and nodes, too many for one page;"
                             + " ask for single names at /v1/hosts and /v1/services"));
         }
-        return CompletableFuture.supplyAsync(() -> HttpResponse.json(200, Json.bytes(page.apply(zone))), blocking);
+        return CompletableFuture.supplyAsync(() -> json(page.apply(zone)), blocking);
     }
 
     /** For a name outside the zone, one that does not exist. */
@@ -89,12 +127,15 @@ public final class MesosDnsApi implements HttpHandler {
                 .toList();
     }
 
-    private static JsonNode config(Zone zone) {
-        ObjectNode config =
-                Json.object().put("Domain", Zone.ORIGIN).put("HTTPOn", true).put("EnforceRFC952", false);
-        config.set(
-                "Masters",
-                Json.texts(zone.masters().stream().map(Entry.Master::host).toList()));
+    /** The page {@code /v1/config} of a master or an agent. */
+    public static JsonNode config(Optional<InetSocketAddress> server) {
+        ObjectNode config = Json.object()
+                .put("Domain", Zone.ORIGIN)
+                .put("HTTPOn", true)
+                .put("DNSOn", server.isPresent())
+                .put("EnforceRFC952", false);
+        server.ifPresent(address ->
+                config.put("Listener", address.getAddress().getHostAddress()).put("Port", address.getPort()));
         return config.set("IPSources", Json.texts(List.of("host")));
     }
 

@@ -84,6 +84,7 @@ final class TaskNames {
             }
             both.forEach(name -> names.addAll(List.of(name, name + ON_AGENT)));
         }
+        names.removeIf(name -> Stream.of(name.split("\\.", -1)).anyMatch(label -> label.length() > Labels.MAX));
         return names;
     }
 }

@@ -2,11 +2,14 @@ package io.slipway.dns.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.dns.Directory;
+import io.slipway.dns.copy.ZoneChanges;
 import io.slipway.dns.names.Entry;
 import io.slipway.dns.names.Zone;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class MesosDnsApiTest {
@@ -18,7 +21,10 @@ class MesosDnsApiTest {
             Zone.EMPTY.with(new Entry.Agent("m-S1", "10.0.1.1", 7072)).with(TASK);
 
     private String get(String path) {
-        HttpResponse response = new MesosDnsApi(() -> zone, "1", Runnable::run)
+        Directory directory = new Directory(name -> List.of(), Runnable::run);
+        directory.change(empty -> zone);
+        HttpResponse response = new MesosDnsApi(
+                        directory, new ZoneChanges(directory, "p"), Optional::empty, "1", Runnable::run)
                 .handle(HttpRequest.get(path))
                 .toCompletableFuture()
                 .join();

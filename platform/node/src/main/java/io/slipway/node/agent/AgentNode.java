@@ -5,6 +5,7 @@ import io.slipway.events.EventFile;
 import io.slipway.events.EventsApi;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.paths.PathTable;
+import io.slipway.node.names.NodeDns;
 import io.slipway.node.process.Daemon;
 import io.slipway.node.process.Home;
 import io.slipway.node.process.Logging;
@@ -12,8 +13,11 @@ import io.slipway.node.process.Node;
 import io.slipway.node.process.NodeException;
 import io.slipway.node.process.ProcessContext;
 import io.slipway.node.settings.AgentSettings;
+import io.slipway.node.settings.DnsSettings;
 import io.slipway.runtime.time.Clock;
+import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -66,7 +70,9 @@ public final class AgentNode implements Node {
                 settings.stopTasks());
         Agent agent = agents.agents().get(0);
         running.complete(agent);
-        ports.open(withEvents(agent.handler(), new EventsApi(events)));
+        Optional<InetSocketAddress> dns =
+                NodeDns.start(process, DnsSettings.of(settings.values(), settings.listen()), ports.names());
+        ports.open(NodeDns.inFrontOf(withEvents(agent.handler(), new EventsApi(events)), dns));
         try {
             process.announce(home, ports.url());
         } catch (NodeException e) {

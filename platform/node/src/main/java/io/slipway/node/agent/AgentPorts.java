@@ -5,10 +5,15 @@ import io.slipway.admission.CertificateRenewal;
 import io.slipway.agent.Agent;
 import io.slipway.agent.session.HttpAgentGateway;
 import io.slipway.certificates.CertificateException;
+import io.slipway.dns.source.MasterNames;
+import io.slipway.dns.source.Names;
+import io.slipway.http.AuthorizedTransport;
+import io.slipway.http.Headers;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpTransport;
 import io.slipway.http.NetworkTransport;
 import io.slipway.http.Peer;
+import io.slipway.http.RecentTransports;
 import io.slipway.http.jetty.HttpServerConfig;
 import io.slipway.http.tls.NodeTls;
 import io.slipway.http.tls.ServerTls;
@@ -27,9 +32,11 @@ import io.slipway.runtime.loop.EventLoop;
 import java.net.URI;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -46,6 +53,10 @@ final class AgentPorts {
 
     private static final HttpHandler STARTING = request ->
             CompletableFuture.completedStage(RetryResponses.retryLater("the agent is starting; try again in a moment"));
+    /** Resolvers wait 5 s. */
+    private static final Duration NAMES_LIMIT = Duration.ofSeconds(2);
+
+    private static final int MASTERS_MAX = 8;
     private static final String LOOPBACK = "127.0.0.1";
 
     private final ProcessContext process;
@@ -55,6 +66,7 @@ final class AgentPorts {
     private final CompletableFuture<HttpHandler> api = new CompletableFuture<>();
     private final CompletableFuture<HttpHandler> taskApi = new CompletableFuture<>();
     private final int port;
+    private volatile Supplier<List<URI>> doors;
     private final String url;
     private final HttpAgentGateway.TasksDoor taskPort;
 
@@ -62,6 +74,7 @@ final class AgentPorts {
     AgentPorts(ProcessContext process, AgentSettings settings) {
         this.process = process;
         this.settings = settings;
+        this.doors = settings::masters;
         this.tls = settings.tls().map(files -> certificates(process, settings, files));
         this.trustedMasters = tls.map(certificates -> certificates.context(Set.of(Peer.Role.MASTER)));
         ListenSettings listen = settings.listen();
@@ -138,6 +151,7 @@ final class AgentPorts {
                 loop,
                 process.ids(),
                 Optional.of(taskPort));
+        doors = gateway::doors;
         HttpHandler proxy = new TaskApiProxy(
                 process.paths(),
                 gateway::doors,
@@ -157,6 +171,19 @@ final class AgentPorts {
                         ? new TaskTokenAuth(token -> agent.thenCompose(known -> known.taskWith(token)), proxy)
                         : proxy);
         return gateway;
+    }
+
+    /** The names of the cluster, from its masters. */
+    Names names() {
+        Optional<String> proof =
+                settings.joinToken().flatMap(token -> token.addTo(Headers.NONE).first("Authorization"));
+        RecentTransports transports = new RecentTransports(
+                master -> new NetworkTransport(master, NAMES_LIMIT, NAMES_LIMIT, trustedMasters), MASTERS_MAX);
+        return new MasterNames(
+                () -> doors.get(),
+                master -> proof.<HttpTransport>map(field -> new AuthorizedTransport(transports.to(master), field))
+                        .orElseGet(() -> transports.to(master)),
+                process.clock());
     }
 
     private HttpTransport transport(URI master, Duration answerLimit) {

@@ -20,6 +20,7 @@ import io.slipway.node.process.Node;
 import io.slipway.node.process.NodeException;
 import io.slipway.node.process.OverloadLimits;
 import io.slipway.node.process.ProcessContext;
+import io.slipway.node.settings.DnsSettings;
 import io.slipway.node.settings.MachineResources;
 import io.slipway.node.settings.MembershipSettings;
 import io.slipway.node.settings.UpSettings;
@@ -27,6 +28,7 @@ import io.slipway.placement.Strategy;
 import io.slipway.resources.Resources;
 import io.slipway.runtime.time.Clock;
 import io.slipway.scheduler.Scheduler;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -65,6 +67,7 @@ public final class LocalCluster implements Node {
     private final List<AgentConfig> agents;
     private final Optional<String> password;
     private final Scheduler scheduler;
+    private final Optional<InetSocketAddress> dns;
     private Consumer<String> notices = LOG::warn;
 
     private LocalCluster(
@@ -72,7 +75,9 @@ public final class LocalCluster implements Node {
             String url,
             List<AgentConfig> agents,
             Optional<String> password,
-            Scheduler scheduler) {
+            Scheduler scheduler,
+            Optional<InetSocketAddress> dns) {
+        this.dns = dns;
         this.password = password;
         this.scheduler = scheduler;
         this.process = process;
@@ -123,10 +128,12 @@ public final class LocalCluster implements Node {
                 loop -> controlPlane.master().agentGateway(),
                 settings.stopTasks());
         controlPlane.open(door, routes(agents.agents()));
+        Optional<InetSocketAddress> dns =
+                controlPlane.names().serve(process, Optional.of(DnsSettings.ofUp(settings.host())));
         process.announce(home, url);
         LOG.info("ready at {}", url);
         Optional<String> password = createFirstAdmin(process, controlPlane.auth());
-        return new LocalCluster(process, url, configs, password, controlPlane.scheduler());
+        return new LocalCluster(process, url, configs, password, controlPlane.scheduler(), dns);
     }
 
     /** Creates an admin if there are no users yet, and returns the generated password. */
@@ -186,6 +193,8 @@ public final class LocalCluster implements Node {
         lines.add("  apps      " + url + "/v2/apps       Marathon v2, also below /service/marathon");
         lines.add("  cluster   " + url + "/mesos/state   Mesos v1");
         lines.add("  packages  " + url + "/package       Cosmos");
+        dns.ifPresent(at -> lines.add(
+                "  names     dig @" + at.getAddress().getHostAddress() + " -p " + at.getPort() + " leader.mesos"));
         for (AgentConfig agent : agents) {
             Resources resources = agent.resources();
             lines.add("  agent     " + agent.hostname() + ": "

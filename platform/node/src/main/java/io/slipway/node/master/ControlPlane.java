@@ -197,7 +197,7 @@ public record ControlPlane(
                 admission,
                 auth,
                 secrets,
-                process.closers().add("names", new ClusterNames(shared.loop(), master, raft, leadership)));
+                process.closers().add("names", new ClusterNames(shared, master, raft, leadership)));
         all.closeInReverse(process.closers(), log);
         all.startLog(log, process.metrics());
         return all;
@@ -254,6 +254,7 @@ public record ControlPlane(
                 config.frontDoor().getRawAuthority(),
                 shared.ids());
         packages.copyBundlesFrom(asNode(new LoopbackTransport(forwarder)));
+        names.copyFrom(asNode(new LoopbackTransport(forwarder)));
         Revocation revocation = (peer, certificate) -> peer.role() == Peer.Role.AGENT
                 ? admission.refusal(peer.name(), () -> Pem.keyFingerprint(certificate))
                 : Optional.empty();

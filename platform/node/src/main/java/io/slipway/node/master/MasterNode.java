@@ -13,6 +13,7 @@ import io.slipway.node.process.Home;
 import io.slipway.node.process.Logging;
 import io.slipway.node.process.Node;
 import io.slipway.node.process.ProcessContext;
+import io.slipway.node.settings.DnsSettings;
 import io.slipway.node.settings.ListenSettings;
 import io.slipway.node.settings.MasterSettings;
 import io.slipway.replication.raft.LogTls;
@@ -97,6 +98,7 @@ public final class MasterNode implements Node {
                         settings.tls().orElseThrow().folder(),
                         settings.agentCertificates(),
                         process.clock())));
+        controlPlane.names().serve(process, DnsSettings.of(settings.values(), listen));
         process.announce(home, url);
         logReady(controlPlane, settings.membership().self(), url);
         return new MasterNode(process, url);

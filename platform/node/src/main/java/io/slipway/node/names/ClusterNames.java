@@ -1,48 +1,76 @@
 package io.slipway.node.names;
 
 import io.slipway.dns.Directory;
+import io.slipway.dns.copy.ZoneChanges;
+import io.slipway.dns.copy.ZoneCopy;
 import io.slipway.dns.http.MesosDnsApi;
 import io.slipway.dns.names.Entry;
 import io.slipway.dns.names.Zone;
+import io.slipway.dns.server.DnsConfig;
+import io.slipway.dns.source.Names;
 import io.slipway.http.HttpHandler;
+import io.slipway.http.HttpTransport;
 import io.slipway.master.http.MasterAccess;
 import io.slipway.membership.LeaderLocation;
 import io.slipway.membership.Leadership;
 import io.slipway.node.process.Distribution;
+import io.slipway.node.process.ProcessContext;
 import io.slipway.replication.raft.MemberStatus;
 import io.slipway.replication.raft.RaftLog;
+import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.loop.EventLoop;
+import io.slipway.runtime.time.Clock;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
-/** The directory of a master, which follows the cluster while this master leads. Thread-safe. */
+/** The directory of a master, which follows the cluster while this master leads, and else the leader's. Thread-safe. */
 public final class ClusterNames implements AutoCloseable {
     private static final Duration TICK = Duration.ofMillis(250);
     private static final Duration RESOLVE_AGAIN = Duration.ofSeconds(30);
     private static final long SILENT_MS = 10_000;
     private static final int THREADS = 2;
 
-    private final ExecutorService blocking = Executors.newFixedThreadPool(THREADS, work -> {
-        Thread thread = new Thread(work, "names");
-        thread.setDaemon(true);
-        return thread;
-    });
-    private final Directory directory = new Directory(Directory.Resolver.SYSTEM, blocking);
-    private final AtomicBoolean watching = new AtomicBoolean();
+    private final ExecutorService blocking = threads("names");
+
+    /** Their own, because a resolver can hang for long. */
+    private final ExecutorService resolving = threads("host-names");
+
+    private final Directory directory = new Directory(Directory.Resolver.SYSTEM, resolving);
+    private final ZoneCopy copy = new ZoneCopy(directory, () -> !leads());
+    private final ZoneChanges changes;
+    private final Clock clock;
     private final MasterAccess master;
     private final RaftLog log;
     private final Leadership leadership;
     private final List<EventLoop.Timer> timers;
+    private volatile @Nullable HttpTransport leader;
+    private volatile Optional<InetSocketAddress> server = Optional.empty();
+
+    /** Owned by the loop. */
+    private @Nullable MasterEntries entries;
 
     /** Starts it. */
-    public ClusterNames(EventLoop loop, MasterAccess master, RaftLog log, Leadership leadership) {
+    public ClusterNames(ComponentContext context, MasterAccess master, RaftLog log, Leadership leadership) {
+        EventLoop loop = context.loop();
+        this.clock = context.clock();
+        this.changes = new ZoneChanges(directory, context.ids().hex(4));
         this.master = master;
         this.log = log;
         this.leadership = leadership;
         this.timers = List.of(loop.every(TICK, this::follow), loop.every(RESOLVE_AGAIN, directory::refresh));
+    }
+
+    private static ExecutorService threads(String name) {
+        return Executors.newFixedThreadPool(THREADS, work -> {
+            Thread thread = new Thread(work, name);
+            thread.setDaemon(true);
+            return thread;
+        });
     }
 
     /** The present zone. */
@@ -52,24 +80,49 @@ public final class ClusterNames implements AutoCloseable {
 
     /** The API of Mesos-DNS. */
     public HttpHandler api() {
-        return new MesosDnsApi(this::zone, Distribution.VERSION, blocking);
+        return new MesosDnsApi(directory, changes, () -> server, Distribution.VERSION, blocking);
+    }
+
+    /** From now on it follows the leader while this master is not the one. */
+    public void copyFrom(HttpTransport frontDoor) {
+        leader = frontDoor;
+    }
+
+    /** Starts the DNS server of this master, and returns where it listens. */
+    public Optional<InetSocketAddress> serve(ProcessContext process, Optional<DnsConfig> config) {
+        server = NodeDns.start(process, config, Names.of(directory));
+        return server;
+    }
+
+    private boolean leads() {
+        return leadership.leader() instanceof LeaderLocation.Local;
     }
 
     private void follow() {
-        if (!(leadership.leader() instanceof LeaderLocation.Local)) {
-            return;
+        HttpTransport frontDoor = leader;
+        if (leads()) {
+            lead();
+        } else if (frontDoor != null && leadership.leader() instanceof LeaderLocation.Remote) {
+            copy.update(frontDoor, blocking);
         }
-        if (watching.compareAndSet(false, true)) {
-            master.watch(new MasterEntries(directory, () -> watching.set(false)));
+    }
+
+    private void lead() {
+        MasterEntries present = entries;
+        if (present == null || present.isClosed()) {
+            present = new MasterEntries(directory, clock);
+            entries = present;
+            master.watch(present);
         }
+        present.tick();
         List<Entry.Master> masters = log.members().stream().map(this::entry).toList();
         directory.change(before -> {
             Zone zone = before;
             for (Entry.Master known : before.masters()) {
                 zone = masters.contains(known) ? zone : zone.without(known.key());
             }
-            for (Entry.Master present : masters) {
-                zone = zone.with(present);
+            for (Entry.Master one : masters) {
+                zone = zone.with(one);
             }
             return zone;
         });
@@ -92,5 +145,6 @@ public final class ClusterNames implements AutoCloseable {
     public void close() {
         timers.forEach(EventLoop.Timer::cancel);
         blocking.shutdownNow();
+        resolving.shutdownNow();
     }
 }

@@ -9,31 +9,37 @@ import io.slipway.master.view.AgentView;
 import io.slipway.master.view.Change;
 import io.slipway.master.view.FrameworkView;
 import io.slipway.master.view.MasterView;
+import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.DiscoveryInfo;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.TaskStatus;
 import io.slipway.resources.Resources;
+import io.slipway.runtime.time.Clock;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** Writes what the leading master knows into a directory. Owned by the master's loop. */
+/** Writes what the leading master knows into a directory. Its state is guarded by the directory's lock. */
 final class MasterEntries implements Change.Listener {
     /** A task with a wide range of ports would get as many SRV records. */
     private static final int PORTS_MAX = 100;
 
     private final Directory directory;
-    private final Runnable closed;
+    private final Clock clock;
+    private final Inherited inherited = new Inherited();
     private final Map<FrameworkId, String> frameworks = new HashMap<>();
 
-    /** @param closed called when the master does not lead */
-    MasterEntries(Directory directory, Runnable closed) {
+    private boolean subscribed;
+    private volatile boolean closed;
+
+    MasterEntries(Directory directory, Clock clock) {
         this.directory = directory;
-        this.closed = closed;
+        this.clock = clock;
     }
 
     @Override
@@ -44,7 +50,22 @@ final class MasterEntries implements Change.Listener {
 
     @Override
     public void onClosed() {
-        closed.run();
+        closed = true;
+    }
+
+    /** Whether the master has stopped leading. */
+    boolean isClosed() {
+        return closed;
+    }
+
+    /** To be called several times a second. */
+    void tick() {
+        directory.change(zone -> {
+            if (subscribed && inherited.isEmpty()) {
+                directory.markComplete();
+            }
+            return inherited.expire(zone, clock.nanoTime());
+        });
     }
 
     private Zone changed(Zone zone, Change change) {
@@ -53,6 +74,7 @@ final class MasterEntries implements Change.Listener {
         } else if (change instanceof Change.TaskAdded added) {
             return task(zone, added.task());
         } else if (change instanceof Change.AgentAdded added) {
+            inherited.registered(added.agent().id().value(), clock.nanoTime());
             return agent(zone, added.agent());
         } else if (change instanceof Change.AgentRemoved removed) {
             return zone.without(Entry.Agent.key(removed.id().value()));
@@ -63,7 +85,7 @@ final class MasterEntries implements Change.Listener {
             frameworks.remove(id);
             return zone.without(Entry.Framework.key(id.value()));
         }
-        return change instanceof Change.Subscribed subscribed ? all(zone, subscribed.state()) : zone;
+        return change instanceof Change.Subscribed first ? all(zone, first.state()) : zone;
     }
 
     private Zone all(Zone before, MasterView view) {
@@ -81,7 +103,12 @@ final class MasterEntries implements Change.Listener {
                 zone = task(zone, task);
             }
         }
-        return zone;
+        subscribed = true;
+        return inherited.take(
+                zone,
+                before,
+                view.awaited().keySet().stream().map(AgentId::value).collect(Collectors.toSet()),
+                clock.nanoTime());
     }
 
     private static Zone agent(Zone zone, AgentView agent) {
@@ -97,10 +124,11 @@ final class MasterEntries implements Change.Listener {
     }
 
     private Zone task(Zone zone, Task task) {
+        String key = Entry.Task.key(task.frameworkId().value(), task.id().value());
+        inherited.confirm(task.agentId().value(), key);
         String framework = frameworks.get(task.frameworkId());
         if (framework == null || task.state() != TaskState.TASK_RUNNING || isUnhealthy(task)) {
-            return zone.without(
-                    Entry.Task.key(task.frameworkId().value(), task.id().value()));
+            return zone.without(key);
         }
         DiscoveryInfo discovery = task.info().discovery();
         return zone.with(new Entry.Task(

@@ -12,6 +12,7 @@ import io.slipway.runtime.config.ConfigException;
 import io.slipway.runtime.config.Problems;
 import io.slipway.runtime.config.Values;
 import io.slipway.settings.AgentKeys;
+import io.slipway.settings.DnsKeys;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -114,6 +115,7 @@ public record AgentSettings(
                 !engine.equals("none"),
                 engine.startsWith("/") ? Path.of(engine) : null,
                 values.get(AgentKeys.DOCKER_CONFIG).orElse(null),
-                values.get(AgentKeys.PULL_STALL));
+                values.get(AgentKeys.PULL_STALL),
+                values.get(DnsKeys.CONTAINERS));
     }
 }

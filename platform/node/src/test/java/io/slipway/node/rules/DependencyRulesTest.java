@@ -205,6 +205,7 @@ class DependencyRulesTest {
         room("org.apache.ratis..", "io.slipway.replication.raft..");
         room("org.apache.mesos..", "io.slipway.mesoswire..");
         room("com.google.protobuf..", "io.slipway.mesoswire..");
+        room("org.xbill..", "io.slipway.dns.server..");
         room("org.bouncycastle..", "io.slipway.certificates..");
         room("org.apache.sshd..", "io.slipway.installer.ssh..");
         room("org.eclipse.jetty..", "io.slipway.http.jetty..");

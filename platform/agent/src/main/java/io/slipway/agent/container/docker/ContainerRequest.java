@@ -89,6 +89,7 @@ record ContainerRequest(
             request.put("Hostname", image.container().hostname());
         }
         addNetwork(request);
+        addNameServers(request.withObject("/HostConfig"));
         KernelSettings.addToHolder(image, request.withObject("/HostConfig"));
         request.withObject("/Labels").put(AGENT_LABEL, settings.agent()).put(CONTAINER_LABEL, id.value());
         return request;
@@ -99,7 +100,7 @@ record ContainerRequest(
         ObjectNode host = request.withObject("/HostConfig");
         if (GroupNetworks.hasOwnNetwork(image)) {
             request.remove(List.of("Hostname", "ExposedPorts"));
-            host.put("NetworkMode", "container:" + holder).remove("PortBindings");
+            host.put("NetworkMode", "container:" + holder).remove(List.of("PortBindings", "Dns"));
         }
         if (KernelSettings.sharesHolder(image)) {
             host.put("IpcMode", "container:" + holder);
@@ -220,6 +221,15 @@ record ContainerRequest(
     }
 
     /** Adds what depends on the parameters, and what they must not change. */
+    /** The parameter {@code dns} takes precedence. On the host's network a container has the host's resolver. */
+    private void addNameServers(ObjectNode host) {
+        if (!settings.nameServers().isEmpty()
+                && !host.has("Dns")
+                && !host.path("NetworkMode").asText().matches("host|none|container:.*")) {
+            host.set("Dns", Json.texts(settings.nameServers()));
+        }
+    }
+
     private void complete(ObjectNode request) {
         request.withObject("/Labels")
                 .put(AGENT_LABEL, settings.agent())
@@ -229,6 +239,7 @@ record ContainerRequest(
         if (host.has("Memory") && !host.has("MemorySwap")) {
             host.set("MemorySwap", host.get("Memory"));
         }
+        addNameServers(host);
         if (!host.has("LogConfig")) {
             // The engine keeps the output for the time in which the agent does not run.
             host.putObject("LogConfig")

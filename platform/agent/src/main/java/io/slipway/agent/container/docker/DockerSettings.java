@@ -2,6 +2,7 @@ package io.slipway.agent.container.docker;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param hostname the agent's address
  * @param logins a Docker configuration with the logins that all tasks use; null for none
  * @param pullStall a pull fails when it has made no progress for so long
+ * @param nameServers for containers with a network of their own; empty for those of the engine
  * @param limits of each container
  */
 public record DockerSettings(
@@ -22,6 +24,7 @@ public record DockerSettings(
         String hostname,
         @Nullable Path logins,
         Duration pullStall,
+        List<String> nameServers,
         Limits limits) {
     /** The folder with the seccomp profiles that tasks can name. */
     Path profiles() {

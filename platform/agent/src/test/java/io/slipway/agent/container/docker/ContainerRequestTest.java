@@ -59,6 +59,7 @@ class ContainerRequestTest {
                 hostname,
                 null,
                 Duration.ofMinutes(5),
+                List.of(),
                 new DockerSettings.Limits(true, false, 100, 1024, 1));
         return new ContainerRequest(settings, spec, image, path -> Path.of("/real", path)).json(Json.object());
     }

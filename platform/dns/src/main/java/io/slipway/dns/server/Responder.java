@@ -1,0 +1,155 @@
+package io.slipway.dns.server;
+
+import io.slipway.dns.source.Names;
+import io.slipway.runtime.time.Clock;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Flags;
+import org.xbill.DNS.Header;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.OPTRecord;
+import org.xbill.DNS.Opcode;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.Section;
+import org.xbill.DNS.Type;
+
+/** Turns the bytes of a query into those of its response. Thread-safe. */
+final class Responder {
+    private static final Logger LOG = LoggerFactory.getLogger(Responder.class);
+    private static final int UDP_PLAIN = 512;
+
+    /** Larger datagrams are split on many networks, and get lost. */
+    private static final int UDP_EDNS = 1232;
+
+    private static final int SMALLEST_RECORD = 16;
+    private static final byte[] SILENCE = new byte[0];
+
+    private final Authority authority;
+    private final ReplyCache others;
+    private final List<Networks.Network> clients;
+    private final InetAddress own;
+
+    Responder(DnsConfig config, Names names, List<Path> resolvConf, InetSocketAddress own, Clock clock) {
+        this.authority = new Authority(names, clock);
+        this.others = new ReplyCache(new Upstream(config, resolvConf, own, clock)::ask, clock);
+        this.clients = Networks.parse(config.clients());
+        this.own = own.getAddress();
+    }
+
+    /** Never fails; no bytes if there is to be no response. */
+    CompletableFuture<byte[]> respond(byte[] bytes, InetAddress client, boolean tcp) {
+        if (bytes.length < Header.LENGTH || bytes[2] < 0) { // a response: answering it could start a loop
+            return CompletableFuture.completedFuture(SILENCE);
+        }
+        Message query;
+        try {
+            query = new Message(bytes);
+        } catch (IOException | RuntimeException e) {
+            Message unreadable =
+                    new Message(Short.toUnsignedInt(ByteBuffer.wrap(bytes).getShort()));
+            return CompletableFuture.completedFuture(
+                    response(unreadable, Reply.error(Rcode.FORMERR), 0).toWire());
+        }
+        return CompletableFuture.completedFuture(query)
+                .thenCompose(same -> reply(query, client))
+                .exceptionally(failure -> {
+                    LOG.debug("cannot answer {}", query.getQuestion(), failure);
+                    return Reply.error(Rcode.SERVFAIL);
+                })
+                .thenApply(reply -> fitted(query, reply, tcp));
+    }
+
+    private CompletableFuture<Reply> reply(Message query, InetAddress client) {
+        int problem = problem(query, client);
+        if (problem != Rcode.NOERROR) {
+            return CompletableFuture.completedFuture(Reply.error(problem));
+        }
+        Record question = query.getQuestion();
+        if (question.getName().subdomain(Authority.ORIGIN)) {
+            return authority.answer(question);
+        }
+        return query.getHeader().getFlag(Flags.RD)
+                ? others.answer(question)
+                : CompletableFuture.completedFuture(Reply.error(Rcode.REFUSED));
+    }
+
+    private int problem(Message query, InetAddress client) {
+        if (!Networks.isPrivate(client)
+                && !client.equals(own)
+                && clients.stream().noneMatch(network -> network.contains(client))) {
+            return Rcode.REFUSED;
+        }
+        if (query.getHeader().getOpcode() != Opcode.QUERY) {
+            return Rcode.NOTIMP;
+        }
+        if (query.getSection(Section.QUESTION).size() != 1) {
+            return Rcode.FORMERR;
+        }
+        if (query.getOPT() != null && query.getOPT().getVersion() > 0) {
+            return Rcode.BADVERS;
+        }
+        Record question = query.getQuestion();
+        return question.getDClass() != DClass.IN || question.getType() == Type.AXFR || question.getType() == Type.IXFR
+                ? Rcode.REFUSED
+                : Rcode.NOERROR;
+    }
+
+    /** A truncated response has as many answers as fit, for clients that do not ask again over TCP. */
+    private static byte[] fitted(Message query, Reply reply, boolean tcp) {
+        OPTRecord options = query.getOPT();
+        int room = tcp
+                ? Message.MAXLENGTH
+                : options == null ? UDP_PLAIN : Math.max(UDP_PLAIN, Math.min(UDP_EDNS, options.getPayloadSize()));
+        int count = Math.min(reply.answer().size(), room / SMALLEST_RECORD);
+        byte[] whole = response(query, reply, count).toWire();
+        if (whole.length <= room && count == reply.answer().size()) {
+            return whole;
+        }
+        Reply essential = new Reply(reply.code(), reply.own(), reply.answer(), reply.authority(), List.of());
+        while (true) {
+            Message response = response(query, essential, count);
+            if (count < reply.answer().size() && !tcp) {
+                response.getHeader().setFlag(Flags.TC);
+            }
+            byte[] bytes = response.toWire();
+            if (bytes.length <= room || count == 0) {
+                return bytes;
+            }
+            count = Math.min(count - 1, count * room / bytes.length);
+        }
+    }
+
+    private static Message response(Message query, Reply reply, int answers) {
+        Message response = new Message(query.getHeader().getID());
+        Header header = response.getHeader();
+        header.setFlag(Flags.QR);
+        header.setFlag(Flags.RA);
+        header.setOpcode(query.getHeader().getOpcode());
+        header.setRcode(reply.code() & 0xF);
+        if (query.getHeader().getFlag(Flags.RD)) {
+            header.setFlag(Flags.RD);
+        }
+        if (reply.own()) {
+            header.setFlag(Flags.AA);
+        }
+        if (query.getQuestion() != null) {
+            response.addRecord(query.getQuestion(), Section.QUESTION);
+        }
+        reply.answer().subList(0, answers).forEach(record -> response.addRecord(record, Section.ANSWER));
+        reply.authority().forEach(record -> response.addRecord(record, Section.AUTHORITY));
+        reply.additional().forEach(record -> response.addRecord(record, Section.ADDITIONAL));
+        if (query.getOPT() != null) {
+            response.addRecord(new OPTRecord(UDP_EDNS, reply.code() >>> 4, 0), Section.ADDITIONAL);
+        }
+        return response;
+    }
+}

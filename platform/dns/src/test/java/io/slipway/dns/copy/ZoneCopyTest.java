@@ -1,0 +1,84 @@
+package io.slipway.dns.copy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slipway.dns.Directory;
+import io.slipway.dns.names.Entry;
+import io.slipway.http.HttpResponse;
+import io.slipway.http.LoopbackTransport;
+import io.slipway.json.Json;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class ZoneCopyTest {
+    private final Directory follower = directory();
+    private final ZoneCopy copy = new ZoneCopy(follower, () -> true);
+    private Directory leader = directory();
+    private ZoneChanges changes = new ZoneChanges(leader, "first");
+    private int bytes;
+
+    private static Directory directory() {
+        return new Directory(name -> List.of("10.0.0.9"), Runnable::run);
+    }
+
+    private void update() {
+        copy.update(
+                new LoopbackTransport(request -> {
+                    byte[] page = Json.bytes(
+                            changes.since(request.query().first("since").orElse("")));
+                    bytes = page.length;
+                    return CompletableFuture.completedStage(HttpResponse.json(200, page));
+                }),
+                Runnable::run);
+    }
+
+    private static Entry task(int number) {
+        return new Entry.Task(
+                "f",
+                "t" + number,
+                "marathon",
+                "web",
+                "S1",
+                number % 2 == 0 ? null : List.of(new Entry.Port(1, "http", "tcp")),
+                List.of(1));
+    }
+
+    @Test
+    void aLargeZoneArrivesInPagesAndThenOnlyItsChanges() {
+        leader.change(zone -> zone.with(new Entry.Master("a", "name", 1, true, true))
+                .with(new Entry.Agent("S1", "10.0.0.1", 2))
+                .with(new Entry.Framework("f", "marathon", "")));
+        IntStream.range(0, ZoneChanges.PAGE).forEach(number -> leader.change(zone -> zone.with(task(number))));
+        leader.markComplete();
+
+        update();
+        assertThat(follower.zone().entries()).as("half a zone is not used").isEmpty();
+        leader.change(zone -> zone.without(task(1).key()));
+        update();
+        assertThat(follower.zone().entries().equals(leader.zone().entries())).isTrue();
+        assertThat(follower.isComplete()).isTrue();
+
+        leader.change(zone -> zone.without(task(2).key()).with(task(1)));
+        update();
+        assertThat(bytes).isLessThan(500);
+        assertThat(follower.zone().entries().equals(leader.zone().entries())).isTrue();
+    }
+
+    @Test
+    void aNewLeaderThatKnowsLessReplacesNothingUntilItIsComplete() {
+        leader.change(zone -> zone.with(task(1)));
+        leader.markComplete();
+        update();
+        leader = directory();
+        changes = new ZoneChanges(leader, "second");
+        leader.change(zone -> zone.with(task(2)));
+
+        update();
+        assertThat(follower.zone().entries().values()).containsExactly(task(1));
+        leader.markComplete();
+        update();
+        assertThat(follower.zone().entries().values()).containsExactly(task(2));
+    }
+}

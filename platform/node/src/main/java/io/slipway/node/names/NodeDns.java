@@ -1,0 +1,43 @@
+package io.slipway.node.names;
+
+import io.slipway.dns.http.MesosDnsApi;
+import io.slipway.dns.server.DnsConfig;
+import io.slipway.dns.server.DnsServer;
+import io.slipway.dns.source.Names;
+import io.slipway.http.HttpHandler;
+import io.slipway.http.HttpResponse;
+import io.slipway.json.Json;
+import io.slipway.node.process.ProcessContext;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.LoggerFactory;
+
+/** The DNS server of a master or an agent. */
+public final class NodeDns {
+    private static final String CONFIG = "/mesos_dns/v1/config";
+
+    private NodeDns() {}
+
+    /** Starts it, unless it is switched off, and returns where it listens. The node runs on without it. */
+    public static Optional<InetSocketAddress> start(ProcessContext process, Optional<DnsConfig> config, Names names) {
+        try {
+            return config.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(process.closers()
+                            .add("DNS", DnsServer.start(config.get(), names, process.clock()))
+                            .address());
+        } catch (IOException e) {
+            LoggerFactory.getLogger(NodeDns.class).warn("running without DNS: {}", e.toString());
+            return Optional.empty();
+        }
+    }
+
+    /** An agent's API with the page that says where its server listens. */
+    public static HttpHandler inFrontOf(HttpHandler agent, Optional<InetSocketAddress> server) {
+        return request -> request.path().equals(CONFIG)
+                ? CompletableFuture.completedStage(HttpResponse.json(200, Json.bytes(MesosDnsApi.config(server))))
+                : agent.handle(request);
+    }
+}
