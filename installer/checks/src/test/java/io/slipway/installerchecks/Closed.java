@@ -20,10 +20,11 @@ final class Closed {
 
     private Closed() {}
 
-    /** Every port of a daemon refuses clients without a certificate or token. */
-    static void everyPortRefusesStrangers(Collection<TestHost> hosts, TestHost master) {
+    /** Every port of a daemon refuses clients without a certificate or token; {@code more} must not serve the API. */
+    static void everyPortRefusesStrangers(Collection<TestHost> hosts, TestHost master, String... more) {
         for (TestHost host : hosts) {
-            List<String> expected = host == master ? List.of("7070", "7071") : List.of("5051", "5052");
+            List<String> expected = new ArrayList<>(host == master ? List.of("7070", "7071") : List.of("5051", "5052"));
+            expected.addAll(List.of(more));
             String asked =
                     host.root("for port in $(ss -ltnpH | grep java | awk '{print $4}' | sed 's/.*://' | sort -u); do"
                             + " for scheme in http https; do echo \"$port $(curl -sk -m 10 -o /dev/null -w '%{http_code}'"

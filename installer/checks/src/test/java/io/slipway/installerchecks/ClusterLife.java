@@ -190,7 +190,7 @@ final class ClusterLife {
     void beforeUninstall() {
         List<TestHost> hosts = Stream.of("m1", "a1", "a2", "p1").map(site::host).toList();
         assertThat(door().stranger().ask("GET", "/v2/apps", "").statusCode()).isEqualTo(401);
-        Closed.everyPortRefusesStrangers(hosts, site.host("m1"));
+        Closed.everyPortRefusesStrangers(hosts, site.host("m1"), "53");
         Closed.secretsAreKept(installer, hosts);
         // The probe is only there for a moment, which a look from outside can miss on a busy machine.
         String probe = "timeout 60 sh -c 'until ls -d /tmp/slipway-probe.* 2>/dev/null; do sleep 0.05; done' || true";

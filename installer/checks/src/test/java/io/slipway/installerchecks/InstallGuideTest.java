@@ -6,6 +6,7 @@ import io.slipway.testing.Commands;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -102,7 +103,10 @@ class InstallGuideTest {
 
     private void before(String phase) throws IOException {
         switch (phase) {
-            case "install" -> life.beforeInstall();
+            case "install" -> {
+                Files.writeString(folder.resolve("cluster.yaml"), "\ndns: true\n", StandardOpenOption.APPEND);
+                life.beforeInstall();
+            }
             case "add-node" -> {
                 Path file = folder.resolve("cluster.yaml");
                 String last = "  - " + translated("10.0.0.12") + "\n";
@@ -122,7 +126,13 @@ class InstallGuideTest {
 
     private void after(String phase) {
         switch (phase) {
-            case "login" -> life.afterLogin();
+            case "login" -> {
+                for (String host : List.of("m1", "a1")) {
+                    assertThat(site.host(host).root("getent hosts leader.mesos"))
+                            .startsWith(site.host("m1").address() + " ");
+                }
+                life.afterLogin();
+            }
             case "postflight" ->
                 Commands.attempt(shell(life.repairOfTheAccount()), "", environment())
                         .orFail();
@@ -130,7 +140,10 @@ class InstallGuideTest {
             case "remove-node" -> life.afterRemoveNode();
             case "upgrade" -> life.afterUpgrade();
             case "rollback" -> life.afterRollback();
-            case "uninstall" -> life.afterUninstall();
+            case "uninstall" -> {
+                assertThat(site.host("a1").root("cat /etc/resolv.conf")).doesNotContain("slipway");
+                life.afterUninstall();
+            }
             default -> {}
         }
     }

@@ -44,7 +44,7 @@ final class DcosKeys {
                     "clouds and virtual machines are installed like any other host",
                     List.of("platform", "aws_template_*")),
             new Idle(
-                    "the cluster has no DNS of its own: hosts keep their name servers",
+                    "see dns, and the settings of masters and agents that begin with dns",
                     List.of(
                             "dns_search",
                             "dns_forward_zones",

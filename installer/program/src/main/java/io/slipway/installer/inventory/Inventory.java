@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param adminUser the first user of the cluster
  * @param certificate of the front door, with its key
  * @param resolvers name servers that preflight checks
+ * @param dns whether hosts and containers use the DNS servers of the cluster
  * @param docker the engine to install on the agents; empty for none
  */
 public record Inventory(
@@ -37,7 +38,8 @@ public record Inventory(
         String adminUser,
         Optional<Certificate> certificate,
         List<String> resolvers,
-        Optional<Docker> docker) {
+        Optional<Docker> docker,
+        boolean dns) {
     /** The installer's service account in clusters with a login. */
     public static final String OWN_ACCOUNT = "slipway-installer";
 
@@ -93,6 +95,7 @@ public record Inventory(
                 adminUser,
                 certificate,
                 resolvers,
-                docker);
+                docker,
+                dns);
     }
 }

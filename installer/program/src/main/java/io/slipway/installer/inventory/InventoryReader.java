@@ -137,7 +137,8 @@ public final class InventoryReader {
                         .orElse("admin"),
                 certificate(),
                 texts(Key.RESOLVERS, "an IP address", Addresses::isIp),
-                docker());
+                docker(),
+                flag(Key.DNS).orElse(false));
     }
 
     private Optional<Inventory.Docker> docker() {

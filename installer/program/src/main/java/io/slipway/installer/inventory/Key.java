@@ -124,12 +124,20 @@ public enum Key {
             "`host:port`, or networks such as `10.0.0.0/16`",
             "none",
             "Registries that the engines of `docker: true` may use without TLS."),
+    DNS(
+            "dns",
+            "",
+            "true or false",
+            "`false`",
+            "Whether the hosts and their containers resolve the cluster's names."
+                    + " `false` and `uninstall` restore their own resolver."),
     RESOLVERS(
             "resolvers",
             "resolvers",
             "IP addresses",
             "none",
-            "Name servers to check. Preflight queries each of them from every host; the hosts keep their own.");
+            "Name servers that preflight queries from every host."
+                    + " With `dns: true` they answer for names outside the cluster.");
 
     private final String text;
     private final String dcos;

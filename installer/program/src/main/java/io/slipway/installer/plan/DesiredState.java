@@ -55,9 +55,25 @@ public final class DesiredState {
             inventory.docker().map(DesiredState::engine).ifPresent(items::add);
             services.add(daemon(items, "agent", "root", agentSettings(node), node));
         }
+        items.add(new Item.Resolver(nameServers(node)));
         items.add(new Item.Link(Layout.CURRENT, Layout.release(release.id())));
         items.addAll(services);
         return List.copyOf(items);
+    }
+
+    /** Its own, and a master's for the time of a restart. A resolver has room for three, and keeps an earlier one. */
+    private List<String> nameServers(Node node) {
+        if (!inventory.dns()) {
+            return List.of();
+        }
+        List<String> others = masters().stream()
+                .map(Node::address)
+                .filter(address -> !address.equals(node.address()))
+                .toList();
+        return others.isEmpty()
+                ? List.of(node.address())
+                : List.of(
+                        node.address(), others.get(Math.floorMod(node.address().hashCode(), others.size())));
     }
 
     private static Item engine(Inventory.Docker docker) {
@@ -78,7 +94,10 @@ public final class DesiredState {
                 "644",
                 role.equals("master")
                         ? Units.master(
-                                node, inventory.ports(), inventory.proxy().isSet())
+                                node,
+                                inventory.ports(),
+                                inventory.dns(),
+                                inventory.proxy().isSet())
                         : Units.agent(node, inventory.proxy().isSet()),
                 false,
                 true));
@@ -158,6 +177,9 @@ public final class DesiredState {
         if (tls()) {
             settings.put("task-port", String.valueOf(inventory.ports().task()));
         }
+        if (inventory.dns() && !node.address().equals(LOOPBACK)) {
+            settings.put("container-dns", String.join(",", nameServers(node)));
+        }
         if (node.spec().is(Role.PUBLIC_AGENT)) {
             settings.put("public", "true");
         }
@@ -191,6 +213,12 @@ public final class DesiredState {
         }
         if (!tls()) {
             settings.put("join-token", secrets.joinToken());
+        }
+        if (inventory.dns()) {
+            settings.put("dns", "true");
+        }
+        if (inventory.dns() && !inventory.resolvers().isEmpty()) {
+            settings.put("dns-upstream", String.join(",", inventory.resolvers()));
         }
         return settings;
     }

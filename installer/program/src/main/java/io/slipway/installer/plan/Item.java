@@ -32,6 +32,8 @@ public sealed interface Item {
         LINK,
         /** A container engine. */
         ENGINE,
+        /** The name servers of a host. */
+        RESOLVER,
         /** A systemd unit. */
         SERVICE
     }
@@ -230,6 +232,43 @@ public sealed interface Item {
         @Override
         public String make() {
             return "make_engine <<'END'\n" + base64(settings) + "END";
+        }
+    }
+
+    /**
+     * The name servers that a host asks first.
+     *
+     * @param servers none for those that it had before
+     */
+    record Resolver(List<String> servers) implements Item {
+        /** Makes a defensive copy. */
+        public Resolver {
+            servers = List.copyOf(servers);
+        }
+
+        @Override
+        public Kind kind() {
+            return Kind.RESOLVER;
+        }
+
+        @Override
+        public String name() {
+            return "/etc/resolv.conf";
+        }
+
+        @Override
+        public String fingerprint() {
+            return servers.isEmpty() ? ABSENT : String.join(" ", servers);
+        }
+
+        @Override
+        public String look() {
+            return "look_resolver";
+        }
+
+        @Override
+        public String make() {
+            return servers.isEmpty() ? "restore_resolver" : "make_resolver " + fingerprint();
         }
     }
 

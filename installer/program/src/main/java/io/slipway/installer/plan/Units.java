@@ -10,8 +10,8 @@ final class Units {
     private static final int FIRST_FREE_PORT = 1024;
 
     /** A master only gets access to its own folder and the network. */
-    static String master(Node node, Ports ports, boolean proxied) {
-        boolean privileged = Math.min(ports.frontDoor(), ports.log()) < FIRST_FREE_PORT;
+    static String master(Node node, Ports ports, boolean dns, boolean proxied) {
+        boolean privileged = dns || Math.min(ports.frontDoor(), ports.log()) < FIRST_FREE_PORT;
         String capabilities = privileged ? "CAP_NET_BIND_SERVICE" : "";
         return head("master", node, proxied) + """
             User=slipway

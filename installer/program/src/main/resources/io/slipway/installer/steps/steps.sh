@@ -147,6 +147,50 @@ make_engine() { # <BASE64: a reload applies these settings, and leaves container
   systemctl enable docker.service && systemctl reload-or-restart docker.service
 }
 
+# The daemons forward other names to the servers in the saved file, so it exists before anything leads to them.
+resolv=$R/etc/resolv.conf
+resolv_before=$R/etc/resolv.conf.before-slipway
+resolved_drop_in=$R/etc/systemd/resolved.conf.d/slipway.conf
+resolv_mark='# Written by slipway install, for the name servers '
+look_resolver() {
+  if ! [ -f "$resolv_before" ]; then
+    echo absent
+  elif [ -f "$resolved_drop_in" ]; then
+    sed -n 's/^DNS=//p' "$resolved_drop_in"
+  else
+    sed -n "s/^$resolv_mark//p" "$resolv" 2>/dev/null | grep . || echo 'other servers'
+  fi
+}
+save_resolver() { # FILE
+  { [ ! -e "$1" ] || cat "$1"; } >"$resolv_before.new" && mv -f "$resolv_before.new" "$resolv_before"
+}
+make_resolver() { # SERVER...
+  if [ -f "$R/run/systemd/resolve/resolv.conf" ] && grep -qs '^nameserver 127\.0\.0\.53' "$resolv"; then
+    [ -f "$resolved_drop_in" ] || save_resolver "$R/run/systemd/resolve/resolv.conf" || return 1
+    printf '[Resolve]\nDNS=%s\nDomains=~mesos\n' "$*" | base64 | make_file "${resolved_drop_in#"$R"}" root 644 &&
+      systemctl restart systemd-resolved.service
+    return
+  fi
+  rm -f "$resolved_drop_in"
+  grep -qs "^$resolv_mark" "$resolv" || save_resolver "$resolv" || return 1
+  {
+    echo "$resolv_mark$*"
+    printf 'nameserver %s\n' "$@"
+    echo 'options timeout:2'
+    sed '/^options/s/[[:space:]]rotate//' "$resolv_before" # it would send the cluster's names to the earlier servers
+  } >"$resolv_before.new" && cat "$resolv_before.new" >"$resolv" && rm -f "$resolv_before.new" # it may be a link or a mount
+}
+restore_resolver() {
+  [ -f "$resolv_before" ] || return 0
+  if [ -f "$resolved_drop_in" ]; then
+    rm -f "$resolved_drop_in" && systemctl try-restart systemd-resolved.service || return 1
+    rmdir "${resolved_drop_in%/*}" 2>/dev/null
+  elif grep -qs "^$resolv_mark" "$resolv"; then
+    cat "$resolv_before" >"$resolv" || return 1
+  fi
+  rm -f "$resolv_before"
+}
+
 started_of() { echo "$R/var/lib/slipway/started/$1"; }
 look_service() { # UNIT
   [ -f "$R/etc/systemd/system/$1" ] || { echo absent; return 0; }

@@ -304,6 +304,48 @@ class StepsOnAFolderTest {
     }
 
     @Test
+    void putsTheClusterBeforeTheHostsNameServersAndRestoresThem() throws IOException {
+        String yaml = "masters: [10.0.0.1]\nagents: [10.0.0.1]\n";
+        String own = "search corp.example\nnameserver 10.9.9.9\noptions rotate ndots:2\n";
+        Path file =
+                Files.writeString(Files.createDirectories(root.resolve("etc")).resolve("resolv.conf"), own);
+        List<Item> withDns = desired(yaml + "dns: true\n", archive);
+        perform(plan(withDns), archive);
+        assertThat(Files.readString(file))
+                .containsSubsequence(
+                        "nameserver 10.0.0.1\n", "search corp.example\nnameserver 10.9.9.9\noptions ndots:2\n");
+        assertThat(host.read("/etc/slipway/agent.conf")).contains("container-dns = 10.0.0.1\n");
+        assertThat(plan(withDns)).isEmpty();
+
+        Files.writeString(file, "nameserver 10.8.8.8\n"); // as a DHCP client does
+        perform(plan(withDns), archive);
+        assertThat(Files.readString(file)).contains("10.0.0.1", "10.8.8.8").doesNotContain("10.9.9.9");
+
+        perform(plan(desired(yaml, archive)), archive);
+        assertThat(file).hasContent("nameserver 10.8.8.8\n");
+        assertThat(root.resolve("etc/resolv.conf.before-slipway")).doesNotExist();
+    }
+
+    @Test
+    void withSystemdResolvedOnlyAddsItsOwnFile() throws IOException {
+        String yaml = "masters: [10.0.0.1]\nagents: [10.0.0.1]\n";
+        Path file = Files.writeString(
+                Files.createDirectories(root.resolve("etc")).resolve("resolv.conf"), "nameserver 127.0.0.53\n");
+        Files.writeString(
+                Files.createDirectories(root.resolve("run/systemd/resolve")).resolve("resolv.conf"),
+                "nameserver 10.9.9.9\n");
+
+        perform(plan(desired(yaml + "dns: true\n", archive)), archive);
+        assertThat(host.read("/etc/systemd/resolved.conf.d/slipway.conf"))
+                .isEqualTo("[Resolve]\nDNS=10.0.0.1\nDomains=~mesos\n");
+        assertThat(host.read("/etc/resolv.conf.before-slipway")).isEqualTo("nameserver 10.9.9.9\n");
+        assertThat(file).hasContent("nameserver 127.0.0.53\n");
+
+        perform(plan(desired(yaml, archive)), archive);
+        assertThat(root.resolve("etc/systemd/resolved.conf.d")).doesNotExist();
+    }
+
+    @Test
     void configuresTheEngineUnlessSomebodyElseHas() throws IOException {
         String yaml = "masters: [10.0.0.1]\nagents: [10.0.0.1]\ndocker: true\n";
         perform(plan(desired(yaml, archive)), archive);

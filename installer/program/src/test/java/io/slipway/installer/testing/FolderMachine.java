@@ -72,7 +72,7 @@ public final class FolderMachine extends FakeHost {
                 + "echo \"See \\\"systemctl status $last\\\" and \\\"journalctl -xeu $last\\\" for details.\" >&2\n"
                 + "exit 1; fi\n"
                 + "touch active-$last; echo $1 >>starts-$last; echo " + name() + " $role $1 >>" + starts + " ;;\n"
-                + "reload-or-restart) touch active-$last; echo $1 >>starts-$last ;;\n"
+                + "reload-or-restart|try-restart) touch active-$last; echo $1 >>starts-$last ;;\n"
                 + "show) cat status-$last ;;\n"
                 + "disable) rm -f enabled-$last ;;\n"
                 + "stop) rm -f active-$last ;;\n"
