@@ -18,6 +18,7 @@
         <slipway.skip.images>false</slipway.skip.images>
         <slipway.skip.podman>false</slipway.skip.podman>
         <slipway.skip.go>false</slipway.skip.go>
+        <slipway.skip.dns>false</slipway.skip.dns>
     </properties>
 
     <dependencies>
@@ -129,6 +130,7 @@
                         <slipway.skip.images>${slipway.skip.images}</slipway.skip.images>
                         <slipway.skip.podman>${slipway.skip.podman}</slipway.skip.podman>
                         <slipway.skip.go>${slipway.skip.go}</slipway.skip.go>
+                        <slipway.skip.dns>${slipway.skip.dns}</slipway.skip.dns>
                     </systemPropertyVariables>
                     <environmentVariables>
                         <!-- Masters, agents and tasks of tests end before the optimising compiler pays off. -->

@@ -76,6 +76,7 @@ class ContainersSystemTest {
                 "cpus(slave_public):4;mem(slave_public):4096;disk(slave_public):4096;ports(slave_public):[31000-32000];cpus:1;mem:512;disk:100;ports:[30000-30010];gpus:1");
         settings.put("docker", engine.socket().toString());
         settings.put("pull-stall", "5s");
+        settings.put("container-dns", network.address("node"));
         agent = new RoleProcess("agent", folder, "agent", settings).on(Optional.of(host));
         master.start();
         agent.start();
@@ -271,6 +272,17 @@ class ContainersSystemTest {
             boolean other = !instance.at("/containers/0/containerId").asText().equals(container);
             return other && instance.path("status").asText().equals("STABLE") ? instance : null;
         });
+    }
+
+    @Test
+    void aContainerOnTheBridgeFindsAnotherAppByItsName() {
+        String bridge = "'networks':[{'mode':'container/bridge'}],'container':{'docker':{" + NGINX + "}";
+        add("site", bridge + ",'portMappings':[{'containerPort':80,'hostPort':31998}]}");
+        add(
+                "visitor",
+                "'cmd':'until wget -qO- site.marathon.mesos:31998; do sleep 1; done; sleep 1000'," + bridge + "}");
+
+        awaitOutput("visitor", "in the image");
     }
 
     @Test
