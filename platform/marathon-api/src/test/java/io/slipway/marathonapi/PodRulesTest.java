@@ -132,9 +132,10 @@ class PodRulesTest {
                         "/linuxInfo/ipcInfo",
                         "shmSize needs the mode PRIVATE"),
                 Arguments.of(
-                        pod("'volumes':[{'name':'v','persistent':{'size':1}}],"),
-                        "/volumes(0)/persistent",
-                        "is not supported for pods"));
+                        pod(
+                                "'volumes':[{'name':'v','persistent':{'size':1}}],'scheduling':{'unreachableStrategy':{'inactiveAfterSeconds':1,'expungeAfterSeconds':2}},"),
+                        "/scheduling/unreachableStrategy",
+                        "unreachableStrategy must be disabled for pods with persistent volumes"));
     }
 
     static Stream<Arguments> names() {
