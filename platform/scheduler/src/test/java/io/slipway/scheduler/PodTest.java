@@ -117,6 +117,7 @@ class PodTest {
         assertThat(launched().get(0).get(1).command().environment())
                 .containsEntry("MODE", "pod")
                 .containsEntry("ENDPOINT_HTTP", port);
+        assertThat(web.discovery().name()).isEqualTo("cart.shop");
         assertThat(web.discovery().ports()).singleElement().satisfies(found -> {
             assertThat(found.number()).hasToString(port);
             assertThat(found.labels()).containsEntry("VIP_0", "/cart:80");

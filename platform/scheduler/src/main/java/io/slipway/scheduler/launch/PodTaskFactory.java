@@ -327,7 +327,8 @@ final class PodTaskFactory {
                 secure ? "https" : "http", null, port, Objects.requireNonNullElse(check.path(), "/"), false, true);
     }
 
-    private static DiscoveryInfo discovery(PodContainer container, List<Integer> ports) {
+    /** With the name of the pod: containers of many pods are called "web". */
+    private DiscoveryInfo discovery(PodContainer container, List<Integer> ports) {
         List<DiscoveryInfo.Port> found = new ArrayList<>();
         for (int i = 0; i < ports.size(); i++) {
             PodContainer.Endpoint endpoint = container.endpoints().get(i);
@@ -339,6 +340,6 @@ final class PodTaskFactory {
             endpoint.protocols()
                     .forEach(protocol -> found.add(new DiscoveryInfo.Port(number, endpoint.name(), protocol, labels)));
         }
-        return new DiscoveryInfo("FRAMEWORK", container.name(), found);
+        return new DiscoveryInfo("FRAMEWORK", pod.id().reversed(), found);
     }
 }
