@@ -131,6 +131,12 @@ class InstallGuideTest {
                     assertThat(site.host(host).root("getent hosts leader.mesos"))
                             .startsWith(site.host("m1").address() + " ");
                 }
+                String own = "echo nameserver " + site.host("a1").address()
+                        + " >/run/own; mount --bind /run/own /etc/resolv.conf";
+                assertThat(site.host("a1")
+                                .root("unshare --mount sh -ec '" + own + "; rm /run/own; getent hosts master.mesos'"))
+                        .as("from the agent alone, which shows its certificate to the master")
+                        .startsWith(site.host("m1").address() + " ");
                 life.afterLogin();
             }
             case "postflight" ->

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.testcontainers.containers.GenericContainer;
+import org.testcontainers.containers.wait.strategy.Wait;
 
 /**
  * Apps, pods and jobs with images on a public agent with a real Docker engine and real registries, all on a host of
@@ -572,22 +573,30 @@ class ContainersSystemTest {
     }
 
     @Test
-    void anAppTalksToAContainerOfOthersWhichTheAgentLeavesAlone() {
+    void anAppUsesContainersOfOthersWhichTheAgentLeavesAlone() throws IOException {
         OwnEngine.use(engine);
         TestImages.build(engine);
-        try (GenericContainer<?> server = new GenericContainer<>(TestImages.NAME)) {
+        TestImages.buildRegistry(engine, "test-registry");
+        try (GenericContainer<?> server = new GenericContainer<>(TestImages.NAME);
+                GenericContainer<?> registry = new GenericContainer<>("test-registry")) {
             server.withImagePullPolicy(image -> false)
                     .withNetworkMode("host")
                     .withCommand("httpd", "-f", "-p", "8099", "-h", "/www")
                     .start();
+            registry.withImagePullPolicy(image -> false)
+                    .withNetworkMode("host")
+                    .withEnv("REGISTRY_HTTP_ADDR", "127.0.0.1:5002")
+                    .waitingFor(Wait.forLogMessage(".*listening on.*", 1))
+                    .start();
+            TestImages.push(engine, "127.0.0.1:5002/caller:1");
             agent.kill();
             agent.start(); // it removes its orphans now
+
             add(
                     "caller",
-                    "'cmd':'until wget -qO- 127.0.0.1:8099; do sleep 1; done; sleep 1000','container':{'docker':{"
-                            + NGINX + "}}");
+                    "'cmd':'until wget -qO- 127.0.0.1:8099; do sleep 1; done; sleep 1000','container':{'docker':{'image':'127.0.0.1:5002/caller:1'}}");
             awaitOutput("caller", "in the image");
-            assertThat(server.isRunning()).isTrue();
+            assertThat(List.of(server, registry)).allMatch(GenericContainer::isRunning);
         }
         engine.docker("rmi", TestImages.NAME);
     }
