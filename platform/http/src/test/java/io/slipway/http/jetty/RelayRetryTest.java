@@ -184,6 +184,9 @@ class RelayRetryTest {
                                         + "\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n\r\n")
                                 .getBytes(StandardCharsets.UTF_8));
                 try (Socket accepted = server.accept()) {
+                    assertThat(accepted.getInputStream().read())
+                            .as("a server answers after a request")
+                            .isEqualTo('G');
                     accepted.getOutputStream()
                             .write(("HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade:"
                                             + " websocket\r\n\r\n!")

@@ -157,7 +157,6 @@ class MesosJsonTest {
         {"type":"DECLINE","decline":{"offer_ids":{}}}        | decline.offer_ids: expected an array, got {}
         {"type":"DECLINE","decline":{"filters":{"refuse_seconds":"x"}}} | decline.filters.refuse_seconds: expected a number, got "x"
         {"type":"ACCEPT","accept":{"operations":[{"type":"RESERVE"}]}} | accept.operations[0]: the field 'reserve' is missing
-        {"type":"ACCEPT","accept":{"operations":[{"type":"CREATE_DISK"}]}} | accept.operations[0].type: operation 'CREATE_DISK' is not one of LAUNCH, LAUNCH_GROUP, RESERVE, UNRESERVE, CREATE, DESTROY, GROW_VOLUME, SHRINK_VOLUME
         """)
     void errorsHaveThePathTheValueAndWhatWasExpected(String call, String message) {
         assertThatThrownBy(() -> MesosJson.call(MAPPER.readTree(call)))

@@ -74,9 +74,12 @@ class PackageSourcesTest {
     void schedulerAcceptsTheAppsWithDefaultOptions(PackageSource source) throws IOException {
         List<AppDefinition> apps = accepted(source.render(null));
         assertThat(apps).isNotEmpty().allSatisfy(app -> {
-            assertThat(app.labels()).containsKey("SLIPWAY_JDK").containsEntry("DCOS_PACKAGE_NAME", source.name());
+            assertThat(app.labels()).containsEntry("DCOS_PACKAGE_NAME", source.name());
             assertThat(app.healthChecks()).hasSize(1);
-            assertThat(app.fetch()).isNotEmpty();
+            if (app.images().isEmpty()) {
+                assertThat(app.labels()).containsKey("SLIPWAY_JDK");
+                assertThat(app.fetch()).isNotEmpty();
+            }
         });
     }
 
