@@ -136,6 +136,10 @@ record Lookup(Zone zone) {
                             .anyMatch(part -> zone.hasServicesBelow(
                                     name.substring(0, part.start()) + name.substring(part.end())));
         }
-        return zone.hasServicesBelow(below.group(1) == null ? below.group(2) : below.group(1) + "." + below.group(2));
+        if (below.group(1) == null) {
+            return zone.hasServicesBelow(below.group(2));
+        }
+        String above = below.group(1) + "." + below.group(2); // a part of a task's name can begin with _ too
+        return zone.hasServicesBelow(above) || (name.startsWith("_") && zone.hasServicesBelow("_" + above));
     }
 }
