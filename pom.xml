@@ -42,6 +42,7 @@
         <module>platform/access</module>
         <module>platform/routing</module>
         <module>platform/dns</module>
+        <module>platform/vips</module>
         <module>platform/services</module>
         <module>platform/client</module>
         <module>platform/cli</module>
@@ -181,6 +182,11 @@
             <dependency>
                 <groupId>io.slipway</groupId>
                 <artifactId>slipway-dns</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.slipway</groupId>
+                <artifactId>slipway-vips</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

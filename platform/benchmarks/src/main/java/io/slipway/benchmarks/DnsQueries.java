@@ -5,6 +5,7 @@ import io.slipway.dns.names.Entry;
 import io.slipway.dns.server.DnsConfig;
 import io.slipway.dns.server.DnsServer;
 import io.slipway.dns.source.Names;
+import io.slipway.dns.source.VipNames;
 import io.slipway.runtime.time.Clock;
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -65,7 +66,7 @@ public final class DnsQueries {
                         "--addn-hosts=" + hosts)
                 .redirectErrorStream(true)
                 .start();
-        try (DnsServer server = DnsServer.start(config, Names.of(directory), Clock.system())) {
+        try (DnsServer server = DnsServer.start(config, Names.of(directory), VipNames.NONE, Clock.system())) {
             if (dnsmasq.inputReader(StandardCharsets.UTF_8)
                     .lines()
                     .noneMatch(line -> line.contains(hosts.toString()))) {

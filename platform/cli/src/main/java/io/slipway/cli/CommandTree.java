@@ -36,6 +36,7 @@ import io.slipway.cli.status.HealthCommand;
 import io.slipway.cli.status.StatusCommand;
 import io.slipway.cli.status.TopCommand;
 import io.slipway.cli.status.VersionCommand;
+import io.slipway.cli.vip.VipCommand;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -100,6 +101,7 @@ public final class CommandTree {
         nouns.put("spark", SparkCommand.class);
         nouns.put("node", NodeCommand.class);
         nouns.put("image", ImageCommand.class);
+        nouns.put("vip", VipCommand.class);
         nouns.put("quota", QuotaCommand.class);
         nouns.put("secret", SecretCommand.class);
         nouns.put("auth", AuthCommand.class);

@@ -119,6 +119,11 @@ public final class SlipwayClient {
         return new Bundles(api);
     }
 
+    /** The virtual IPs. */
+    public Vips vips() {
+        return new Vips(api);
+    }
+
     /** The container images of agents. */
     public Images images() {
         return new Images(api);

@@ -140,6 +140,7 @@ public final class AgentKeys {
             DnsKeys.CLIENTS,
             DnsKeys.REBINDING,
             DnsKeys.TRUSTED,
+            VipKeys.MODE,
             CommonKeys.MAX_REQUESTS,
             CommonKeys.MAX_REQUEST_MEMORY,
             CommonKeys.LOG_FORMAT,

@@ -13,7 +13,7 @@ public final class DnsKeys {
     private static final int PORT_MAX = 65_535;
     private static final String V4 = "(?:(?:25[0-5]|2[0-4][0-9]|1[0-9]{2}|[1-9]?[0-9])(?:\\.(?=[0-9])|$)){4}";
     private static final Pattern SERVER = Pattern.compile("([^#]+)(?:#([1-9][0-9]{0,4}))?");
-    private static final Pattern NETWORK = Pattern.compile("([^/]+)(?:/([0-9]{1,3}))?");
+    static final Pattern NETWORK = Pattern.compile("([^/]+)(?:/([0-9]{1,3}))?");
 
     public static final Setting<Optional<Boolean>> ON = Setting.flag(
                     "dns",
@@ -81,7 +81,7 @@ public final class DnsKeys {
     private DnsKeys() {}
 
     /** An address, and perhaps a number up to the limit for its family. */
-    private static String address(String text, Pattern form, int maxV4, int maxV6) {
+    static String address(String text, Pattern form, int maxV4, int maxV6) {
         Matcher parts = form.matcher(text);
         return Setting.require(
                 text,

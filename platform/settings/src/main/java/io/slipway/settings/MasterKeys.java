@@ -181,6 +181,8 @@ public final class MasterKeys {
             DnsKeys.CLIENTS,
             DnsKeys.REBINDING,
             DnsKeys.TRUSTED,
+            VipKeys.MODE,
+            VipKeys.NETWORKS,
             CommonKeys.MAX_REQUESTS,
             CommonKeys.MAX_REQUEST_MEMORY,
             MAX_WAITING_CHANGES,

@@ -62,7 +62,7 @@ final class DcosKeys {
                     "there are no fault domains; use `attributes` of hosts and constraints of apps",
                     List.of("fault_domain_detect_filename", "fault_domain_enabled")),
             new Idle(
-                    "tasks use the network of their host, and are reachable at the front door under `/service/`",
+                    "there is no overlay network, and virtual IPs need no settings",
                     List.of(
                             "enable_lb",
                             "dcos_overlay_*",

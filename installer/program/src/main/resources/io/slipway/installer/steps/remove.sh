@@ -41,6 +41,9 @@ remove_all() {
     systemctl stop "$unit" 2>/dev/null
     end_processes "$unit"
   done
+  if [ -z "$R" ]; then # the rules of virtual IPs outlast their agent
+    nft list tables ip 2>/dev/null | sed -n 's/^table ip \(slipway_[0-9]*\)$/\1/p' | while read -r table; do nft delete table ip "$table"; done
+  fi
   listed file | while read -r path; do rm -f "$R$path"; done
   listed link | while read -r path; do rm -f "$R$path" "$R${path%/*}/previous"; done
   systemctl daemon-reload

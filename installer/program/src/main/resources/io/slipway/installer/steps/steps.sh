@@ -167,7 +167,7 @@ save_resolver() { # FILE
 make_resolver() { # SERVER...
   if [ -f "$R/run/systemd/resolve/resolv.conf" ] && grep -qs '^nameserver 127\.0\.0\.53' "$resolv"; then
     [ -f "$resolved_drop_in" ] || save_resolver "$R/run/systemd/resolve/resolv.conf" || return 1
-    printf '[Resolve]\nDNS=%s\nDomains=~mesos\n' "$*" | base64 | make_file "${resolved_drop_in#"$R"}" root 644 &&
+    printf '[Resolve]\nDNS=%s\nDomains=~mesos ~thisdcos.directory ~thisdcos.global\n' "$*" | base64 | make_file "${resolved_drop_in#"$R"}" root 644 &&
       systemctl restart systemd-resolved.service
     return
   fi

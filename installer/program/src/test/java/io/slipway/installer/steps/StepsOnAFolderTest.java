@@ -337,7 +337,7 @@ class StepsOnAFolderTest {
 
         perform(plan(desired(yaml + "dns: true\n", archive)), archive);
         assertThat(host.read("/etc/systemd/resolved.conf.d/slipway.conf"))
-                .isEqualTo("[Resolve]\nDNS=10.0.0.1\nDomains=~mesos\n");
+                .isEqualTo("[Resolve]\nDNS=10.0.0.1\nDomains=~mesos ~thisdcos.directory ~thisdcos.global\n");
         assertThat(host.read("/etc/resolv.conf.before-slipway")).isEqualTo("nameserver 10.9.9.9\n");
         assertThat(file).hasContent("nameserver 127.0.0.53\n");
 

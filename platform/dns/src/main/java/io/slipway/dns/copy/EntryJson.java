@@ -1,5 +1,6 @@
 package io.slipway.dns.copy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.dns.names.Entry;
 import io.slipway.json.Json;
@@ -34,7 +35,33 @@ final class EntryJson {
                     .put("name", framework.name())
                     .put("host", framework.host());
         }
-        Entry.Task task = (Entry.Task) entry;
+        return entry instanceof Entry.Backend backend ? backend(backend) : task((Entry.Task) entry);
+    }
+
+    private static ObjectNode backend(Entry.Backend backend) {
+        return Json.object()
+                .put("type", "backend")
+                .put("frameworkId", backend.frameworkId())
+                .put("id", backend.id())
+                .put("agentId", backend.agentId())
+                .put("framework", backend.framework())
+                .put("owner", backend.owner())
+                .put("app", backend.app())
+                .put("state", backend.state())
+                .set("labels", ports(backend.labels()));
+    }
+
+    private static JsonNode ports(List<Entry.Port> ports) {
+        return Json.array(
+                ports,
+                port -> Json.object()
+                        .put("number", port.number())
+                        .put("name", port.name())
+                        .put("protocol", port.protocol()));
+    }
+
+    private static ObjectNode task(Entry.Task task) {
+        ObjectNode json = Json.object();
         json.put("type", "task")
                 .put("frameworkId", task.frameworkId())
                 .put("id", task.id())
@@ -43,16 +70,7 @@ final class EntryJson {
                 .put("agentId", task.agentId());
         task.hostPorts().forEach(json.putArray("hostPorts")::add);
         List<Entry.Port> announced = task.announced();
-        return announced == null
-                ? json
-                : json.set(
-                        "announced",
-                        Json.array(
-                                announced,
-                                port -> Json.object()
-                                        .put("number", port.number())
-                                        .put("name", port.name())
-                                        .put("protocol", port.protocol())));
+        return announced == null ? json : json.set("announced", ports(announced));
     }
 
     /** Empty for a type that a later version has added. */
@@ -83,6 +101,16 @@ final class EntryJson {
                                 text.apply("agentId"),
                                 json.maybe("announced", ports -> ports.elements(EntryJson::port)),
                                 json.list("hostPorts", JsonPart::wholeInt));
+                    case "backend" ->
+                        new Entry.Backend(
+                                text.apply("frameworkId"),
+                                text.apply("id"),
+                                text.apply("agentId"),
+                                text.apply("framework"),
+                                text.apply("owner"),
+                                text.apply("app"),
+                                text.apply("state"),
+                                json.list("labels", EntryJson::port));
                     default -> null;
                 });
     }

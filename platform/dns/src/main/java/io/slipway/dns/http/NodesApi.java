@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /** The lists of nodes that DC/OS has beside those of Mesos: for {@code dcos node}, and for scripts. Thread-safe. */
 public record NodesApi(Supplier<Zone> zone) implements HttpHandler {
     /** What it serves. */
-    public static final Component COMPONENT = Component.of("nodes", "/net", "/exhibitor")
+    public static final Component COMPONENT = Component.of("nodes", "/net/v1/nodes", "/exhibitor")
             .serves("GET", "/net/v1/nodes", Need.VIEW, "addresses of nodes")
             .serves("GET", "/exhibitor/exhibitor/v1/cluster/status", Need.VIEW, "the masters, as Exhibitor lists them");
 

@@ -72,6 +72,49 @@ public sealed interface Entry {
         }
     }
 
+    /** What belongs to an agent, and is known only while that is. */
+    sealed interface OnAgent extends Entry {
+        /** The id of the agent. */
+        String agentId();
+    }
+
+    /**
+     * A task that has labels for virtual IPs, from its start to its end.
+     *
+     * @param framework its name as in DNS
+     * @param owner the service that it belongs to
+     * @param app the id of its app or pod; empty for other frameworks
+     * @param state what the master knows of its health
+     * @param labels a port for each label, with the label's value as its name
+     */
+    record Backend(
+            String frameworkId,
+            String id,
+            String agentId,
+            String framework,
+            String owner,
+            String app,
+            String state,
+            List<Port> labels)
+            implements OnAgent {
+        static final String KEYS = "backend/";
+
+        /** Copies the list. */
+        public Backend {
+            labels = List.copyOf(labels);
+        }
+
+        /** The key of the task with these ids. */
+        public static String key(String frameworkId, String id) {
+            return KEYS + frameworkId + "/" + id;
+        }
+
+        @Override
+        public String key() {
+            return key(frameworkId, id);
+        }
+    }
+
     /** @param name may be empty */
     record Port(int number, String name, String protocol) {}
 
@@ -93,7 +136,7 @@ public sealed interface Entry {
             @Nullable List<Port> announced,
             List<Integer> hostPorts,
             String unique)
-            implements Entry {
+            implements OnAgent {
         static final String KEYS = "task/";
 
         /** Copies the lists. */

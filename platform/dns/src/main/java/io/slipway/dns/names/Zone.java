@@ -125,6 +125,11 @@ public final class Zone {
         return all(Entry.Task.KEYS, Entry.Task.class);
     }
 
+    /** In the order of their frameworks' ids. */
+    public List<Entry.Backend> backends() {
+        return all(Entry.Backend.KEYS, Entry.Backend.class);
+    }
+
     private <T extends Entry> List<T> all(String prefix, Class<T> type) {
         return entries.subMap(prefix, prefix + Character.MAX_VALUE).values().stream()
                 .map(type::cast)

@@ -25,10 +25,8 @@ import org.xbill.DNS.SOARecord;
 import org.xbill.DNS.SRVRecord;
 import org.xbill.DNS.Type;
 
-/** Answers for the cluster's zone. Thread-safe. */
-record Authority(Names names, Clock clock) {
-    static final Name ORIGIN = Name.fromConstantString(Zone.ORIGIN + ".");
-
+/** Answers for one zone. Thread-safe. */
+record Authority(Name origin, Names names, Clock clock) {
     /** Also for names that do not exist. */
     private static final long TTL = 1;
 
@@ -40,11 +38,11 @@ record Authority(Names names, Clock clock) {
 
     CompletableFuture<Reply> answer(Record question) {
         Name name = question.getName();
-        if (name.equals(ORIGIN)) {
-            List<Record> apex = List.of(soa(), new NSRecord(ORIGIN, DClass.IN, TTL, SERVER));
+        if (name.equals(origin)) {
+            List<Record> apex = List.of(soa(), new NSRecord(origin, DClass.IN, TTL, SERVER));
             return CompletableFuture.completedFuture(reply(true, wanted(apex.stream(), question), List.of()));
         }
-        String relative = name.relativize(ORIGIN).toString().toLowerCase(Locale.ROOT);
+        String relative = name.relativize(origin).toString().toLowerCase(Locale.ROOT);
         return names.find(relative).thenApply(found -> {
             List<Record> answer = wanted(found.answers().stream().map(one -> record(name, one)), question);
             List<Record> additional = new ArrayList<>();
@@ -76,7 +74,7 @@ record Authority(Names names, Clock clock) {
 
     private Record soa() {
         return new SOARecord(
-                ORIGIN, DClass.IN, TTL, SERVER, MAILBOX, clock.now().getEpochSecond(), REFRESH, RETRY, EXPIRE, TTL);
+                origin, DClass.IN, TTL, SERVER, MAILBOX, clock.now().getEpochSecond(), REFRESH, RETRY, EXPIRE, TTL);
     }
 
     private static Record record(Name name, Answer answer) {

@@ -1,6 +1,7 @@
 package io.slipway.dns.server;
 
 import io.slipway.dns.source.Names;
+import io.slipway.dns.source.VipNames;
 import io.slipway.runtime.time.Clock;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
@@ -47,20 +48,21 @@ public final class DnsServer implements AutoCloseable {
     private final Deque<SocketChannel> connections = new ConcurrentLinkedDeque<>();
     private @Nullable Responder responder;
 
-    private DnsServer(DatagramChannel udp, ServerSocketChannel tcp, DnsConfig config, Names names, Clock clock)
+    private DnsServer(DatagramChannel udp, ServerSocketChannel tcp, DnsConfig config, Zones zones, Clock clock)
             throws IOException {
         InetSocketAddress bound = (InetSocketAddress) udp.getLocalAddress();
         this.udp = udp;
         this.tcp = tcp;
         this.address = bound;
-        this.responders = () -> new Responder(config, names, ResolvConf.FILES, bound, clock);
+        this.responders = () -> new Responder(config, zones, ResolvConf.FILES, bound, clock);
     }
 
     /**
      * Starts at the first of the addresses that this machine has. If the port is in use or not permitted, it takes
      * {@value #SECOND_PORT}, or else any.
      */
-    public static DnsServer start(DnsConfig config, Names names, Clock clock) throws IOException {
+    public static DnsServer start(DnsConfig config, Names names, VipNames vips, Clock clock) throws IOException {
+        Zones zones = new Zones(names, vips, clock);
         IOException first = null;
         // A port that is free for TCP may be in use for UDP.
         List<Integer> ports = config.port() == 0 ? List.of(0, 0, 0) : List.of(config.port(), SECOND_PORT, 0, 0, 0);
@@ -68,7 +70,7 @@ public final class DnsServer implements AutoCloseable {
             for (int port : ports) {
                 try {
                     DnsServer server =
-                            bind(new InetSocketAddress(InetAddress.getByName(host), port), config, names, clock);
+                            bind(new InetSocketAddress(InetAddress.getByName(host), port), config, zones, clock);
                     LOG.info(
                             "DNS at {}{}",
                             server.place(),
@@ -87,14 +89,14 @@ public final class DnsServer implements AutoCloseable {
         throw Objects.requireNonNull(first);
     }
 
-    private static DnsServer bind(InetSocketAddress wanted, DnsConfig config, Names names, Clock clock)
+    private static DnsServer bind(InetSocketAddress wanted, DnsConfig config, Zones zones, Clock clock)
             throws IOException {
         ServerSocketChannel tcp = ServerSocketChannel.open();
         DatagramChannel udp = DatagramChannel.open();
         try {
             tcp.bind(wanted);
             udp.setOption(StandardSocketOptions.SO_RCVBUF, BUFFER_BYTES).bind(tcp.getLocalAddress());
-            return new DnsServer(udp, tcp, config, names, clock);
+            return new DnsServer(udp, tcp, config, zones, clock);
         } catch (IOException e) {
             closeQuietly(tcp);
             closeQuietly(udp);

@@ -1,6 +1,5 @@
 package io.slipway.dns.server;
 
-import io.slipway.dns.source.Names;
 import io.slipway.runtime.time.Clock;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -33,13 +32,13 @@ final class Responder {
     private static final int SMALLEST_RECORD = 16;
     private static final byte[] SILENCE = new byte[0];
 
-    private final Authority authority;
+    private final Zones zones;
     private final ReplyCache others;
     private final List<Networks.Network> clients;
     private final InetAddress own;
 
-    Responder(DnsConfig config, Names names, List<Path> resolvConf, InetSocketAddress own, Clock clock) {
-        this.authority = new Authority(names, clock);
+    Responder(DnsConfig config, Zones zones, List<Path> resolvConf, InetSocketAddress own, Clock clock) {
+        this.zones = zones;
         this.others = new ReplyCache(new Upstream(config, resolvConf, own, clock)::ask, clock);
         this.clients = Networks.parse(config.clients());
         this.own = own.getAddress();
@@ -74,7 +73,8 @@ final class Responder {
             return CompletableFuture.completedFuture(Reply.error(problem));
         }
         Record question = query.getQuestion();
-        if (question.getName().subdomain(Authority.ORIGIN)) {
+        Authority authority = zones.of(question.getName(), client.isLoopbackAddress() || client.equals(own));
+        if (authority != null) {
             return authority.answer(question);
         }
         return query.getHeader().getFlag(Flags.RD)

@@ -101,13 +101,13 @@ final class Upstream {
                 });
     }
 
-    /** Nobody else speaks for the cluster's zone. */
+    /** Nobody else speaks for the cluster's zones. */
     private static Reply reply(Message response) {
         return new Reply(
                 response.getRcode(),
                 false,
                 response.getSection(Section.ANSWER).stream()
-                        .filter(record -> !record.getName().subdomain(Authority.ORIGIN))
+                        .filter(record -> !Zones.contain(record.getName()))
                         .toList(),
                 response.getSection(Section.AUTHORITY).stream()
                         .filter(record -> record.getType() == Type.SOA)

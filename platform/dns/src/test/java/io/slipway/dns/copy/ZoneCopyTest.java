@@ -49,6 +49,15 @@ class ZoneCopyTest {
     void aLargeZoneArrivesInPagesAndThenOnlyItsChanges() {
         leader.change(zone -> zone.with(new Entry.Master("a", "name", 1, true, true))
                 .with(new Entry.Agent("S1", "10.0.0.1", 2))
+                .with(new Entry.Backend(
+                        "f",
+                        "t",
+                        "S1",
+                        "marathon",
+                        "/web",
+                        "/web",
+                        "READY",
+                        List.of(new Entry.Port(1, "/web:80", "tcp"))))
                 .with(new Entry.Framework("f", "marathon", "")));
         IntStream.range(0, ZoneChanges.PAGE).forEach(number -> leader.change(zone -> zone.with(task(number))));
         leader.markComplete();

@@ -3,8 +3,11 @@ package io.slipway.dns.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.dns.Directory;
+import io.slipway.dns.names.Answer;
 import io.slipway.dns.names.Entry;
+import io.slipway.dns.source.Found;
 import io.slipway.dns.source.Names;
+import io.slipway.dns.source.VipNames;
 import io.slipway.runtime.time.Clock;
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -13,8 +16,10 @@ import java.net.InetAddress;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -41,7 +46,8 @@ class DnsServerTest {
     private final Directory directory = new Directory(name -> List.of(), Runnable::run);
     private final List<String> askedUpstream = new CopyOnWriteArrayList<>();
     private final DatagramSocket upstream = new DatagramSocket(0, LOOPBACK);
-    private final DnsServer server = DnsServer.start(config(0), Names.of(directory), Clock.system());
+    private final DnsServer server = DnsServer.start(
+            config(0), Names.of(directory), new VipNames(onlyWeb("127.1.2.3"), onlyWeb("11.1.2.3")), Clock.system());
 
     DnsServerTest() throws IOException {}
 
@@ -219,7 +225,7 @@ class DnsServerTest {
         DnsConfig config = config(0);
         return new Responder(
                 new DnsConfig(List.of(), 0, List.of(), config.clients(), config.rebinding(), List.of()),
-                names,
+                new Zones(names, VipNames.NONE, Clock.system()),
                 List.of(),
                 server.address(),
                 Clock.system());
@@ -266,13 +272,34 @@ class DnsServerTest {
 
     @Test
     void takesAnotherPortIfItsOwnIsInUse() throws IOException {
-        try (DnsServer second =
-                DnsServer.start(config(server.address().getPort()), Names.of(directory), Clock.system())) {
+        try (DnsServer second = DnsServer.start(
+                config(server.address().getPort()), Names.of(directory), VipNames.NONE, Clock.system())) {
             assertThat(second.address().getPort()).isNotEqualTo(server.address().getPort());
             assertThat(new SimpleResolver(second.address())
                             .send(query("few.marathon.mesos", Type.A))
                             .getSection(Section.ANSWER))
                     .hasSize(3);
         }
+    }
+
+    private static Names onlyWeb(String address) {
+        return name -> CompletableFuture.completedFuture(
+                name.equals("web.marathon")
+                        ? new Found(true, List.of(new Answer.Address(address)), Map.of())
+                        : new Found(false, List.of(), Map.of()));
+    }
+
+    @Test
+    void answersForTheZonesOfDcosNet() throws IOException {
+        assertThat(data(udp("Web.marathon.l4lb.thisdcos.directory", Type.A), Section.ANSWER))
+                .containsExactly("127.1.2.3");
+        assertThat(data(udp("web.marathon.dclb.thisdcos.global", Type.A), Section.ANSWER))
+                .containsExactly("127.1.2.3");
+        assertThat(data(udp("few.marathon.autoip.dcos.thisdcos.directory", Type.A), Section.ANSWER))
+                .hasSize(3);
+        Message unknown = udp("few.marathon.l4lb.thisdcos.directory", Type.A);
+        assertThat(unknown.getRcode()).isEqualTo(Rcode.NXDOMAIN);
+        assertThat(unknown.getSection(Section.AUTHORITY).get(0).getName()).hasToString("l4lb.thisdcos.directory.");
+        assertThat(askedUpstream).isEmpty();
     }
 }

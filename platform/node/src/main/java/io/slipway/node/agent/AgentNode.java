@@ -14,7 +14,10 @@ import io.slipway.node.process.NodeException;
 import io.slipway.node.process.ProcessContext;
 import io.slipway.node.settings.AgentSettings;
 import io.slipway.node.settings.DnsSettings;
+import io.slipway.node.settings.VipSettings;
+import io.slipway.node.vips.VipWiring;
 import io.slipway.runtime.time.Clock;
+import io.slipway.vips.NodeVips;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
@@ -70,9 +73,16 @@ public final class AgentNode implements Node {
                 settings.stopTasks());
         Agent agent = agents.agents().get(0);
         running.complete(agent);
-        Optional<InetSocketAddress> dns =
-                NodeDns.start(process, DnsSettings.of(settings.values(), settings.listen()), ports.names());
-        ports.open(NodeDns.inFrontOf(withEvents(agent.handler(), new EventsApi(events)), dns));
+        NodeVips vips = VipWiring.start(
+                process,
+                home,
+                ports.port(),
+                VipSettings.ofAgent(settings.values(), settings.listen()),
+                ports.vipSources());
+        Optional<InetSocketAddress> dns = NodeDns.start(
+                process, DnsSettings.of(settings.values(), settings.listen()), ports.names(), VipWiring.names(vips));
+        ports.open(
+                NodeDns.inFrontOf(VipWiring.inFrontOf(withEvents(agent.handler(), new EventsApi(events)), vips), dns));
         try {
             process.announce(home, ports.url());
         } catch (NodeException e) {

@@ -29,6 +29,7 @@ import io.slipway.node.settings.ListenSettings;
 import io.slipway.node.settings.TlsSettings;
 import io.slipway.runtime.config.ConfigException;
 import io.slipway.runtime.loop.EventLoop;
+import io.slipway.vips.copy.VipChanges;
 import java.net.URI;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -36,6 +37,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
@@ -175,15 +177,24 @@ final class AgentPorts {
 
     /** The names of the cluster, from its masters. */
     Names names() {
+        return new MasterNames(() -> doors.get(), asNode(NAMES_LIMIT), process.clock());
+    }
+
+    /** The masters, for the table of virtual IPs. */
+    Supplier<List<Supplier<HttpTransport>>> vipSources() {
+        Function<URI, HttpTransport> transports = asNode(VipChanges.WAIT.plus(NAMES_LIMIT));
+        return () -> doors.get().stream()
+                .<Supplier<HttpTransport>>map(master -> () -> transports.apply(master))
+                .toList();
+    }
+
+    private Function<URI, HttpTransport> asNode(Duration answerLimit) {
         Optional<String> proof =
                 settings.joinToken().flatMap(token -> token.addTo(Headers.NONE).first("Authorization"));
         RecentTransports transports = new RecentTransports(
-                master -> new NetworkTransport(master, NAMES_LIMIT, NAMES_LIMIT, trustedMasters), MASTERS_MAX);
-        return new MasterNames(
-                () -> doors.get(),
-                master -> proof.<HttpTransport>map(field -> new AuthorizedTransport(transports.to(master), field))
-                        .orElseGet(() -> transports.to(master)),
-                process.clock());
+                master -> new NetworkTransport(master, NAMES_LIMIT, answerLimit, trustedMasters), MASTERS_MAX);
+        return master -> proof.<HttpTransport>map(field -> new AuthorizedTransport(transports.to(master), field))
+                .orElseGet(() -> transports.to(master));
     }
 
     private HttpTransport transport(URI master, Duration answerLimit) {

@@ -5,6 +5,7 @@ import io.slipway.access.AuthConfig;
 import io.slipway.agent.Agent;
 import io.slipway.agent.AgentConfig;
 import io.slipway.artifacts.cache.CacheLimits;
+import io.slipway.dns.source.VipNames;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.jetty.HttpServer;
 import io.slipway.master.MasterConfig;
@@ -24,6 +25,7 @@ import io.slipway.node.settings.DnsSettings;
 import io.slipway.node.settings.MachineResources;
 import io.slipway.node.settings.MembershipSettings;
 import io.slipway.node.settings.UpSettings;
+import io.slipway.node.settings.VipSettings;
 import io.slipway.placement.Strategy;
 import io.slipway.resources.Resources;
 import io.slipway.runtime.time.Clock;
@@ -128,8 +130,9 @@ public final class LocalCluster implements Node {
                 loop -> controlPlane.master().agentGateway(),
                 settings.stopTasks());
         controlPlane.open(door, routes(agents.agents()));
+        VipNames vips = controlPlane.vips().serve(process, home, server.port(), VipSettings.UP);
         Optional<InetSocketAddress> dns =
-                controlPlane.names().serve(process, Optional.of(DnsSettings.ofUp(settings.host())));
+                controlPlane.names().serve(process, Optional.of(DnsSettings.ofUp(settings.host())), vips);
         process.announce(home, url);
         LOG.info("ready at {}", url);
         Optional<String> password = createFirstAdmin(process, controlPlane.auth());

@@ -31,6 +31,7 @@ import io.slipway.packages.http.CosmosHandler;
 import io.slipway.routing.ServiceProxy;
 import io.slipway.scheduler.http.MarathonApi;
 import io.slipway.services.http.ServicesApi;
+import io.slipway.vips.VipsApi;
 import java.util.List;
 
 /** All components of a master, each with its wiring. A component that is not in this list is not served. */
@@ -100,6 +101,8 @@ public final class Components {
             Wiring.fullPath(
                     NodesApi.COMPONENT,
                     context -> new NodesApi(context.controlPlane().names()::zone)),
+            Wiring.fullPath(
+                    VipsApi.COMPONENT, context -> context.controlPlane().vips().api()),
             Wiring.fullPath(IndexPage.COMPONENT, context -> new IndexPage()));
 
     /** For all their paths: who may use them, what a follower does, and their names in the metrics. */

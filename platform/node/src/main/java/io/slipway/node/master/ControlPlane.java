@@ -38,6 +38,7 @@ import io.slipway.node.process.NodeException;
 import io.slipway.node.process.OverloadLimits;
 import io.slipway.node.process.ProcessContext;
 import io.slipway.node.settings.MembershipSettings;
+import io.slipway.node.vips.ClusterVips;
 import io.slipway.packages.Packages;
 import io.slipway.packages.PackagesConfig;
 import io.slipway.placement.Strategy;
@@ -91,6 +92,7 @@ import javax.net.ssl.SSLContext;
  * @param auth logins and permissions
  * @param secrets the secret store
  * @param names the names of tasks and nodes
+ * @param vips the virtual IPs
  */
 public record ControlPlane(
         Config config,
@@ -109,7 +111,8 @@ public record ControlPlane(
         Admission admission,
         Auth auth,
         Secrets secrets,
-        ClusterNames names) {
+        ClusterNames names,
+        ClusterVips vips) {
     private static final Duration READY_LIMIT = Duration.ofSeconds(60);
 
     /** If connecting to the leader takes longer, it is considered unreachable. */
@@ -180,6 +183,7 @@ public record ControlPlane(
                 log,
                 new LoopbackTransport(marathon),
                 scheduler.endpoints());
+        ClusterNames names = process.closers().add("names", new ClusterNames(shared, master, raft, leadership));
         ControlPlane all = new ControlPlane(
                 config,
                 home,
@@ -197,7 +201,8 @@ public record ControlPlane(
                 admission,
                 auth,
                 secrets,
-                process.closers().add("names", new ClusterNames(shared, master, raft, leadership)));
+                names,
+                new ClusterVips(shared, names, scheduler.endpoints(), events));
         all.closeInReverse(process.closers(), log);
         all.startLog(log, process.metrics());
         return all;
@@ -255,6 +260,7 @@ public record ControlPlane(
                 shared.ids());
         packages.copyBundlesFrom(asNode(new LoopbackTransport(forwarder)));
         names.copyFrom(asNode(new LoopbackTransport(forwarder)));
+        vips.copyFrom(asNode(new LoopbackTransport(forwarder)));
         Revocation revocation = (peer, certificate) -> peer.role() == Peer.Role.AGENT
                 ? admission.refusal(peer.name(), () -> Pem.keyFingerprint(certificate))
                 : Optional.empty();

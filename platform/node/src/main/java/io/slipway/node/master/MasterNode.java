@@ -1,6 +1,7 @@
 package io.slipway.node.master;
 
 import io.slipway.admission.JoinApi;
+import io.slipway.dns.source.VipNames;
 import io.slipway.http.Peer;
 import io.slipway.http.jetty.HttpServer;
 import io.slipway.http.tls.NodeTls;
@@ -16,6 +17,7 @@ import io.slipway.node.process.ProcessContext;
 import io.slipway.node.settings.DnsSettings;
 import io.slipway.node.settings.ListenSettings;
 import io.slipway.node.settings.MasterSettings;
+import io.slipway.node.settings.VipSettings;
 import io.slipway.replication.raft.LogTls;
 import io.slipway.runtime.time.Clock;
 import java.net.URI;
@@ -98,7 +100,10 @@ public final class MasterNode implements Node {
                         settings.tls().orElseThrow().folder(),
                         settings.agentCertificates(),
                         process.clock())));
-        controlPlane.names().serve(process, DnsSettings.of(settings.values(), listen));
+        VipNames vips = controlPlane
+                .vips()
+                .serve(process, home, URI.create(url).getPort(), VipSettings.ofMaster(settings.values(), listen));
+        controlPlane.names().serve(process, DnsSettings.of(settings.values(), listen), vips);
         process.announce(home, url);
         logReady(controlPlane, settings.membership().self(), url);
         return new MasterNode(process, url);

@@ -8,6 +8,7 @@ import io.slipway.dns.names.Entry;
 import io.slipway.dns.names.Zone;
 import io.slipway.dns.server.DnsConfig;
 import io.slipway.dns.source.Names;
+import io.slipway.dns.source.VipNames;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpTransport;
 import io.slipway.master.http.MasterAccess;
@@ -89,12 +90,18 @@ public final class ClusterNames implements AutoCloseable {
     }
 
     /** Starts the DNS server of this master, and returns where it listens. */
-    public Optional<InetSocketAddress> serve(ProcessContext process, Optional<DnsConfig> config) {
-        server = NodeDns.start(process, config, Names.of(directory));
+    public Optional<InetSocketAddress> serve(ProcessContext process, Optional<DnsConfig> config, VipNames vips) {
+        server = NodeDns.start(process, config, Names.of(directory), vips);
         return server;
     }
 
-    private boolean leads() {
+    /** Whether the master knows all that runs. */
+    public boolean isComplete() {
+        return directory.isComplete();
+    }
+
+    /** Whether this master leads. */
+    public boolean leads() {
         return leadership.leader() instanceof LeaderLocation.Local;
     }
 

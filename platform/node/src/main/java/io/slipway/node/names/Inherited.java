@@ -33,7 +33,7 @@ final class Inherited {
         }
         Zone next = zone;
         for (Entry entry : before.entries().values()) {
-            String agent = entry instanceof Entry.Task task
+            String agent = entry instanceof Entry.OnAgent task
                     ? task.agentId()
                     : entry instanceof Entry.Agent one ? one.id() : "";
             Set<String> ofAgent = keys.get(agent);

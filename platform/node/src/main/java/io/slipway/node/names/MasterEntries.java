@@ -20,9 +20,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Writes what the leading master knows into a directory. Its state is guarded by the directory's lock. */
 final class MasterEntries implements Change.Listener {
@@ -70,9 +72,9 @@ final class MasterEntries implements Change.Listener {
 
     private Zone changed(Zone zone, Change change) {
         if (change instanceof Change.TaskUpdated updated) {
-            return task(zone, updated.task());
+            return task(backend(zone, updated.task()), updated.task());
         } else if (change instanceof Change.TaskAdded added) {
-            return task(zone, added.task());
+            return task(backend(zone, added.task()), added.task());
         } else if (change instanceof Change.AgentAdded added) {
             inherited.registered(added.agent().id().value(), clock.nanoTime());
             return agent(zone, added.agent());
@@ -100,7 +102,7 @@ final class MasterEntries implements Change.Listener {
         for (FrameworkView framework : view.frameworks()) {
             zone = framework(zone, framework);
             for (Task task : framework.tasks()) {
-                zone = task(zone, task);
+                zone = task(backend(zone, task), task);
             }
         }
         subscribed = true;
@@ -123,11 +125,22 @@ final class MasterEntries implements Change.Listener {
                 framework.id().value(), name, framework.info().hostname()));
     }
 
+    private Zone backend(Zone zone, Task task) {
+        String frameworkId = task.frameworkId().value();
+        String key = Entry.Backend.key(frameworkId, task.id().value());
+        inherited.confirm(task.agentId().value(), key);
+        return Optional.ofNullable(frameworks.get(task.frameworkId()))
+                .flatMap(framework -> TaskLabels.backend(
+                        task.info(), task.state(), frameworkId, framework, hostPorts(task), health(task)))
+                .map(zone::with)
+                .orElseGet(() -> zone.without(key));
+    }
+
     private Zone task(Zone zone, Task task) {
         String key = Entry.Task.key(task.frameworkId().value(), task.id().value());
         inherited.confirm(task.agentId().value(), key);
         String framework = frameworks.get(task.frameworkId());
-        if (framework == null || task.state() != TaskState.TASK_RUNNING || isUnhealthy(task)) {
+        if (framework == null || task.state() != TaskState.TASK_RUNNING || Boolean.FALSE.equals(health(task))) {
             return zone.without(key);
         }
         DiscoveryInfo discovery = task.info().discovery();
@@ -141,13 +154,12 @@ final class MasterEntries implements Change.Listener {
                 hostPorts(task)));
     }
 
-    private static boolean isUnhealthy(Task task) {
-        boolean unhealthy = false;
+    private static @Nullable Boolean health(Task task) {
+        Boolean last = null;
         for (TaskStatus status : task.statuses()) {
-            Boolean healthy = status.healthy();
-            unhealthy = healthy == null ? unhealthy : !healthy;
+            last = status.healthy() == null ? last : status.healthy();
         }
-        return unhealthy;
+        return last;
     }
 
     /** Names lead to agents, where a port that only a container has cannot be reached. */

@@ -4,6 +4,7 @@ import io.slipway.dns.http.MesosDnsApi;
 import io.slipway.dns.server.DnsConfig;
 import io.slipway.dns.server.DnsServer;
 import io.slipway.dns.source.Names;
+import io.slipway.dns.source.VipNames;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpResponse;
 import io.slipway.json.Json;
@@ -21,12 +22,13 @@ public final class NodeDns {
     private NodeDns() {}
 
     /** Starts it, unless it is switched off, and returns where it listens. The node runs on without it. */
-    public static Optional<InetSocketAddress> start(ProcessContext process, Optional<DnsConfig> config, Names names) {
+    public static Optional<InetSocketAddress> start(
+            ProcessContext process, Optional<DnsConfig> config, Names names, VipNames vips) {
         try {
             return config.isEmpty()
                     ? Optional.empty()
                     : Optional.of(process.closers()
-                            .add("DNS", DnsServer.start(config.get(), names, process.clock()))
+                            .add("DNS", DnsServer.start(config.get(), names, vips, process.clock()))
                             .address());
         } catch (IOException e) {
             LoggerFactory.getLogger(NodeDns.class).warn("running without DNS: {}", e.toString());

@@ -54,13 +54,15 @@ class DependencyRulesTest {
             may("access", "mesoswire replication http runtime resources " + API),
             may("routing", "endpoints http runtime " + API),
             may("dns", "http runtime json marathonapi"),
+            may("vips", "http runtime json marathonapi"),
             may("services", "endpoints membership replication http runtime " + API),
             may("client", "http runtime resources " + API),
             may("installer", "cli client certificates settings http runtime"),
             may("cli", "client packages artifacts http runtime resources " + API),
             may(
                     "node",
-                    "cli client master scheduler jobs agent packages access routing dns services admission membership events mesoswire"
+                    "cli client master scheduler jobs agent packages access routing dns vips services admission"
+                            + " membership events mesoswire"
                             + " endpoints placement allocator artifacts replication certificates settings http runtime"
                             + " resources "
                             + API)));
@@ -81,6 +83,7 @@ class DependencyRulesTest {
             "io.slipway.placement..",
             "io.slipway.endpoints..",
             "io.slipway.dns.names..",
+            "io.slipway.vips.table..",
             "io.slipway.services.plan..",
             "io.slipway.scheduler.health..",
             "io.slipway.jobs.schedule..",

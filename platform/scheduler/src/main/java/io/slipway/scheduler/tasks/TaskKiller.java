@@ -2,6 +2,7 @@ package io.slipway.scheduler.tasks;
 
 import io.slipway.marathonapi.ApiEvent;
 import io.slipway.marathonapi.RunSpec;
+import io.slipway.marathonapi.VipLabel;
 import io.slipway.mesosapi.Call;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskState;
@@ -23,8 +24,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Kills tasks. The event is published at once. If the front door sends requests to the task, the kill itself is delayed
- * until all front doors have stopped sending new ones.
+ * Kills tasks. The event is published at once. If the front door or a virtual IP leads to the task, the kill itself is
+ * delayed until all nodes have stopped sending new requests.
  *
  * <p>The delays are kept in memory only. After a failover, {@link MasterResync} repeats all kills without delay. On the
  * owner's loop.
@@ -136,7 +137,10 @@ public final class TaskKiller {
     private boolean isServed(Instance instance) {
         return instance.condition() == Condition.RUNNING
                 && definition(instance)
-                        .filter(app -> app.labels().containsKey(SERVICE_NAME))
+                        .filter(app -> app.labels().containsKey(SERVICE_NAME)
+                                || app.portRequests().stream()
+                                        .anyMatch(port ->
+                                                !VipLabel.in(port.labels()).isEmpty()))
                         .isPresent();
     }
 

@@ -1,0 +1,61 @@
+package io.slipway.dns.server;
+
+import io.slipway.dns.names.Zone;
+import io.slipway.dns.source.Names;
+import io.slipway.dns.source.VipNames;
+import io.slipway.runtime.time.Clock;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.xbill.DNS.Name;
+
+/** The zones for which this server is the authority. Thread-safe. */
+final class Zones {
+    private static final List<Name> VIPS =
+            names("l4lb.thisdcos.directory", "dclb.thisdcos.directory", "l4lb.thisdcos.global", "dclb.thisdcos.global");
+
+    /** dcos-net has the names of Mesos-DNS again. A zone stands before the one that it is in. */
+    private static final List<Name> TASKS = names(
+            Zone.ORIGIN,
+            "agentip.dcos.thisdcos.directory",
+            "autoip.dcos.thisdcos.directory",
+            "dcos.thisdcos.directory");
+
+    private final Names tasks;
+    private final VipNames vips;
+    private final Clock clock;
+
+    Zones(Names tasks, VipNames vips, Clock clock) {
+        this.tasks = tasks;
+        this.vips = vips;
+        this.clock = clock;
+    }
+
+    private static List<Name> names(String... zones) {
+        return Stream.of(zones).map(zone -> Name.fromConstantString(zone + ".")).toList();
+    }
+
+    static boolean contain(Name name) {
+        return originIn(TASKS, name) != null || originIn(VIPS, name) != null;
+    }
+
+    /** Null for a name outside. */
+    @Nullable
+    Authority of(Name name, boolean localClient) {
+        Name origin = originIn(TASKS, name);
+        if (origin != null) {
+            return new Authority(origin, tasks, clock);
+        }
+        origin = originIn(VIPS, name);
+        return origin == null ? null : new Authority(origin, localClient ? vips.local() : vips.remote(), clock);
+    }
+
+    private static @Nullable Name originIn(List<Name> zones, Name name) {
+        for (Name zone : zones) {
+            if (name.subdomain(zone)) {
+                return zone;
+            }
+        }
+        return null;
+    }
+}

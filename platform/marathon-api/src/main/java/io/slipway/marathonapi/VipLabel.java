@@ -1,0 +1,56 @@
+package io.slipway.marathonapi;
+
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The value of a port's label such as {@code VIP_0}.
+ *
+ * @param target a name, or an IPv4 address
+ */
+public record VipLabel(String target, int port) {
+    private static final int PORT_MAX = 65_535;
+    private static final int OCTET_MAX = 255;
+    private static final Pattern FORM = Pattern.compile("(.+):([0-9]{1,5})");
+    private static final Pattern NUMERIC = Pattern.compile("[0-9]+(\\.[0-9]+)+");
+    private static final Pattern ADDRESS = Pattern.compile("(0|[1-9][0-9]{0,2})(\\.(0|[1-9][0-9]{0,2})){3}");
+
+    /** The values of those labels of a port that ask for a virtual IP. */
+    public static List<String> in(Map<String, String> labels) {
+        return labels.entrySet().stream()
+                .filter(label ->
+                        label.getKey().startsWith("VIP") || label.getKey().startsWith("vip"))
+                .map(Map.Entry::getValue)
+                .sorted()
+                .toList();
+    }
+
+    /** @throws IllegalArgumentException says what is wrong */
+    public static VipLabel parse(String value) {
+        Matcher parts = FORM.matcher(value.strip());
+        int port = parts.matches() ? Integer.parseInt(parts.group(2)) : 0;
+        if (port < 1 || port > PORT_MAX) {
+            throw new IllegalArgumentException(
+                    "expected a name or an address, and a port from 1 to 65535, such as /web:80");
+        }
+        VipLabel label = new VipLabel(parts.group(1), port);
+        if (label.target.contains(":")) {
+            throw new IllegalArgumentException("expected one colon, as in /web:80; IPv6 is not supported");
+        }
+        if (label.isAddress()
+                && !(ADDRESS.matcher(label.target).matches()
+                        && Stream.of(label.target.split("\\.", -1))
+                                .allMatch(part -> Integer.parseInt(part) <= OCTET_MAX))) {
+            throw new IllegalArgumentException(label.target + " is not an IPv4 address");
+        }
+        return label;
+    }
+
+    /** Whether it has an address and not a name. */
+    public boolean isAddress() {
+        return NUMERIC.matcher(target).matches();
+    }
+}

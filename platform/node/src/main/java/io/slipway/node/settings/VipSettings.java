@@ -1,0 +1,40 @@
+package io.slipway.node.settings;
+
+import io.slipway.runtime.config.Values;
+import io.slipway.settings.CommonKeys;
+import io.slipway.settings.VipKeys;
+import io.slipway.vips.NodeVips;
+import java.util.List;
+
+/**
+ * The settings of a node's virtual IPs.
+ *
+ * @param networks where labels with an address may have it
+ */
+public record VipSettings(NodeVips.Mode mode, List<String> networks) {
+    private static final List<String> ANY = List.of("0.0.0.0/0");
+
+    /** Those of {@code slipway up}, which leaves the firewall of a laptop alone. */
+    public static final VipSettings UP = new VipSettings(NodeVips.Mode.PROXY, ANY);
+
+    /** Copies the list. */
+    public VipSettings {
+        networks = List.copyOf(networks);
+    }
+
+    /** Those of an agent. */
+    public static VipSettings ofAgent(Values values, ListenSettings listen) {
+        NodeVips.Mode mode = NodeVips.Mode.valueOf(values.get(VipKeys.MODE).name());
+        // The kernel does not send the packets of other addresses to loopback.
+        boolean loopback = listen.hostname().matches("localhost|127\\.[0-9.]+|::1");
+        return new VipSettings(mode == NodeVips.Mode.AUTO && loopback ? NodeVips.Mode.PROXY : mode, List.of());
+    }
+
+    /** Whoever takes an address gets all nodes' connections to it, so a secured cluster has to allow that. */
+    public static VipSettings ofMaster(Values values, ListenSettings listen) {
+        List<String> networks = values.get(VipKeys.NETWORKS);
+        return new VipSettings(
+                ofAgent(values, listen).mode(),
+                networks.isEmpty() && values.get(CommonKeys.TLS_FOLDER).isEmpty() ? ANY : networks);
+    }
+}

@@ -1,0 +1,77 @@
+package io.slipway.node.vips;
+
+import io.slipway.dns.names.Entry;
+import io.slipway.dns.names.Zone;
+import io.slipway.endpoints.AppEndpoints;
+import io.slipway.endpoints.Endpoint;
+import io.slipway.marathonapi.AppDefinition;
+import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.PersistentMap;
+import io.slipway.marathonapi.PortRequest;
+import io.slipway.marathonapi.VipLabel;
+import io.slipway.node.names.TaskLabels;
+import io.slipway.vips.table.Backend;
+import io.slipway.vips.table.Claim;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Who asks for virtual IPs. Tasks come from the master, which knows those of all frameworks. The scheduler adds what
+ * only it knows: its own checks, readiness, and that a task is about to be stopped. Pure.
+ */
+final class Claims {
+    private Claims() {}
+
+    static List<Claim> of(Zone zone, PersistentMap<PathId, AppEndpoints> apps) {
+        List<Claim> claims = new ArrayList<>();
+        apps.values().forEach(app -> addDefinition(app.app(), claims));
+        Map<String, Optional<Map<String, Endpoint.State>>> states = new HashMap<>();
+        Map<String, String> addresses = new HashMap<>();
+        for (Entry.Agent agent : zone.agents()) {
+            addresses.put(
+                    agent.id(),
+                    zone.addresses(agent.host()).stream()
+                            .filter(ip -> !ip.contains(":"))
+                            .findFirst()
+                            .orElse(""));
+        }
+        for (Entry.Backend task : zone.backends()) {
+            Backend.State own = Backend.State.valueOf(task.state());
+            Backend.State state = states.computeIfAbsent(task.app(), app -> states(app, apps))
+                    .map(known -> combined(own, known.getOrDefault(task.id(), Endpoint.State.UNCHECKED)))
+                    .orElse(own);
+            for (Entry.Port label : task.labels()) {
+                Backend backend =
+                        new Backend(task.id(), addresses.getOrDefault(task.agentId(), ""), label.number(), state);
+                claims.add(new Claim(task.owner(), task.framework(), label.name(), label.protocol(), backend));
+            }
+        }
+        return claims;
+    }
+
+    /** So an app keeps its virtual IP while no task runs. */
+    private static void addDefinition(AppDefinition app, List<Claim> claims) {
+        for (PortRequest port : app.portRequests()) {
+            for (String label : VipLabel.in(port.labels())) {
+                for (String protocol : port.protocol().split(",", -1)) {
+                    claims.add(new Claim(
+                            TaskLabels.owner(app.id(), app.labels()), TaskLabels.MARATHON, label, protocol, null));
+                }
+            }
+        }
+    }
+
+    private static Optional<Map<String, Endpoint.State>> states(String app, PersistentMap<PathId, AppEndpoints> apps) {
+        return Optional.ofNullable(app.isEmpty() ? null : apps.get(PathId.absolute(app)))
+                .map(known -> known.endpoints().stream().collect(Collectors.toMap(Endpoint::taskId, Endpoint::state)));
+    }
+
+    /** A task that fails or has not passed its checks does not begin to serve because it is to be stopped. */
+    private static Backend.State combined(Backend.State ofMaster, Endpoint.State ofScheduler) {
+        return ofMaster == Backend.State.READY ? Backend.State.valueOf(ofScheduler.name()) : ofMaster;
+    }
+}

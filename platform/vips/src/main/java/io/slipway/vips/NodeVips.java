@@ -1,0 +1,223 @@
+package io.slipway.vips;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.json.Json;
+import io.slipway.runtime.time.Clock;
+import io.slipway.vips.copy.VipFile;
+import io.slipway.vips.nft.NftPath;
+import io.slipway.vips.nft.Programs;
+import io.slipway.vips.proxy.ProxyPath;
+import io.slipway.vips.table.Usage;
+import io.slipway.vips.table.Vip;
+import io.slipway.vips.table.VipTable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The virtual IPs of one node. Its data path is chosen with the first of them, so a cluster without any leaves the
+ * machine alone. Thread-safe.
+ */
+public final class NodeVips implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeVips.class);
+    private static final long REPAIR_SECONDS = 15;
+    private static final long SAVE_SECONDS = 5;
+
+    private final Config config;
+    private final Programs programs;
+    private final Clock clock;
+    private final VipFile file;
+    private final ScheduledExecutorService worker = Executors.newSingleThreadScheduledExecutor(work -> {
+        Thread thread = new Thread(work, "vip-path");
+        thread.setDaemon(true);
+        return thread;
+    });
+    private volatile @Nullable VipTable wanted;
+    private volatile @Nullable VipTable applied;
+    private volatile Mode mode;
+
+    // Owned by the worker.
+    private @Nullable DataPath path;
+    private VipTable saved = VipTable.EMPTY;
+    private String whyProxy = "";
+    private List<String> problems = List.of();
+
+    /** The data path. */
+    public enum Mode {
+        /** nftables if that works, otherwise the proxy. */
+        AUTO,
+        /** Rules in the kernel. */
+        NFTABLES,
+        /** Ports of this process. */
+        PROXY,
+        /** None. */
+        OFF
+    }
+
+    /**
+     * @param file where the last table is kept
+     * @param table the name of its table in nftables
+     */
+    public record Config(Mode mode, Path file, String table) {}
+
+    private NodeVips(Config config, Programs programs, Clock clock) {
+        this.config = config;
+        this.programs = programs;
+        this.clock = clock;
+        this.mode = config.mode();
+        this.file = new VipFile(config.file());
+    }
+
+    /** Starts with the table of its last run. */
+    public static NodeVips start(Config config, Programs programs, Clock clock) {
+        NodeVips vips = new NodeVips(config, programs, clock);
+        vips.file.read().ifPresent(vips::resume);
+        Future<?> unused = vips.worker.scheduleWithFixedDelay(
+                () -> vips.apply(vips.wanted, true), REPAIR_SECONDS, REPAIR_SECONDS, TimeUnit.SECONDS);
+        unused = vips.worker.scheduleWithFixedDelay(vips::save, SAVE_SECONDS, SAVE_SECONDS, TimeUnit.SECONDS);
+        return vips;
+    }
+
+    /** It is applied even if an empty one follows at once, which then removes the rules of the last run. */
+    private void resume(VipTable table) {
+        wanted = table;
+        worker.execute(() -> {
+            saved = table;
+            apply(table, false);
+        });
+    }
+
+    /** Applies a table soon, unless a later one comes first. */
+    public void offer(VipTable table) {
+        wanted = table;
+        worker.execute(() -> apply(wanted, false));
+    }
+
+    /** The last table that it was given. */
+    public Optional<VipTable> table() {
+        return Optional.ofNullable(wanted);
+    }
+
+    /** The table whose names it answers for: a name exists only when its address works. */
+    public Optional<VipTable> applied() {
+        return Optional.ofNullable(applied);
+    }
+
+    /** The address for clients on this machine. */
+    public String localAddress(Vip vip) {
+        return mode == Mode.PROXY ? vip.localAddress() : vip.address();
+    }
+
+    private void apply(@Nullable VipTable table, boolean again) {
+        if (table == null || (table.equals(applied) && (!again || (table.vips().isEmpty() && problems.isEmpty())))) {
+            return;
+        }
+        if (saved.vips().isEmpty()) {
+            save(); // so that the next process knows that there may be rules to remove
+        }
+        List<String> found;
+        try {
+            found = carry(table);
+        } catch (IOException | RuntimeException e) {
+            found = List.of("virtual IPs do not follow their tasks: " + e.getMessage());
+        }
+        found.stream().filter(problem -> !problems.contains(problem)).forEach(problem -> LOG.warn("{}", problem));
+        problems = found;
+        applied = table;
+    }
+
+    private List<String> carry(VipTable table) throws IOException {
+        DataPath present = path;
+        if (present != null) {
+            present.apply(table);
+        } else if (mode == Mode.OFF || table.vips().isEmpty()) {
+            return List.of();
+        } else {
+            present = choose(table);
+            path = present;
+            LOG.info(
+                    "virtual IPs use {}", mode == Mode.PROXY ? "a proxy on loopback addresses" + whyProxy : "nftables");
+        }
+        return present.problems();
+    }
+
+    private DataPath choose(VipTable table) throws IOException {
+        if (mode != Mode.PROXY) {
+            try {
+                DataPath kernel = new NftPath(config.table(), programs);
+                kernel.apply(table);
+                mode = Mode.NFTABLES;
+                return kernel;
+            } catch (IOException e) {
+                if (mode == Mode.NFTABLES) {
+                    throw e;
+                }
+                whyProxy = ", because nftables does not work here (" + e.getMessage() + ")";
+            }
+        }
+        mode = Mode.PROXY;
+        DataPath proxy = new ProxyPath(clock);
+        proxy.apply(table);
+        return proxy;
+    }
+
+    private void save() {
+        VipTable table = wanted;
+        if (table != null && !table.equals(saved)) {
+            file.write(table);
+            saved = table;
+        }
+    }
+
+    /** Its data path, its problems and its connections. */
+    public CompletableFuture<JsonNode> report() {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    List<String> all = new ArrayList<>(problems);
+                    List<Usage> usage = List.of();
+                    try {
+                        usage = path == null ? usage : path.usage();
+                    } catch (IOException e) {
+                        all.add("cannot count connections: " + e.getMessage());
+                    }
+                    ObjectNode json = Json.object().put("path", mode.name().toLowerCase(Locale.ROOT));
+                    json.set("problems", Json.texts(all));
+                    return json.set(
+                            "connections",
+                            Json.array(
+                                    usage,
+                                    one -> Json.object()
+                                            .put("vip", one.vip())
+                                            .put("backend", one.backend())
+                                            .put("open", one.open())
+                                            .put("total", one.total())));
+                },
+                worker);
+    }
+
+    @Override
+    public void close() {
+        worker.execute(() -> {
+            save();
+            Optional.ofNullable(path).ifPresent(DataPath::close);
+        });
+        worker.shutdown();
+        try {
+            worker.awaitTermination(REPAIR_SECONDS, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,160 @@
+package io.slipway.vips.nft;
+
+import io.slipway.vips.DataPath;
+import io.slipway.vips.table.Backend;
+import io.slipway.vips.table.Usage;
+import io.slipway.vips.table.Vip;
+import io.slipway.vips.table.VipTable;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Virtual IPs as rules of nftables. They stay when this process ends, because its tasks keep running. */
+public final class NftPath implements DataPath {
+    private static final Logger LOG = LoggerFactory.getLogger(NftPath.class);
+    private static final Pattern COUNTER = Pattern.compile("counter (\\S+) \\{\\s*packets ([0-9]+)");
+
+    /** A line of conntrack: the protocol, where the client sends to, and who answers. */
+    private static final Pattern FLOW = Pattern.compile(
+            "(?m)^(tcp|udp) +[0-9]+ +[0-9]+ (?:ESTABLISHED )?src=\\S+ dst=(\\S+) sport=\\S+ dport=(\\S+)"
+                    + " .*?src=(\\S+) dst=\\S+ sport=([0-9]+)");
+
+    private final NftRules rules;
+    private final Programs programs;
+    private VipTable applied = VipTable.EMPTY;
+    private boolean known;
+    private boolean lacksConntrack;
+
+    /** @param table the name of its own table in the kernel */
+    public NftPath(String table, Programs programs) {
+        this.rules = new NftRules(table);
+        this.programs = programs;
+    }
+
+    @Override
+    public void apply(VipTable table) throws IOException {
+        VipTable before = applied;
+        if (!known || before.vips().isEmpty() || table.vips().isEmpty() || !change(table)) {
+            known = false;
+            programs.run(rules.whole(table), "nft", "-f", "-");
+        }
+        known = true;
+        applied = table;
+        before.vips().changesTo(table.vips(), (key, old, vip) -> {
+            if (Objects.requireNonNullElse(vip, old).isUdp()) {
+                forgetFlows(old, vip);
+            }
+        });
+    }
+
+    /** False if the kernel does not have what it was given: other programs remove rules too. */
+    private boolean change(VipTable table) {
+        String changes = rules.changes(applied, table);
+        try {
+            return changes.isEmpty()
+                    ? programs.run("", "nft", "list", "chain", "ip", rules.table(), "out")
+                            .contains("@vips")
+                    : programs.run(changes, "nft", "-f", "-").isEmpty();
+        } catch (IOException e) {
+            LOG.info("writing the table {} of nftables again: {}", rules.table(), e.getMessage());
+            return false;
+        }
+    }
+
+    /** A client that keeps sending would otherwise stay with its backend for ever, or without one. */
+    private void forgetFlows(@Nullable Vip old, @Nullable Vip vip) {
+        if (old != null) {
+            Set<String> staying = vip == null
+                    ? Set.of()
+                    : vip.serving().stream().map(Backend::place).collect(Collectors.toSet());
+            old.serving().stream()
+                    .filter(backend -> !staying.contains(backend.place()))
+                    .forEach(backend -> forgetFlows(old, backend.ip(), backend.port()));
+        } else if (vip != null) {
+            forgetFlows(vip, vip.address(), vip.port());
+        }
+    }
+
+    private void forgetFlows(Vip vip, String ip, int port) {
+        try {
+            lacksConntrack = false;
+            programs.run(
+                    "",
+                    "conntrack",
+                    "-D",
+                    "-p",
+                    "udp",
+                    "--orig-dst",
+                    vip.address(),
+                    "--orig-port-dst",
+                    String.valueOf(vip.port()),
+                    "--reply-src",
+                    ip,
+                    "--reply-port-src",
+                    String.valueOf(port));
+        } catch (IOException e) {
+            lacksConntrack = !String.valueOf(e.getMessage()).contains(" 0 flow entries");
+        }
+    }
+
+    @Override
+    public List<String> problems() {
+        return lacksConntrack
+                ? List.of("UDP clients stay with a backend that has gone; install the program conntrack")
+                : List.of();
+    }
+
+    @Override
+    public List<Usage> usage() throws IOException {
+        if (applied.vips().isEmpty()) {
+            return List.of();
+        }
+        Map<String, Long> totals = COUNTER.matcher(
+                        programs.run("", "nft", "list", "counters", "table", "ip", rules.table()))
+                .results()
+                .collect(Collectors.toMap(found -> found.group(1), found -> Long.valueOf(found.group(2))));
+        Optional<Map<String, Long>> open = openFlows();
+        List<Usage> usage = new ArrayList<>();
+        for (Vip vip : applied.vips().values()) {
+            for (Backend backend : vip.backends()) {
+                String counter = NftRules.counter(vip, backend);
+                usage.add(new Usage(
+                        vip.key(),
+                        backend.place(),
+                        open.map(flows -> flows.getOrDefault(counter, 0L)).orElse(-1L),
+                        totals.getOrDefault(counter, 0L)));
+            }
+        }
+        return usage;
+    }
+
+    /** By the names of counters. */
+    private Optional<Map<String, Long>> openFlows() {
+        try {
+            return Optional.of(FLOW.matcher(programs.run("", "conntrack", "-L", "--dst-nat"))
+                    .results()
+                    .collect(Collectors.groupingBy(
+                            flow -> NftRules.counter(
+                                    flow.group(1) + "_" + flow.group(2) + "_" + flow.group(3),
+                                    flow.group(4),
+                                    flow.group(5)),
+                            Collectors.counting())));
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public void close() {
+        known = false;
+    }
+}

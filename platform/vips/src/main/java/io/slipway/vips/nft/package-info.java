@@ -1,0 +1,5 @@
+/** The data path in the kernel. */
+@NullMarked
+package io.slipway.vips.nft;
+
+import org.jspecify.annotations.NullMarked;

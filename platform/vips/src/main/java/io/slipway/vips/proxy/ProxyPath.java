@@ -1,0 +1,102 @@
+package io.slipway.vips.proxy;
+
+import io.slipway.runtime.time.Clock;
+import io.slipway.vips.DataPath;
+import io.slipway.vips.table.Usage;
+import io.slipway.vips.table.Vip;
+import io.slipway.vips.table.VipTable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Virtual IPs as ports of this process, for machines without nftables or the right to use it. */
+public final class ProxyPath implements DataPath {
+    private final Channels channels;
+    private final Map<String, Rotation> rotations = new HashMap<>();
+    private final Map<Place, Channels.Handler> ports = new HashMap<>();
+    private List<String> problems = List.of();
+
+    private record Place(String key, String address) {
+        Place(Vip vip) {
+            this(vip.key(), vip.localAddress());
+        }
+    }
+
+    /** Starts its thread. */
+    public ProxyPath(Clock clock) throws IOException {
+        channels = new Channels(clock);
+        channels.start();
+    }
+
+    @Override
+    public void apply(VipTable table) {
+        problems = channels.call(() -> change(table));
+    }
+
+    private List<String> change(VipTable table) {
+        List<String> found = new ArrayList<>();
+        Map<Place, Vip> wanted = new LinkedHashMap<>();
+        rotations.keySet().retainAll(table.vips().keySet());
+        for (Vip vip : table.vips().values()) {
+            rotations.computeIfAbsent(vip.key(), any -> new Rotation()).update(vip);
+            if (vip.backends().stream().anyMatch(backend -> backend.port() == vip.port())) {
+                found.add(vip.key()
+                        + " only leads to a task on this machine: a proxy would take the port that its tasks need");
+            } else if (!vip.serving().isEmpty()) { // otherwise the system refuses clients at once
+                wanted.put(new Place(vip), vip);
+            }
+        }
+        List<Place> gone = ports.keySet().stream()
+                .filter(place -> !wanted.containsKey(place))
+                .toList();
+        gone.forEach(place -> Objects.requireNonNull(ports.remove(place)).close());
+        try {
+            channels.releasePorts();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        wanted.keySet().removeAll(ports.keySet());
+        wanted.values().forEach(vip -> listen(vip).ifPresent(found::add));
+        return found;
+    }
+
+    /** Returns the problem, if there is one. */
+    private Optional<String> listen(Vip vip) {
+        Rotation rotation = Objects.requireNonNull(rotations.get(vip.key()));
+        InetSocketAddress address = new InetSocketAddress(vip.localAddress(), vip.port());
+        try {
+            ports.put(
+                    new Place(vip),
+                    vip.isUdp() ? new UdpPort(channels, rotation, address) : new TcpPort(channels, rotation, address));
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(
+                    vip.key() + ": cannot listen at " + vip.localAddress() + ":" + vip.port() + ": " + e.getMessage()
+                            + "; a proxy needs an address of this machine and a port that is free and permitted");
+        }
+    }
+
+    @Override
+    public List<String> problems() {
+        return problems;
+    }
+
+    @Override
+    public List<Usage> usage() {
+        return channels.call(() -> rotations.entrySet().stream()
+                .flatMap(one -> one.getValue().usage(one.getKey()))
+                .toList());
+    }
+
+    @Override
+    public void close() {
+        channels.close();
+    }
+}

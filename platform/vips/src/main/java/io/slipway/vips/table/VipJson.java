@@ -1,0 +1,117 @@
+package io.slipway.vips.table;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.json.Json;
+import io.slipway.json.JsonPart;
+import io.slipway.marathonapi.PersistentMap;
+import java.util.regex.Pattern;
+
+/** Tables as JSON: for nodes, for their files and for the command line. */
+public final class VipJson {
+    /** What is read here becomes a part of rules for the kernel. */
+    private static final Pattern ADDRESS = Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}");
+
+    private static final Pattern PROTOCOL = Pattern.compile("tcp|udp");
+
+    private VipJson() {}
+
+    /** What turns one table into another; from {@link VipTable#EMPTY}, a whole table. */
+    public static ObjectNode changes(VipTable from, VipTable to) {
+        ObjectNode json = Json.object();
+        ArrayNode vips = json.putArray("vips");
+        from.vips().changesTo(to.vips(), (key, before, after) -> {
+            if (after == null) {
+                json.withArrayProperty("removed").add(key);
+            } else {
+                vips.add(write(after));
+            }
+        });
+        return json.set(
+                "problems",
+                Json.array(
+                        to.problems(),
+                        problem -> Json.object()
+                                .put("owner", problem.owner())
+                                .put("label", problem.label())
+                                .put("reason", problem.reason())));
+    }
+
+    /** Applies {@link #changes}. */
+    public static VipTable apply(VipTable from, JsonPart changes) {
+        PersistentMap<String, Vip> vips = from.vips();
+        for (String key : changes.list("removed", JsonPart::text)) {
+            vips = vips.without(key);
+        }
+        for (Vip vip : changes.list("vips", VipJson::vip)) {
+            vips = vips.with(vip.key(), vip);
+        }
+        return new VipTable(
+                vips,
+                changes.list(
+                        "problems",
+                        problem -> new VipTable.Problem(
+                                problem.get("owner").text(),
+                                problem.get("label").text(),
+                                problem.get("reason").text())));
+    }
+
+    private static ObjectNode write(Vip vip) {
+        return Json.object()
+                .put("vip", vip.place())
+                .put("name", vip.name())
+                .put("address", vip.address())
+                .put("protocol", vip.protocol())
+                .put("port", vip.port())
+                .put("owner", vip.owner())
+                .set(
+                        "backends",
+                        Json.array(
+                                vip.backends(),
+                                backend -> Json.object()
+                                        .put("task", backend.task())
+                                        .put("ip", backend.ip())
+                                        .put("port", backend.port())
+                                        .put("state", backend.state().name())));
+    }
+
+    private static Vip vip(JsonPart json) {
+        return new Vip(
+                json.get("name").text(),
+                text(json.get("address"), ADDRESS),
+                text(json.get("protocol"), PROTOCOL),
+                json.get("port").wholeInt(),
+                json.get("owner").text(),
+                json.list(
+                        "backends",
+                        backend -> new Backend(
+                                backend.get("task").text(),
+                                text(backend.get("ip"), ADDRESS),
+                                backend.get("port").wholeInt(),
+                                backend.get("state").choice(Backend.State.class))));
+    }
+
+    private static String text(JsonPart json, Pattern form) {
+        if (!form.matcher(json.text()).matches()) {
+            throw json.wrong("expected the form " + form);
+        }
+        return json.text();
+    }
+
+    /** As dcos-net lists them: only with the backends that get connections. */
+    public static JsonNode asDcosNet(VipTable table) {
+        return Json.array(
+                table.vips().values(),
+                vip -> Json.object()
+                        .put("vip", vip.place())
+                        .put("protocol", vip.protocol())
+                        .set(
+                                "backend",
+                                Json.array(
+                                        vip.serving(),
+                                        backend -> Json.object()
+                                                .put("ip", backend.ip())
+                                                .put("port", backend.port()))));
+    }
+}

@@ -1,0 +1,37 @@
+package io.slipway.vips.table;
+
+import io.slipway.marathonapi.PersistentMap;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * All virtual IPs of a cluster at one time.
+ *
+ * @param vips by their keys
+ * @param problems the labels that have no effect
+ */
+public record VipTable(PersistentMap<String, Vip> vips, List<Problem> problems) {
+    /** Without any. */
+    public static final VipTable EMPTY = new VipTable(PersistentMap.of(), List.of());
+
+    /** Why a label of a service has no effect. */
+    public record Problem(String owner, String label, String reason) {}
+
+    /** Copies the list. */
+    public VipTable {
+        problems = List.copyOf(problems);
+    }
+
+    /** One of those with this name; they all have the same address. */
+    public Optional<Vip> named(String name) {
+        String prefix = name + "." + Vip.ZONE + ":";
+        return vips.subMap(prefix, prefix + Character.MAX_VALUE).values().stream()
+                .findFirst();
+    }
+
+    /** Whether there are names below this one. */
+    public boolean hasNamesBelow(String name) {
+        String end = "." + name;
+        return vips.values().stream().anyMatch(vip -> vip.name().endsWith(end));
+    }
+}

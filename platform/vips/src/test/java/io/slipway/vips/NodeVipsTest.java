@@ -1,0 +1,76 @@
+package io.slipway.vips;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.runtime.time.Clock;
+import io.slipway.vips.nft.Programs;
+import io.slipway.vips.table.VipTable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class NodeVipsTest {
+    private static final VipTable ONE = TestTables.of("tcp", 80);
+
+    private final List<String> scripts = new CopyOnWriteArrayList<>();
+    private final Programs working = (input, command) -> {
+        scripts.add(input);
+        return "";
+    };
+    private final Programs refusing = (input, command) -> {
+        throw new IOException("nft: Operation not permitted");
+    };
+
+    @TempDir
+    Path folder;
+
+    private NodeVips start(NodeVips.Mode mode, Programs programs) {
+        return NodeVips.start(new NodeVips.Config(mode, folder.resolve("vips.json"), "own"), programs, Clock.system());
+    }
+
+    private JsonNode run(NodeVips.Mode mode, Programs programs, VipTable table) {
+        try (NodeVips node = start(mode, programs)) {
+            node.offer(table);
+            return node.report().join();
+        }
+    }
+
+    @Test
+    void withoutVirtualIpsOrIfSwitchedOffItLeavesTheKernelAlone() {
+        run(NodeVips.Mode.AUTO, working, VipTable.EMPTY);
+        assertThat(folder).isEmptyDirectory();
+        run(NodeVips.Mode.OFF, working, ONE);
+        assertThat(scripts).isEmpty();
+    }
+
+    @Test
+    void takesTheProxyIfNftablesIsRefusedUnlessItMustNot() {
+        assertThat(run(NodeVips.Mode.AUTO, refusing, ONE).path("path").asText()).isEqualTo("proxy");
+        assertThat(run(NodeVips.Mode.NFTABLES, refusing, ONE).at("/problems/0").asText())
+                .endsWith("Operation not permitted");
+    }
+
+    @Test
+    void theNextProcessBeginsWithTheLastTableAndRemovesItsRules() {
+        run(NodeVips.Mode.AUTO, working, ONE);
+        try (NodeVips again = start(NodeVips.Mode.AUTO, working)) {
+            assertThat(again.table()).contains(ONE);
+            again.offer(VipTable.EMPTY);
+        }
+        assertThat(scripts).last().asString().endsWith("delete table ip own\n");
+        assertThat(folder).isEmptyDirectory();
+    }
+
+    @Test
+    void aDamagedFileIsNoTable() throws IOException {
+        Files.writeString(folder.resolve("vips.json"), "{\"vips\":[{\"na");
+        try (NodeVips node = start(NodeVips.Mode.AUTO, working)) {
+            assertThat(node.table()).isEmpty();
+        }
+    }
+}
