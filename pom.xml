@@ -55,6 +55,7 @@
         <module>universe-packages/cassandra</module>
         <module>universe-packages/jenkins</module>
         <module>universe-packages/jenkins-controller</module>
+        <module>universe-packages/edge</module>
         <module>universe-packages/spark</module>
         <module>universe-packages/spark-manager</module>
         <module>universe-packages/checks</module>
@@ -113,6 +114,11 @@
                 <groupId>io.slipway</groupId>
                 <artifactId>slipway-certificates</artifactId>
                 <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.shredzone.acme4j</groupId>
+                <artifactId>acme4j-client</artifactId>
+                <version>3.5.1</version>
             </dependency>
             <dependency>
                 <groupId>org.bouncycastle</groupId>
@@ -308,6 +314,11 @@
             <dependency>
                 <groupId>io.slipway</groupId>
                 <artifactId>package-jenkins-controller</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.slipway</groupId>
+                <artifactId>package-edge</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

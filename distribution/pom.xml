@@ -70,6 +70,11 @@
         </dependency>
         <dependency>
             <groupId>io.slipway</groupId>
+            <artifactId>package-edge</artifactId>
+            <scope>provided</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.slipway</groupId>
             <artifactId>package-spark</artifactId>
             <scope>provided</scope>
         </dependency>

@@ -19,6 +19,7 @@
         <slipway.skip.podman>false</slipway.skip.podman>
         <slipway.skip.go>false</slipway.skip.go>
         <slipway.skip.dns>false</slipway.skip.dns>
+        <slipway.skip.edge>false</slipway.skip.edge>
     </properties>
 
     <dependencies>
@@ -131,6 +132,7 @@
                         <slipway.skip.podman>${slipway.skip.podman}</slipway.skip.podman>
                         <slipway.skip.go>${slipway.skip.go}</slipway.skip.go>
                         <slipway.skip.dns>${slipway.skip.dns}</slipway.skip.dns>
+                        <slipway.skip.edge>${slipway.skip.edge}</slipway.skip.edge>
                     </systemPropertyVariables>
                     <environmentVariables>
                         <!-- Masters, agents and tasks of tests end before the optimising compiler pays off. -->

@@ -17,6 +17,7 @@ import io.slipway.cli.deploy.AppRollback;
 import io.slipway.cli.deploy.DeployCommand;
 import io.slipway.cli.deployment.DeploymentCommand;
 import io.slipway.cli.diagnose.DiagnoseCommand;
+import io.slipway.cli.edge.EdgeCommand;
 import io.slipway.cli.group.GroupCommand;
 import io.slipway.cli.image.ImageCommand;
 import io.slipway.cli.job.JobCommand;
@@ -102,6 +103,7 @@ public final class CommandTree {
         nouns.put("node", NodeCommand.class);
         nouns.put("image", ImageCommand.class);
         nouns.put("vip", VipCommand.class);
+        nouns.put("edge", EdgeCommand.class);
         nouns.put("quota", QuotaCommand.class);
         nouns.put("secret", SecretCommand.class);
         nouns.put("auth", AuthCommand.class);

@@ -1,5 +1,6 @@
 package io.slipway.client;
 
+import io.slipway.client.json.Json;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpTransport;
 import java.time.Duration;
@@ -117,6 +118,11 @@ public final class SlipwayClient {
     /** Bundles: packages with all their files, for clusters without internet access. */
     public Bundles bundles() {
         return new Bundles(api);
+    }
+
+    /** The routes, certificates and problems of one instance of the load balancer at {@code /service/<name>}. */
+    public Json edgeStatus(String name) {
+        return api.get(Paths.below("/service", name) + "/status");
     }
 
     /** The virtual IPs. */

@@ -95,6 +95,9 @@ public record AppDefinition(
     /** Label that limits the app to one instance, also during deployments, if its value is {@code true}. */
     public static final String SINGLE_INSTANCE_LABEL = "MARATHON_SINGLE_INSTANCE_APP";
 
+    /** How the labels for load balancers begin. */
+    public static final String BALANCER_LABELS = "HAPROXY_";
+
     /** Copies the collections. */
     public AppDefinition {
         args = List.copyOf(args);
@@ -149,6 +152,11 @@ public record AppDefinition(
     @Override
     public boolean isSingleInstance() {
         return "true".equals(labels.get(SINGLE_INSTANCE_LABEL));
+    }
+
+    /** Whether it has labels for load balancers. */
+    public boolean isBalanced() {
+        return labels.keySet().stream().anyMatch(name -> name.startsWith(BALANCER_LABELS));
     }
 
     /** Whether its tasks use the network of their host. */

@@ -68,7 +68,8 @@ class VipSystemTest {
         }
     }
 
-    private List<String> program(String... arguments) {
+    /** The command of {@link VipPrograms}. */
+    static List<String> program(String... arguments) {
         List<String> command = new ArrayList<>(List.of(
                 JAVA,
                 "-Xmx32m",

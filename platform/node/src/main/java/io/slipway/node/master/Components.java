@@ -28,6 +28,7 @@ import io.slipway.node.output.LogsApi;
 import io.slipway.node.output.NestedContainers;
 import io.slipway.node.process.Distribution;
 import io.slipway.packages.http.CosmosHandler;
+import io.slipway.routing.EndpointsApi;
 import io.slipway.routing.ServiceProxy;
 import io.slipway.scheduler.http.MarathonApi;
 import io.slipway.services.http.ServicesApi;
@@ -103,6 +104,11 @@ public final class Components {
                     context -> new NodesApi(context.controlPlane().names()::zone)),
             Wiring.fullPath(
                     VipsApi.COMPONENT, context -> context.controlPlane().vips().api()),
+            Wiring.fullPath(
+                    EndpointsApi.COMPONENT,
+                    context -> new EndpointsApi(
+                            context.controlPlane().scheduler().endpoints(),
+                            context.controlPlane().shared().ids().hex(4))),
             Wiring.fullPath(IndexPage.COMPONENT, context -> new IndexPage()));
 
     /** For all their paths: who may use them, what a follower does, and their names in the metrics. */

@@ -1,6 +1,7 @@
 package io.slipway.scheduler.tasks;
 
 import io.slipway.marathonapi.ApiEvent;
+import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.VipLabel;
 import io.slipway.mesosapi.Call;
@@ -24,8 +25,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Kills tasks. The event is published at once. If the front door or a virtual IP leads to the task, the kill itself is
- * delayed until all nodes have stopped sending new requests.
+ * Kills tasks. The event is published at once. If the front door, a load balancer or a virtual IP leads to the task,
+ * the kill itself is delayed until all nodes have stopped sending new requests.
  *
  * <p>The delays are kept in memory only. After a failover, {@link MasterResync} repeats all kills without delay. On the
  * owner's loop.
@@ -138,6 +139,7 @@ public final class TaskKiller {
         return instance.condition() == Condition.RUNNING
                 && definition(instance)
                         .filter(app -> app.labels().containsKey(SERVICE_NAME)
+                                || (app instanceof AppDefinition one && one.isBalanced())
                                 || app.portRequests().stream()
                                         .anyMatch(port ->
                                                 !VipLabel.in(port.labels()).isEmpty()))

@@ -1,0 +1,99 @@
+package io.slipway.cli.edge;
+
+import io.slipway.cli.command.CommandException;
+import io.slipway.cli.connection.ApiCommand;
+import io.slipway.cli.connection.Context;
+import io.slipway.cli.terminal.Format;
+import io.slipway.cli.terminal.Table;
+import io.slipway.client.ClientException;
+import io.slipway.client.json.Json;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Lists the routes of a load balancer. */
+@Command(
+        name = "list",
+        aliases = "ls",
+        description = "Lists routes with their backends, requests and errors, certificates, and what is left out.",
+        footer = {"%nExamples:", "  slipway edge list", "  slipway edge list --name edge-internal --json"})
+final class EdgeList extends ApiCommand {
+    @Option(names = "--name", paramLabel = "NAME", description = "The name of the load balancer. Default: edge.")
+    private String name = "edge";
+
+    EdgeList(Context context) {
+        super(context);
+    }
+
+    @Override
+    protected void run() {
+        Json status = status();
+        if (json()) {
+            terminal().json(status);
+            return;
+        }
+        if (status.get("routes").items().isEmpty()) {
+            terminal().line("There are no routes. Give an app the label \"HAPROXY_GROUP\": \"external\".");
+        } else {
+            print(status.get("routes").items());
+            terminal().line("Counted by the instance on " + status.get("host").text("") + " since its last reload.");
+        }
+        for (Json one : status.get("certificates").items()) {
+            terminal()
+                    .line("Certificate " + one.get("secret").text("") + ": "
+                            + String.join(" ", one.get("names").texts()) + ", until "
+                            + one.get("expires").text(""));
+        }
+        status.get("problems").texts().forEach(problem -> terminal().line("Problem: " + problem));
+    }
+
+    private Json status() {
+        try {
+            return client().edgeStatus(name);
+        } catch (ClientException e) {
+            if (e.status() == 404) {
+                throw new CommandException(
+                        "There is no load balancer '" + name + "'. 'slipway package install edge' installs one.");
+            }
+            throw e;
+        }
+    }
+
+    private void print(List<Json> routes) {
+        Table table = new Table("SERVICE", "ROUTE", "STATE", "OPEN", "REQUESTS", "ERRORS");
+        for (Json route : routes) {
+            List<String> ways = new ArrayList<>(route.get("hosts").texts());
+            if (route.get("port").number(0) > 0) {
+                ways.add(route.get("mode").text("") + " :" + route.get("port").number(0));
+            }
+            List<Json> backends = route.get("backends").items();
+            long up = backends.stream()
+                    .filter(one -> one.get("state").text("").equals("up"))
+                    .count();
+            row(
+                    table,
+                    route.get("service").text(""),
+                    ways.isEmpty() ? "none" : String.join(", ", ways),
+                    up + " up",
+                    route);
+            backends.forEach(one -> row(
+                    table,
+                    "",
+                    "  " + one.get("address").text(""),
+                    one.get("state").text(""),
+                    one));
+        }
+        table.print(terminal());
+    }
+
+    private static void row(Table table, String service, String route, String state, Json counts) {
+        table.row(
+                service,
+                route,
+                state,
+                Format.number(counts.get("open").number(0)),
+                Format.number(counts.get("requests").number(0)),
+                Format.number(counts.get("errors").number(0)));
+    }
+}

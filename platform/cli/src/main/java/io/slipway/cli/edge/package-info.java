@@ -1,0 +1,5 @@
+/** The commands for the edge load balancer. */
+@NullMarked
+package io.slipway.cli.edge;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,116 @@
+package io.slipway.routing;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.endpoints.AppEndpoints;
+import io.slipway.endpoints.Endpoint;
+import io.slipway.endpoints.EndpointFeed;
+import io.slipway.http.HttpHandler;
+import io.slipway.http.HttpRequest;
+import io.slipway.http.HttpResponse;
+import io.slipway.http.paths.Component;
+import io.slipway.http.paths.Need;
+import io.slipway.json.Json;
+import io.slipway.marathonapi.AppDefinition;
+import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.PersistentMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** The part of the endpoint feed that load balancers need. A request waits for a change. Thread-safe. */
+public final class EndpointsApi implements HttpHandler {
+    private static final String PATH = "/net/v1/endpoints";
+
+    /** What it serves. */
+    public static final Component COMPONENT =
+            Component.of("endpoints", PATH).serves("GET", PATH, Need.VIEW, "apps for load balancers, with their tasks");
+
+    private static final long WAIT_SECONDS = 10;
+
+    private final String process;
+    private final Map<Long, CompletableFuture<Boolean>> waiting = new ConcurrentHashMap<>();
+    private PersistentMap<PathId, AppEndpoints> apps = PersistentMap.of();
+    private long changes;
+    private long requests;
+
+    /** @param process tells its versions from those of other masters and earlier processes */
+    public EndpointsApi(EndpointFeed feed, String process) {
+        this.process = process;
+        feed.subscribe((before, after) -> before.changesTo(after, (id, old, app) -> changed(id, app)));
+    }
+
+    private synchronized void changed(PathId id, @Nullable AppEndpoints app) {
+        if (app != null && app.app().isBalanced()) {
+            apps = apps.with(id, app);
+        } else if (apps.containsKey(id)) {
+            apps = apps.without(id);
+        } else {
+            return;
+        }
+        changes++;
+        List.copyOf(waiting.values()).forEach(one -> one.complete(true));
+    }
+
+    @Override
+    public synchronized CompletionStage<HttpResponse> handle(HttpRequest request) {
+        if (!request.path().equals(PATH)) {
+            return CompletableFuture.completedStage(HttpResponse.message(404, "expected " + PATH));
+        }
+        CompletableFuture<Boolean> change = new CompletableFuture<>();
+        long number = ++requests;
+        waiting.put(number, change);
+        boolean known = request.query().first("since").orElse("").equals(version());
+        return change.completeOnTimeout(false, known ? WAIT_SECONDS : 0, TimeUnit.SECONDS)
+                .thenApplyAsync(any -> {
+                    waiting.keySet().remove(number);
+                    return page(); // not on the thread of the feed
+                });
+    }
+
+    private String version() {
+        return process + "-" + changes;
+    }
+
+    private HttpResponse page() {
+        ObjectNode page = Json.object();
+        PersistentMap<PathId, AppEndpoints> present;
+        synchronized (this) {
+            page.put("version", version());
+            present = apps;
+        }
+        return HttpResponse.json(200, Json.bytes(page.set("apps", Json.array(present.values(), EndpointsApi::json))));
+    }
+
+    private static JsonNode json(AppEndpoints known) {
+        AppDefinition app = known.app();
+        ObjectNode json = Json.object().put("id", app.id().toString());
+        ObjectNode labels = json.putObject("labels");
+        app.labels().forEach((name, value) -> {
+            if (name.startsWith(AppDefinition.BALANCER_LABELS)) {
+                labels.put(name, value);
+            }
+        });
+        app.servicePorts().forEach(json.putArray("servicePorts")::add);
+        ArrayNode http = json.putArray("httpPortIndexes");
+        app.healthChecks().stream()
+                .filter(check -> check.protocol().isHttp() && check.port() == null)
+                .forEach(check -> http.add(Objects.requireNonNullElse(check.portIndex(), 0)));
+        return json.set("endpoints", Json.array(known.endpoints(), EndpointsApi::json));
+    }
+
+    private static JsonNode json(Endpoint endpoint) {
+        ObjectNode json = Json.object()
+                .put("task", endpoint.taskId())
+                .put("host", endpoint.host())
+                .put("state", endpoint.state().name());
+        endpoint.ports().forEach(json.putArray("ports")::add);
+        return json;
+    }
+}

@@ -1,0 +1,103 @@
+package io.slipway.universe.edge;
+
+import io.slipway.universe.edge.haproxy.Balancer;
+import io.slipway.universe.edge.haproxy.Front;
+import io.slipway.universe.edge.haproxy.HaProxy;
+import io.slipway.universe.edge.route.App;
+import io.slipway.universe.edge.route.Route;
+import io.slipway.universe.edge.route.RoutePlanner;
+import io.slipway.universe.edge.route.Routes;
+import io.slipway.universe.edge.tls.Certificate;
+import io.slipway.universe.edge.tls.Certificates;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Joins apps and certificates, which arrive on threads of their own, and gives them to HAProxy. Thread-safe. */
+final class Edge {
+    private static final Logger LOG = LoggerFactory.getLogger(Edge.class);
+
+    private final Front ports;
+    private final Balancer balancer;
+    private final Certificates certificates;
+    private final RoutePlanner planner;
+    private Routes routes;
+    private boolean hasApps;
+    private @Nullable String thumbprint;
+    private List<String> ofAcme = List.of();
+    private volatile State state = new State(false, List.of(), List.of(), List.of());
+
+    /** @param serves whether HAProxy has started */
+    record State(boolean serves, List<Route> routes, List<Certificate> certificates, List<String> problems) {}
+
+    /** @param owners who had the ports and hosts that several services ask for */
+    Edge(Front ports, String group, HaProxy haproxy, Map<String, String> owners) {
+        Balancer own = new Balancer(haproxy);
+        this.ports = ports;
+        this.balancer = own;
+        this.certificates = new Certificates(haproxy);
+        this.planner = new RoutePlanner(group, Edge::resolve, port -> own.canHave(ports, port));
+        this.routes = Routes.first(owners);
+    }
+
+    private static Optional<String> resolve(String host) {
+        try {
+            return Optional.of(InetAddress.getAllByName(host)[0].getHostAddress());
+        } catch (UnknownHostException e) {
+            return Optional.empty();
+        }
+    }
+
+    State state() {
+        return state;
+    }
+
+    /** Returns who has the ports and hosts that several services ask for. */
+    synchronized Map<String, String> takeApps(List<App> apps) throws InterruptedException {
+        routes = planner.plan(routes, apps);
+        hasApps = true;
+        apply();
+        return routes.contested();
+    }
+
+    /** @param account the thumbprint for ACME */
+    synchronized void takeCertificates(Map<String, String> texts, String account, List<String> problems)
+            throws IOException, InterruptedException {
+        certificates.update(texts);
+        thumbprint = account;
+        ofAcme = problems;
+        apply();
+    }
+
+    /** HAProxy starts when both are known: before that, clients are better off with another instance. */
+    private void apply() throws InterruptedException {
+        if (!hasApps || thumbprint == null) {
+            return;
+        }
+        List<String> problems = new ArrayList<>(routes.problems());
+        problems.addAll(certificates.problems(Instant.now()));
+        problems.addAll(ofAcme);
+        boolean serves = state.serves();
+        try {
+            balancer.apply(
+                    ports.with(
+                            certificates.all().stream().map(Certificate::file).toList(), thumbprint),
+                    routes.all());
+            serves = true;
+        } catch (IOException e) {
+            problems.add("HAProxy does not have the present routes: " + e.getMessage());
+        }
+        problems.stream()
+                .filter(problem -> !state.problems().contains(problem))
+                .forEach(problem -> LOG.warn("{}", problem));
+        state = new State(serves, routes.all(), certificates.all(), problems);
+    }
+}

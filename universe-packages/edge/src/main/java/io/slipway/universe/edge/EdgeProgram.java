@@ -1,0 +1,207 @@
+package io.slipway.universe.edge;
+
+import io.slipway.client.SlipwayClient;
+import io.slipway.client.json.Json;
+import io.slipway.http.HttpRequest;
+import io.slipway.http.HttpResponse;
+import io.slipway.http.HttpTransport;
+import io.slipway.runtime.files.FileTree;
+import io.slipway.universe.discovery.TaskConnection;
+import io.slipway.universe.discovery.health.HealthServer;
+import io.slipway.universe.edge.haproxy.Balancer;
+import io.slipway.universe.edge.haproxy.Front;
+import io.slipway.universe.edge.haproxy.HaProxy;
+import io.slipway.universe.edge.route.App;
+import io.slipway.universe.edge.route.Route;
+import io.slipway.universe.edge.tls.Acme;
+import io.slipway.universe.edge.tls.Certificates;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import javax.net.ssl.SSLContext;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The program. HAProxy keeps its routes while no master answers. */
+public final class EdgeProgram {
+    private static final Logger LOG = LoggerFactory.getLogger(EdgeProgram.class);
+    private static final String OWNERS = "owners";
+    private static final long RETRY_MS = 250;
+
+    /** Many tasks change at once in a deployment. */
+    private static final long GATHER_MS = 50;
+
+    private final HttpTransport cluster = TaskConnection.of(System.getenv());
+    private final SecretFolder secrets = SecretFolder.of(
+            new SlipwayClient(cluster).secrets(),
+            setting("MARATHON_APP_ID", "/edge").substring(1));
+    private final HaProxy haproxy;
+    private final Edge edge;
+    private Map<String, String> owners;
+    private String version = "";
+
+    private EdgeProgram(Front ports, HaProxy haproxy) {
+        this.haproxy = haproxy;
+        this.owners = secrets.find(OWNERS).map(Json::parse).orElse(Json.object()).fields().entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, one -> one.getValue().text("")));
+        this.edge = new Edge(ports, setting("EDGE_GROUP", "external"), haproxy, owners);
+    }
+
+    /** Runs until it is stopped or HAProxy ends. */
+    public static void main(String[] arguments) throws IOException, InterruptedException, GeneralSecurityException {
+        Front ports = new Front(
+                setting("EDGE_ADDRESS", "*"),
+                Integer.parseInt(setting("EDGE_HTTP_PORT", "80")),
+                Integer.parseInt(setting("EDGE_HTTPS_PORT", "443")),
+                List.of(),
+                "");
+        for (int port : List.of(ports.httpPort(), ports.httpsPort())) {
+            if (!Balancer.isFree(ports.address(), port)) {
+                exit("cannot listen at " + ports.address() + ":" + port + ": it is in use, or this user may not;"
+                        + " change the options listen.http-port and listen.https-port, or service.user");
+            }
+        }
+        String program = setting("EDGE_HAPROXY", "/usr/sbin/haproxy");
+        if (!Files.isExecutable(Path.of(program))) {
+            exit("there is no program " + program + " on this agent; install HAProxy 2.6 or later"
+                    + " (apt-get install haproxy), or change the option service.haproxy");
+        }
+        if (!setting("EDGE_ACME_CA", "").isEmpty()) {
+            SSLContext.setDefault(Acme.trusting(setting("EDGE_ACME_CA", "")));
+        }
+        // Not in the sandbox: whoever may read its files would get the private keys.
+        Path folder = Files.createTempDirectory(
+                Path.of(Files.isWritable(Path.of("/dev/shm")) ? "/dev/shm" : "/tmp"), "slipway-edge");
+        HaProxy haproxy = new HaProxy(program, folder);
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(haproxy), "stop"));
+        new EdgeProgram(ports, haproxy).run();
+    }
+
+    private static String setting(String name, String otherwise) {
+        String value = System.getenv().getOrDefault(name, "");
+        return value.isBlank() ? otherwise : value.strip();
+    }
+
+    private static void exit(String reason) {
+        System.err.println(reason);
+        System.exit(2);
+    }
+
+    private static void stop(HaProxy haproxy) {
+        try {
+            haproxy.close();
+            FileTree.delete(haproxy.folder());
+        } catch (IOException e) {
+            LOG.warn("cannot remove {}", haproxy.folder(), e);
+        }
+    }
+
+    private void run() throws InterruptedException {
+        String directory = setting("EDGE_ACME_DIRECTORY", "");
+        Optional<Acme> acme = Optional.of(new Acme(
+                        new Acme.Settings(
+                                directory,
+                                setting("EDGE_ACME_EMAIL", ""),
+                                setting("SLIPWAY_INSTANCE_INDEX", "0").equals("0")),
+                        secrets))
+                .filter(any -> !directory.isEmpty());
+        long interval = TimeUnit.SECONDS.toMillis(Long.parseLong(setting("EDGE_CERTIFICATE_SECONDS", "60")));
+        repeat("apps", this::followApps);
+        repeat("certificates", () -> followCertificates(acme) || !edge.state().serves() ? RETRY_MS : interval);
+        HealthServer server = HealthServer.start(
+                setting("HOST", "127.0.0.1"),
+                Integer.parseInt(setting("PORT0", "0")),
+                () -> edge.state().serves()
+                        ? Optional.empty()
+                        : Optional.of("HAProxy has not started " + edge.state().problems()),
+                Map.of("/status", any -> status().toString()));
+        try (server) {
+            while (!haproxy.hasEnded()) {
+                Thread.sleep(RETRY_MS);
+            }
+        }
+        exit("HAProxy has ended");
+    }
+
+    private Json status() {
+        try {
+            return StatusPage.of(
+                    setting("HOST", ""), edge.state(), edge.state().serves() ? haproxy.statistics() : List.of());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** @param step returns the milliseconds until its next run */
+    private static void repeat(String name, Callable<Long> step) {
+        Thread thread = new Thread(
+                () -> {
+                    for (boolean failing = false; !Thread.currentThread().isInterrupted(); ) {
+                        long pause = RETRY_MS;
+                        try {
+                            pause = step.call();
+                            failing = false;
+                        } catch (Exception e) {
+                            if (!failing) {
+                                LOG.warn("the {} stay as they are, until this works again: {}", name, e.toString());
+                            }
+                            failing = true;
+                        }
+                        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pause));
+                    }
+                },
+                name);
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private long followApps() throws IOException, InterruptedException, ExecutionException, TimeoutException {
+        HttpResponse.Full response = cluster.send(HttpRequest.get("/net/v1/endpoints?since=" + version))
+                .get(15, TimeUnit.SECONDS);
+        if (response.status() != 200) {
+            throw new IOException("the cluster has answered " + response.status());
+        }
+        Json page = Json.parse(response.body());
+        Map<String, String> contested =
+                edge.takeApps(page.get("apps").items().stream().map(App::of).toList());
+        version = page.get("version").text("");
+        if (!contested.equals(owners)) { // for other instances, and for the next start
+            secrets.put(
+                    OWNERS,
+                    Json.object(contested.entrySet().stream()
+                                    .collect(Collectors.toMap(Map.Entry::getKey, one -> Json.of(one.getValue()))))
+                            .toString());
+            owners = contested;
+        }
+        return GATHER_MS;
+    }
+
+    /** Returns whether it has ordered one, which the next run takes. */
+    private boolean followCertificates(Optional<Acme> acme) throws IOException, InterruptedException {
+        edge.takeCertificates(
+                Certificates.read(secrets),
+                acme.isEmpty() ? "" : acme.get().thumbprint(),
+                acme.map(Acme::problems).orElse(List.of()));
+        Edge.State state = edge.state();
+        Set<String> hosts = state.routes().stream()
+                .flatMap(route -> route.rules().stream())
+                .map(Route.Rule::host)
+                .collect(Collectors.toCollection(TreeSet::new));
+        return acme.isPresent() && state.serves() && acme.get().renew(hosts, state.certificates(), Instant.now());
+    }
+}

@@ -1,0 +1,107 @@
+package io.slipway.universe.edge.haproxy;
+
+import io.slipway.universe.edge.route.Route;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Gives routes to HAProxy: tasks through the runtime API, and all else by a reload. For one thread at a time. */
+public final class Balancer {
+    private static final Logger LOG = LoggerFactory.getLogger(Balancer.class);
+
+    private final HaProxy haproxy;
+    private Map<String, Slots> slots = Map.of();
+    private Set<Integer> ports = Set.of();
+
+    /** The configuration that runs, without its servers, and its certificates. */
+    private List<String> structure = List.of();
+
+    /** The first {@link #apply} starts it. */
+    public Balancer(HaProxy haproxy) {
+        this.haproxy = haproxy;
+    }
+
+    /** Whether a route can have a port. HAProxy itself would silently share one with another HAProxy. */
+    public boolean canHave(Front front, int port) {
+        return port != front.httpPort()
+                && port != front.httpsPort()
+                && (ports.contains(port) || isFree(front.address(), port));
+    }
+
+    /** Whether nothing listens at a port, and this process may. */
+    public static boolean isFree(String address, int port) {
+        try (ServerSocket socket = new ServerSocket()) {
+            socket.bind(address.equals("*") ? new InetSocketAddress(port) : new InetSocketAddress(address, port));
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** If the reload fails, the routes that HAProxy has still follow their tasks. */
+    public void apply(Front front, List<Route> routes) throws IOException, InterruptedException {
+        List<String> next = List.of(
+                ConfigText.of(front, routes, route -> List.of()), String.join("\n", front.certificates()) + "\n");
+        if (follow(routes) && next.equals(structure)) {
+            return;
+        }
+        Map<String, Slots> fresh = routes.stream().collect(Collectors.toMap(Route::name, Slots::new));
+        Files.writeString(haproxy.folder().resolve(ConfigText.CERTIFICATES), next.get(1));
+        structure = List.of();
+        haproxy.load(ConfigText.of(
+                front,
+                routes,
+                route -> Objects.requireNonNull(fresh.get(route.name())).lines()));
+        slots = fresh;
+        structure = next;
+        ports = routes.stream().map(Route::port).collect(Collectors.toSet());
+        LOG.info(
+                "HAProxy has loaded {} routes and {} certificates",
+                routes.size(),
+                front.certificates().size());
+    }
+
+    /** False if only a reload gets all tasks in. */
+    private boolean follow(List<Route> routes) {
+        try {
+            boolean adds = routes.stream()
+                    .anyMatch(route -> slots.containsKey(route.name())
+                            && !slots.get(route.name()).holds(route.servers()));
+            Set<String> busy = adds ? busy() : Set.of();
+            boolean all = true;
+            for (Route route : routes) {
+                Slots own = slots.get(route.name());
+                for (String command : own == null ? List.<String>of() : own.change(route.servers(), busy::contains)) {
+                    send(command);
+                }
+                all &= own != null && own.holds(route.servers());
+            }
+            return all;
+        } catch (IOException e) {
+            LOG.warn("reloading HAProxy, because its runtime API has failed: {}", e.getMessage());
+            return false;
+        }
+    }
+
+    private Set<String> busy() throws IOException {
+        return haproxy.statistics().stream()
+                .filter(row -> !"0".equals(row.get("scur")))
+                .map(row -> row.get("pxname") + "/" + row.get("svname"))
+                .collect(Collectors.toSet());
+    }
+
+    private void send(String command) throws IOException {
+        String answer = haproxy.ask(command).strip();
+        if (!answer.isEmpty() && !answer.contains("change")) { // "IP changed from", "no need to change"
+            throw new IOException(command + ": " + answer);
+        }
+    }
+}

@@ -1,0 +1,162 @@
+package io.slipway.universe.edge.haproxy;
+
+import java.io.IOException;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The process of HAProxy in master-worker mode. It ends with the thread that has started it. For one thread at a time,
+ * but any may {@link #ask}.
+ */
+public final class HaProxy implements AutoCloseable {
+    private static final String CONFIG = "haproxy.cfg";
+    private static final String SETSID = "/usr/bin/setsid";
+    private static final String SETPRIV = "/usr/bin/setpriv";
+    private static final long START_SECONDS = 20;
+    private static final long STOP_SECONDS = 20;
+    private static final long POLL_MS = 10;
+
+    private final String program;
+    private final Path folder;
+    private volatile @Nullable Process master;
+
+    /** @param folder for its files and its socket: private, and with a short path */
+    public HaProxy(String program, Path folder) {
+        this.program = program;
+        this.folder = folder;
+    }
+
+    /** Where its files are. */
+    public Path folder() {
+        return folder;
+    }
+
+    /** Whether it was started and has ended. */
+    public boolean hasEnded() {
+        Process present = master;
+        return present != null && !present.isAlive();
+    }
+
+    /** @throws IOException with HAProxy's own reasons, if it does not accept this configuration */
+    public void check(String config) throws IOException, InterruptedException {
+        Files.writeString(folder.resolve("next.cfg"), config);
+        Process check = new ProcessBuilder(program, "-c", "-f", "next.cfg")
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .start();
+        check.getOutputStream().close();
+        String output = new String(check.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        if (check.waitFor() != 0) {
+            throw new IOException(output.lines()
+                    .filter(line -> line.startsWith("[ALERT]"))
+                    .findFirst()
+                    .orElse(output)
+                    .replaceFirst("^\\[ALERT\\][^:]*: ", ""));
+        }
+    }
+
+    /** Starts it, or lets a new worker take over while the old one finishes its connections. */
+    void load(String config) throws IOException, InterruptedException {
+        check(config);
+        Files.writeString(folder.resolve(CONFIG), config);
+        Process present = master;
+        String before = worker();
+        if (present == null) {
+            master = new ProcessBuilder(command())
+                    .directory(folder.toFile())
+                    .inheritIO()
+                    .start();
+        } else {
+            signal("USR2", present);
+        }
+        for (long waited = 0; List.of("", before).contains(worker()); waited += POLL_MS) {
+            if (hasEnded() || waited > TimeUnit.SECONDS.toMillis(START_SECONDS)) {
+                throw new IOException("HAProxy has not started with its configuration; the task's stderr says why");
+            }
+            Thread.sleep(POLL_MS);
+        }
+    }
+
+    /** SIGTERM for the task's process group would end its connections at once. It still ends with this process. */
+    private List<String> command() {
+        List<String> command = new ArrayList<>(List.of(program, "-W", "-db", "-f", CONFIG));
+        if (Stream.of(SETSID, SETPRIV).map(Path::of).allMatch(Files::isExecutable)) {
+            command.addAll(0, List.of(SETSID, SETPRIV, "--pdeathsig", "TERM"));
+        }
+        return command;
+    }
+
+    /** The process that serves now; empty if none answers. */
+    private String worker() {
+        try {
+            return ask("show info")
+                    .lines()
+                    .filter(line -> line.startsWith("Pid:"))
+                    .findFirst()
+                    .orElse("");
+        } catch (IOException e) {
+            return "";
+        }
+    }
+
+    private static void signal(String name, Process process) throws IOException, InterruptedException {
+        new ProcessBuilder("/bin/sh", "-c", "kill -" + name + " " + process.pid())
+                .inheritIO()
+                .start()
+                .waitFor();
+    }
+
+    /** Sends a command to the runtime API. */
+    String ask(String command) throws IOException {
+        try (SocketChannel socket = SocketChannel.open(UnixDomainSocketAddress.of(folder.resolve(ConfigText.SOCKET)))) {
+            socket.write(StandardCharsets.UTF_8.encode(command + "\n"));
+            return new String(Channels.newInputStream(socket).readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    /** The rows of {@code show stat} for backends and servers, by the names of their columns. */
+    public List<Map<String, String>> statistics() throws IOException {
+        List<String> lines =
+                ask("show stat -1 6 -1").lines().filter(line -> !line.isEmpty()).toList();
+        if (lines.isEmpty()) {
+            throw new IOException("HAProxy has sent no statistics");
+        }
+        String[] columns = lines.get(0).substring("# ".length()).split(",", -1);
+        List<Map<String, String>> rows = new ArrayList<>();
+        for (String line : lines.subList(1, lines.size())) {
+            String[] cells = line.split(",", -1);
+            Map<String, String> row = new HashMap<>();
+            IntStream.range(0, Math.min(columns.length, cells.length)).forEach(i -> row.put(columns[i], cells[i]));
+            rows.add(row);
+        }
+        return rows;
+    }
+
+    /** Lets open requests finish, for a while. */
+    @Override
+    public void close() throws IOException {
+        Process present = master;
+        try {
+            if (present != null && present.isAlive()) {
+                signal("USR1", present);
+                if (!present.waitFor(STOP_SECONDS, TimeUnit.SECONDS)) {
+                    present.destroy();
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package io.slipway.universe.edge.route;
+
+import io.slipway.client.json.Json;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * An app as {@code /net/v1/endpoints} has it.
+ *
+ * @param httpPorts the indexes of the ports that have a health check over HTTP
+ */
+public record App(
+        String id, Map<String, String> labels, List<Integer> servicePorts, List<Integer> httpPorts, List<Task> tasks) {
+    /** @param ports on its host; -1 for one that only its container has */
+    public record Task(String id, String host, List<Integer> ports, String state) {}
+
+    /** Reads one. */
+    public static App of(Json json) {
+        Map<String, String> labels = new TreeMap<>();
+        json.get("labels")
+                .fields()
+                .forEach((name, value) -> labels.put(name, value.text("").strip()));
+        return new App(
+                json.get("id").text(""),
+                labels,
+                numbers(json.get("servicePorts")),
+                numbers(json.get("httpPortIndexes")),
+                json.get("endpoints").items().stream()
+                        .map(task -> new Task(
+                                task.get("task").text(""),
+                                task.get("host").text(""),
+                                numbers(task.get("ports")),
+                                task.get("state").text("")))
+                        .toList());
+    }
+
+    private static List<Integer> numbers(Json json) {
+        return json.items().stream().map(number -> (int) number.number(0)).toList();
+    }
+
+    /** The apps of a deployment group are one service, but not with other folders: those may be another team's. */
+    String service() {
+        String group = labels.get("HAPROXY_DEPLOYMENT_GROUP");
+        return group == null ? id : "the deployment group " + group + " in " + id.substring(0, id.lastIndexOf('/') + 1);
+    }
+}

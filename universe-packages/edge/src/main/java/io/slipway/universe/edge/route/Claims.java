@@ -1,0 +1,48 @@
+package io.slipway.universe.edge.route;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Decides who gets a port, or a host with its path: the service that had it, or else the first that asks. */
+final class Claims {
+    private final Map<String, String> owners = new TreeMap<>();
+    private final Map<String, String> contested = new TreeMap<>();
+    private final Set<String> taken = new HashSet<>();
+    private final Set<String> problems;
+
+    Claims(Map<String, String> before, List<Route> routes, Set<String> problems) {
+        this.problems = problems;
+        for (Route route : routes) {
+            Stream.concat(Stream.of(port(route)), route.rules().stream().map(Route.Rule::toString))
+                    .filter(claim -> route.service().equals(before.get(claim)))
+                    .forEach(claim -> owners.put(claim, route.service()));
+        }
+    }
+
+    static String port(Route route) {
+        return "the port " + route.port();
+    }
+
+    boolean take(String claim, Route route) {
+        String owner = owners.computeIfAbsent(claim, any -> route.service());
+        if (owner.equals(route.service()) && taken.add(claim)) {
+            return true;
+        }
+        contested.put(claim, owner);
+        problems.add(route.service() + " does not get " + claim + ": " + owner
+                + " has it; change the labels of one of them");
+        return false;
+    }
+
+    Map<String, String> owners() {
+        return owners;
+    }
+
+    Map<String, String> contested() {
+        return contested;
+    }
+}

@@ -1,0 +1,153 @@
+package io.slipway.universe.edge.route;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Marathon-LB's labels of one port. Methods throw {@link IllegalArgumentException} with the label and what it expects.
+ */
+record PortLabels(App app, int index) {
+    private static final int PORT_MAX = 65_535;
+    private static final int RULES_MAX = 1000;
+    private static final Pattern OF_PORT = Pattern.compile("HAPROXY_(0|[1-9][0-9]{0,3})_(.+)");
+    private static final Set<String> KNOWN = Set.of(
+            "GROUP",
+            "ENABLED",
+            "VHOST",
+            "PATH",
+            "PORT",
+            "MODE",
+            "BALANCE",
+            "STICKY",
+            "REDIRECT_TO_HTTPS",
+            "USE_HSTS",
+            "BACKEND_NETWORK_ALLOWED_ACL",
+            "HTTP_BACKEND_PROXYPASS_PATH",
+            "BACKEND_PROTOCOL",
+            "BACKEND_WEIGHT");
+    private static final Pattern HOST = Pattern.compile("(?=.{1,253}$)[a-zA-Z0-9_-]{1,63}(\\.[a-zA-Z0-9_-]{1,63})*");
+    private static final Pattern PATH = Pattern.compile("/[A-Za-z0-9._~/@:+=-]{0,200}");
+    private static final String OCTET = "(25[0-5]|2[0-4][0-9]|1[0-9]{2}|[1-9]?[0-9])";
+    private static final Pattern NETWORK = Pattern.compile(OCTET + "(\\." + OCTET + "){3}(/(3[0-2]|[12]?[0-9]))?");
+
+    /** An unknown label may be one that protects the app, so it is not ignored. */
+    static void checkNames(App app) {
+        for (String name : app.labels().keySet()) {
+            Matcher parts = OF_PORT.matcher(name);
+            if (name.equals("HAPROXY_GROUP") || name.startsWith("HAPROXY_DEPLOYMENT_")) {
+                continue;
+            }
+            if (!parts.matches() || !KNOWN.contains(parts.group(2))) {
+                throw new IllegalArgumentException("the label " + name + " is not supported; remove it");
+            }
+            if (Integer.parseInt(parts.group(1)) >= app.servicePorts().size()) {
+                throw new IllegalArgumentException(
+                        name + " is for a port that the app does not have; they count from 0");
+            }
+        }
+    }
+
+    /** @param group of this load balancer; {@code *} for all */
+    boolean isFor(String group) {
+        List<String> groups =
+                words(app.labels().getOrDefault(name("GROUP"), app.labels().getOrDefault("HAPROXY_GROUP", "")));
+        return groups.contains(group) || groups.contains("*") || (group.equals("*") && !groups.isEmpty());
+    }
+
+    boolean isEnabled() {
+        return flag("ENABLED", true);
+    }
+
+    /** Without servers. */
+    Route route() {
+        List<String> hosts = list("VHOST", HOST, "names such as shop.example.com");
+        List<String> paths = list("PATH", PATH, "paths such as /api");
+        check("PATH", paths.isEmpty() || !hosts.isEmpty(), name("VHOST") + " too");
+        check(
+                "VHOST",
+                hosts.size() * Math.max(1, paths.size()) <= RULES_MAX,
+                "at most " + RULES_MAX + " pairs of host and path");
+        List<Route.Rule> rules = hosts.stream()
+                .flatMap(host -> (paths.isEmpty() ? Stream.of("") : paths.stream())
+                        .map(path -> new Route.Rule(host.toLowerCase(Locale.ROOT), path.equals("/") ? "" : path)))
+                .distinct()
+                .toList();
+        one("BACKEND_WEIGHT", "-?[0-9]{1,9}", "0", "a whole number");
+        int port = Integer.parseInt(
+                one("PORT", "[0-9]{1,5}", app.servicePorts().get(index).toString(), "a port"));
+        check("PORT", port <= PORT_MAX, "a port");
+        return new Route(backendName(), app.service(), port, rules, options(!hosts.isEmpty()), List.of());
+    }
+
+    /** Ids have no underscores, so no two apps get the same. */
+    private String backendName() {
+        String service = app.service();
+        String own = service.equals(app.id())
+                ? service.substring(1).replace('/', '_')
+                : "group:" + UUID.nameUUIDFromBytes(service.getBytes(StandardCharsets.UTF_8));
+        return own + ":" + index;
+    }
+
+    private Route.Options options(boolean hasHosts) {
+        boolean h2 = one("BACKEND_PROTOCOL", "h1|h2", "h1", "h1 or h2").equals("h2");
+        String usual = h2 || app.httpPorts().contains(index) ? "http" : "tcp";
+        boolean http = one("MODE", "http|tcp", usual, "http or tcp").equals("http") || hasHosts;
+        Route.Options options = new Route.Options(
+                http,
+                h2,
+                one(
+                        "BALANCE",
+                        "roundrobin|leastconn|random|first|source",
+                        "roundrobin",
+                        "roundrobin, leastconn, random, first or source"),
+                flag("STICKY", false),
+                flag("REDIRECT_TO_HTTPS", false),
+                flag("USE_HSTS", false),
+                list("BACKEND_NETWORK_ALLOWED_ACL", NETWORK, "IPv4 networks such as 10.0.0.0/8"),
+                one("HTTP_BACKEND_PROXYPASS_PATH", PATH.pattern(), "", "a path such as /api")
+                        .replaceAll("/+$", ""));
+        check(
+                "MODE",
+                http || !(h2 || options.sticky() || !options.strip().isEmpty()),
+                "http, for the other labels of this port");
+        return options;
+    }
+
+    private String name(String label) {
+        return "HAPROXY_" + index + "_" + label;
+    }
+
+    private String one(String label, String form, String otherwise, String expected) {
+        String value = app.labels().get(name(label));
+        check(label, value == null || value.matches(form), expected);
+        return value == null ? otherwise : value;
+    }
+
+    private boolean flag(String label, boolean otherwise) {
+        return one(label, "(?i)true|t|yes|y|false|f|no|n", String.valueOf(otherwise), "true or false")
+                .matches("(?i)[ty].*");
+    }
+
+    private List<String> list(String label, Pattern form, String expected) {
+        List<String> words = words(app.labels().getOrDefault(name(label), ""));
+        check(label, words.stream().allMatch(form.asMatchPredicate()), expected);
+        return words;
+    }
+
+    private static List<String> words(String text) {
+        return Stream.of(text.split("[, ]", -1)).filter(word -> !word.isEmpty()).toList();
+    }
+
+    private void check(String label, boolean holds, String expected) {
+        if (!holds) {
+            throw new IllegalArgumentException(
+                    name(label) + " is '" + app.labels().getOrDefault(name(label), "") + "': expected " + expected);
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package io.slipway.universe.edge.route;
+
+import java.util.List;
+
+/**
+ * What leads to one port of a service. Its texts have been checked, and can stand in a configuration.
+ *
+ * @param name of its backend in HAProxy
+ * @param port its service port; 0 for none
+ * @param rules its virtual hosts and paths
+ * @param servers the tasks that get requests
+ */
+public record Route(String name, String service, int port, List<Rule> rules, Options options, List<Server> servers) {
+    /** @param path how the path begins; empty for any */
+    public record Rule(String host, String path) {
+        @Override
+        public String toString() {
+            return host + path;
+        }
+    }
+
+    /**
+     * @param h2 whether its tasks speak HTTP/2 without TLS, as gRPC does
+     * @param networks the clients that may use it; empty for all
+     * @param strip what is removed from the beginning of paths
+     */
+    public record Options(
+            boolean http,
+            boolean h2,
+            String balance,
+            boolean sticky,
+            boolean toHttps,
+            boolean hsts,
+            List<String> networks,
+            String strip) {}
+
+    /** A task's address and port. */
+    public record Server(String ip, int port) {
+        @Override
+        public String toString() {
+            return (ip.contains(":") ? "[" + ip + "]" : ip) + ":" + port;
+        }
+    }
+
+    /** With other tasks. */
+    public Route withServers(List<Server> others) {
+        return new Route(name, service, port, rules, options, others);
+    }
+}

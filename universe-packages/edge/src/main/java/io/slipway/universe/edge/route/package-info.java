@@ -1,0 +1,5 @@
+/** From the labels of apps to routes. Pure. */
+@NullMarked
+package io.slipway.universe.edge.route;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,177 @@
+package io.slipway.universe.edge.tls;
+
+import io.slipway.universe.edge.SecretFolder;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyStore;
+import java.security.Security;
+import java.security.cert.CertificateFactory;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+import org.bouncycastle.jce.provider.BouncyCastleProvider;
+import org.jspecify.annotations.Nullable;
+import org.shredzone.acme4j.Account;
+import org.shredzone.acme4j.AccountBuilder;
+import org.shredzone.acme4j.Authorization;
+import org.shredzone.acme4j.Order;
+import org.shredzone.acme4j.Problem;
+import org.shredzone.acme4j.Session;
+import org.shredzone.acme4j.Status;
+import org.shredzone.acme4j.challenge.Http01Challenge;
+import org.shredzone.acme4j.exception.AcmeException;
+import org.shredzone.acme4j.toolbox.JoseUtils;
+import org.shredzone.acme4j.util.KeyPairUtils;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gets certificates from an ACME server (RFC 8555) and puts them into the secret store. HAProxy answers an HTTP-01
+ * challenge from the thumbprint of the account alone, so any instance can. Blocks; for one thread.
+ */
+public final class Acme {
+    private static final Logger LOG = LoggerFactory.getLogger(Acme.class);
+    private static final String ACCOUNT = "acme-account";
+    private static final String CURVE = "secp256r1";
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    /** Let's Encrypt allows five failures per name and hour. */
+    private static final Duration PAUSE = Duration.ofMinutes(15);
+
+    private final Settings settings;
+    private final SecretFolder secrets;
+    private final Map<String, Attempt> attempts = new TreeMap<>();
+    private @Nullable KeyPair key;
+
+    /**
+     * @param directory the URL of the server
+     * @param email may be empty
+     * @param orders whether this instance is the one that orders certificates
+     */
+    public record Settings(String directory, String email, boolean orders) {}
+
+    private record Attempt(Instant at, String problem) {}
+
+    /** Does nothing yet. */
+    public Acme(Settings settings, SecretFolder secrets) {
+        this.settings = settings;
+        this.secrets = secrets;
+    }
+
+    /** That of the account's key; empty until the instance that orders has made one. */
+    public String thumbprint() throws IOException {
+        if (key == null) {
+            Security.addProvider(new BouncyCastleProvider()); // acme4j asks for it by name
+            if (settings.orders() && secrets.find(ACCOUNT).isEmpty()) {
+                secrets.put(ACCOUNT, pem(KeyPairUtils.createECKeyPair(CURVE)));
+            }
+            Optional<String> text = secrets.find(ACCOUNT);
+            key = text.isEmpty() ? null : KeyPairUtils.readKeyPair(new StringReader(text.get()));
+        }
+        return key == null
+                ? ""
+                : Base64.getUrlEncoder().withoutPadding().encodeToString(JoseUtils.thumbprint(key.getPublic()));
+    }
+
+    /** Orders one for a host that has none, or whose own is due. Returns whether there is a new one. */
+    public boolean renew(Set<String> hosts, List<Certificate> present, Instant now) throws InterruptedException {
+        attempts.keySet().retainAll(hosts);
+        KeyPair account = key;
+        for (String host : hosts) {
+            String secret = "acme-" + host;
+            boolean has = present.stream()
+                    .anyMatch(one -> one.covers(host)
+                            && (one.secret().equals(secret) ? !one.isDue(now) : now.isBefore(one.expires())));
+            Attempt last = attempts.get(host);
+            if (has) {
+                attempts.computeIfPresent(host, (any, attempt) -> new Attempt(attempt.at(), ""));
+            } else if (account != null
+                    && settings.orders()
+                    && (last == null || now.isAfter(last.at().plus(PAUSE)))) {
+                try {
+                    secrets.put(Certificates.FOLDER + "/" + secret, order(host, account));
+                    attempts.put(host, new Attempt(now, ""));
+                    LOG.info("{} has a new certificate", host);
+                    return true;
+                } catch (AcmeException | IOException | RuntimeException e) {
+                    attempts.put(
+                            host, new Attempt(now, e.getMessage() + (e.getCause() == null ? "" : ": " + e.getCause())));
+                }
+            }
+        }
+        return false;
+    }
+
+    /** One sentence for each host whose last order has failed. */
+    public List<String> problems() {
+        return attempts.entrySet().stream()
+                .filter(one -> !one.getValue().problem().isEmpty())
+                .map(one -> one.getKey() + " gets no certificate from " + settings.directory() + " (next try at "
+                        + one.getValue().at().plus(PAUSE).truncatedTo(ChronoUnit.SECONDS) + "): "
+                        + one.getValue().problem())
+                .toList();
+    }
+
+    private String order(String host, KeyPair accountKey) throws AcmeException, IOException, InterruptedException {
+        AccountBuilder builder = new AccountBuilder().agreeToTermsOfService().useKeyPair(accountKey);
+        Account account = (settings.email().isEmpty() ? builder : builder.addEmail(settings.email()))
+                .create(new Session(settings.directory()));
+        Order order = account.newOrder().domain(host).create();
+        for (Authorization authorization : order.getAuthorizations()) {
+            if (authorization.getStatus() != Status.VALID) {
+                Http01Challenge challenge = authorization
+                        .findChallenge(Http01Challenge.class)
+                        .orElseThrow(() -> new AcmeException("it offers no challenge http-01"));
+                challenge.trigger();
+                require(challenge.waitForCompletion(PATIENCE), challenge.getError());
+            }
+        }
+        KeyPair own = KeyPairUtils.createECKeyPair(CURVE);
+        order.waitUntilReady(PATIENCE);
+        order.execute(own);
+        require(order.waitForCompletion(PATIENCE), order.getError());
+        StringWriter chain = new StringWriter();
+        order.getCertificate().writeCertificate(chain);
+        return chain + pem(own);
+    }
+
+    private static void require(Status status, Optional<Problem> problem) throws AcmeException {
+        if (status != Status.VALID) {
+            throw new AcmeException(problem.map(Problem::toString).orElse("its answer is " + status));
+        }
+    }
+
+    private static String pem(KeyPair pair) throws IOException {
+        StringWriter text = new StringWriter();
+        KeyPairUtils.writeKeyPair(pair, text);
+        return text.toString();
+    }
+
+    /** A context that trusts only these authorities, for a private server. */
+    public static SSLContext trusting(String pem) throws GeneralSecurityException, IOException {
+        KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+        store.load(null, null);
+        for (var one : CertificateFactory.getInstance("X.509")
+                .generateCertificates(new ByteArrayInputStream(pem.getBytes(StandardCharsets.UTF_8)))) {
+            store.setCertificateEntry("authority-" + store.size(), one);
+        }
+        TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        trust.init(store);
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(null, trust.getTrustManagers(), null);
+        return context;
+    }
+}

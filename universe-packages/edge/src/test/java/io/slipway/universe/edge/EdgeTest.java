@@ -1,0 +1,348 @@
+package io.slipway.universe.edge;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+import io.slipway.client.json.Json;
+import io.slipway.universe.edge.haproxy.Front;
+import io.slipway.universe.edge.haproxy.HaProxy;
+import io.slipway.universe.edge.route.App;
+import io.slipway.universe.edge.tls.Acme;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javax.net.ssl.SNIHostName;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** With a real HAProxy on loopback. */
+@Timeout(180)
+class EdgeTest {
+    private static final String PROGRAM = "/usr/sbin/haproxy";
+    private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
+
+    private final List<HttpServer> servers = new ArrayList<>();
+    private final int http = freePort();
+    private final int https = freePort();
+
+    @TempDir
+    Path folder;
+
+    private HaProxy haproxy;
+    private Edge edge;
+
+    EdgeTest() throws IOException {}
+
+    @BeforeEach
+    void start() throws IOException, InterruptedException {
+        Assumptions.assumeTrue(Files.isExecutable(Path.of(PROGRAM)), "no haproxy; see ./slipway test");
+        haproxy = new HaProxy(PROGRAM, folder);
+        edge = new Edge(new Front("127.0.0.1", http, https, List.of(), ""), "external", haproxy, Map.of());
+        edge.takeCertificates(Map.of(), "", List.of());
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        servers.forEach(server -> server.stop(0));
+        if (haproxy != null) {
+            haproxy.close();
+        }
+    }
+
+    private static int freePort() throws IOException {
+        try (ServerSocket free = new ServerSocket(0, 1, LOOPBACK)) {
+            return free.getLocalPort();
+        }
+    }
+
+    /** Answers with its name, the path and the client's protocol. */
+    private int backend(String name) throws IOException {
+        HttpServer server = HttpServer.create(new InetSocketAddress(LOOPBACK, 0), 0);
+        server.createContext("/", exchange -> {
+            byte[] body = (name + " " + exchange.getRequestURI() + " "
+                            + exchange.getRequestHeaders().get("X-Forwarded-Proto"))
+                    .getBytes(StandardCharsets.UTF_8);
+            exchange.sendResponseHeaders(exchange.getRequestURI().getPath().equals("/fail") ? 500 : 200, body.length);
+            exchange.getResponseBody().write(body);
+            exchange.close();
+        });
+        server.start();
+        servers.add(server);
+        return server.getAddress().getPort();
+    }
+
+    private static App app(String id, String labels, int... ports) {
+        Map<String, String> all = new TreeMap<>(Map.of("HAPROXY_GROUP", "external"));
+        Stream.of(labels.split(";", -1))
+                .map(label -> label.split("=", 2))
+                .forEach(label -> all.put("HAPROXY_0_" + label[0], label[1]));
+        return new App(
+                id,
+                all,
+                List.of(0),
+                List.of(),
+                IntStream.of(ports)
+                        .mapToObj(port -> new App.Task(id + port, "127.0.0.1", List.of(port), "READY"))
+                        .toList());
+    }
+
+    private void route(App... apps) throws InterruptedException {
+        edge.takeApps(List.of(apps));
+        assertThat(edge.state().problems()).isEmpty();
+    }
+
+    private static String get(int port, String host, String path, String... headers) throws IOException {
+        try (Socket socket = new Socket(LOOPBACK, port)) {
+            return get(socket, host, path, headers);
+        }
+    }
+
+    private static String get(Socket socket, String host, String path, String... headers) throws IOException {
+        socket.getOutputStream()
+                .write(("GET " + path + " HTTP/1.1\r\nHost: " + host + "\r\nConnection: close\r\n"
+                                + Stream.of(headers)
+                                        .map(header -> header + "\r\n")
+                                        .collect(Collectors.joining()) + "\r\n")
+                        .getBytes(StandardCharsets.UTF_8));
+        return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    }
+
+    private Json status() throws IOException {
+        return StatusPage.of("here", edge.state(), haproxy.statistics())
+                .get("routes")
+                .items()
+                .get(0);
+    }
+
+    @Test
+    void routesByHostPathAndPort() throws IOException, InterruptedException {
+        int port = freePort();
+        route(
+                app("/api", "VHOST=shop.example;PATH=/v1.0;HTTP_BACKEND_PROXYPASS_PATH=/v1.0/", backend("api")),
+                app("/inner", "VHOST=inner.example;BACKEND_NETWORK_ALLOWED_ACL=192.0.2.0/24", backend("inner")),
+                app("/none", "VHOST=none.example"),
+                app("/raw", "PORT=" + port, backend("raw")),
+                app("/safe", "VHOST=safe.example;REDIRECT_TO_HTTPS=true", backend("safe")),
+                app("/web", "VHOST=shop.example,www.example", backend("web")));
+
+        assertThat(get(http, "WWW.example:80", "/v1.0", "X-Forwarded-Proto: https"))
+                .endsWith("web /v1.0 [http]");
+        assertThat(get(http, "shop.example", "/v1.0/a?b")).endsWith("api /a?b [http]");
+        assertThat(get(http, "shop.example", "/")).endsWith("web / [http]");
+        assertThat(get(port, "any", "/")).endsWith("raw / null");
+        assertThat(get(http, "inner.example", "/")).startsWith("HTTP/1.1 403");
+        assertThat(get(http, "none.example", "/")).startsWith("HTTP/1.1 503");
+        assertThat(get(http, "other.example", "/")).startsWith("HTTP/1.1 404");
+        assertThat(get(http, "safe.example", "/a?b")).contains("location: https://safe.example:" + https + "/a?b");
+    }
+
+    @Test
+    void tasksChangeWithoutAReloadUntilTheyNeedMoreRoom() throws IOException, InterruptedException {
+        route(app("/web", "VHOST=a", backend("first")));
+        assertThat(get(http, "a", "/fail")).contains("first");
+        for (int i = 0; i < 10; i++) {
+            route(app("/web", "VHOST=a", freePort(), backend("task" + i))); // one has died
+            assertThat(get(http, "a", "/")).contains("task" + i);
+        }
+        assertThat(status().get("requests").number(0))
+                .as("a reload would have begun at 0")
+                .isEqualTo(11);
+        assertThat(status().get("errors").number(0)).isEqualTo(1);
+
+        int[] many = new int[20];
+        for (int i = 0; i < many.length; i++) {
+            many[i] = backend("many");
+        }
+        route(app("/web", "VHOST=a", many));
+        assertThat(status().get("backends").items()).hasSize(20);
+    }
+
+    @Test
+    void aStickyClientKeepsItsTask() throws IOException, InterruptedException {
+        int one = backend("one");
+        route(app("/web", "VHOST=a;STICKY=true", backend("gone")));
+        route(app("/web", "VHOST=a;STICKY=true", one));
+        String cookie = get(http, "a", "/").replaceFirst("(?s).*set-cookie: ([^;]*).*", "Cookie: $1");
+
+        route(app("/web", "VHOST=a,b;STICKY=true", backend("two"), one));
+
+        for (int i = 0; i < 4; i++) {
+            assertThat(get(http, "a", "/", cookie)).endsWith("one / [http]");
+        }
+    }
+
+    @Test
+    void aWebSocketOutlastsItsRouteAndAReload() throws IOException, InterruptedException {
+        try (ServerSocket server = new ServerSocket(0, 50, LOOPBACK)) {
+            route(app("/chat", "VHOST=a", server.getLocalPort()));
+            try (Socket client = new Socket(LOOPBACK, http)) {
+                write(
+                        client,
+                        "GET / HTTP/1.1\r\nHost: a\r\nConnection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n\r\n");
+                try (Socket task = acceptRequest(server)) {
+                    write(
+                            task,
+                            "HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Accept: s3pPLMBiTxaQ9kYGzzhZRbK+xOo=\r\n\r\n");
+                    assertThat(head(client)).startsWith("HTTP/1.1 101");
+                    route(app("/chat", "VHOST=a"));
+                    assertThat(status().get("backends")
+                                    .items()
+                                    .get(0)
+                                    .get("state")
+                                    .text(""))
+                            .isEqualTo("draining");
+                    route(app("/other", "VHOST=b"));
+
+                    write(client, "!");
+                    assertThat(task.getInputStream().read()).isEqualTo('!');
+                }
+            }
+        }
+    }
+
+    private static void write(Socket socket, String text) throws IOException {
+        socket.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static String head(Socket socket) throws IOException {
+        StringBuilder head = new StringBuilder();
+        while (!head.toString().endsWith("\r\n\r\n")) {
+            int next = socket.getInputStream().read();
+            if (next < 0) {
+                throw new EOFException(head.toString());
+            }
+            head.append((char) next);
+        }
+        return head.toString();
+    }
+
+    private static Socket acceptRequest(ServerSocket server) throws IOException {
+        while (true) {
+            Socket socket = server.accept();
+            try {
+                head(socket);
+                return socket;
+            } catch (IOException e) {
+                socket.close(); // a check of HAProxy
+            }
+        }
+    }
+
+    private String certificate(String host) throws IOException, InterruptedException {
+        Process openssl = new ProcessBuilder(
+                        "openssl",
+                        "req",
+                        "-x509",
+                        "-newkey",
+                        "ec",
+                        "-pkeyopt",
+                        "ec_paramgen_curve:P-256",
+                        "-nodes",
+                        "-keyout",
+                        "-",
+                        "-subj",
+                        "/CN=" + host,
+                        "-addext",
+                        "subjectAltName=DNS:" + host)
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        String pem = new String(openssl.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(openssl.waitFor()).isZero();
+        return pem;
+    }
+
+    private static SSLContext trusting(String pem) throws GeneralSecurityException, IOException {
+        return Acme.trusting(pem.substring(pem.indexOf("-----BEGIN CERTIFICATE")));
+    }
+
+    private String secure(String host, String trusted) throws GeneralSecurityException, IOException {
+        try (SSLSocket socket = (SSLSocket) trusting(trusted).getSocketFactory().createSocket(LOOPBACK, https)) {
+            SSLParameters parameters = socket.getSSLParameters();
+            parameters.setServerNames(List.of(new SNIHostName(host)));
+            socket.setSSLParameters(parameters);
+            return get(socket, host, "/");
+        }
+    }
+
+    @Test
+    void choosesCertificatesByNameAndKeepsOneThatIsReplacedByAWrongOne()
+            throws IOException, InterruptedException, GeneralSecurityException {
+        String one = certificate("one.example");
+        String two = certificate("*.two.example");
+        edge.takeCertificates(Map.of("one", one, "two", "\uFEFF" + two.replace("\n", "\r\n")), "", List.of());
+        route(app("/web", "VHOST=one.example,a.two.example;USE_HSTS=true", backend("web")));
+        assertThat(secure("one.example", one))
+                .contains("strict-transport-security")
+                .endsWith("web / [https]");
+        assertThat(secure("a.two.example", two)).endsWith("web / [https]");
+
+        String next = certificate("one.example");
+        int end = two.indexOf("-----BEGIN CERTIFICATE");
+        String otherKey = next.substring(0, next.indexOf("-----BEGIN CERTIFICATE")) + two.substring(end);
+        edge.takeCertificates(Map.of("one", next, "two", otherKey, "three", "text"), "", List.of());
+
+        assertThat(secure("one.example", next)).endsWith("web / [https]");
+        assertThat(secure("a.two.example", two)).endsWith("web / [https]");
+        assertThat(edge.state().problems())
+                .satisfiesExactly(
+                        problem -> assertThat(problem)
+                                .startsWith("the secret certificates/three is not used: expected a certificate"),
+                        problem -> assertThat(problem)
+                                .startsWith("the secret certificates/two is not used, and its earlier value stays")
+                                .contains("private key"));
+    }
+
+    @Test
+    void speaksHttp2WithClientsAndWithTasks() throws IOException, InterruptedException, GeneralSecurityException {
+        String own = certificate("localhost");
+        int inner = freePort(); // HAProxy itself is the task that speaks HTTP/2
+        edge.takeCertificates(Map.of("own", own), "", List.of());
+        try (ServerSocket raw = new ServerSocket(0, 50, LOOPBACK)) {
+            route(
+                    app("/grpc", "VHOST=localhost;BACKEND_PROTOCOL=h2", inner),
+                    app("/inner", "MODE=http;PORT=" + inner, backend("inner")),
+                    app("/raw", "VHOST=raw;BACKEND_PROTOCOL=h2", raw.getLocalPort()));
+
+            HttpResponse<String> response = HttpClient.newBuilder()
+                    .sslContext(trusting(own))
+                    .build()
+                    .send(
+                            HttpRequest.newBuilder(URI.create("https://localhost:" + https + "/"))
+                                    .build(),
+                            HttpResponse.BodyHandlers.ofString());
+            assertThat(response.version()).isEqualTo(HttpClient.Version.HTTP_2);
+            assertThat(response.body()).startsWith("inner /");
+            try (Socket client = new Socket(LOOPBACK, http)) {
+                write(client, "GET / HTTP/1.1\r\nHost: raw\r\n\r\n");
+                try (Socket task = acceptRequest(raw)) {
+                    assertThat(head(task)).as("the second part of the preface").isEqualTo("SM\r\n\r\n");
+                }
+            }
+        }
+    }
+}

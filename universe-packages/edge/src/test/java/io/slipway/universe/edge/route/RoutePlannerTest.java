@@ -1,0 +1,122 @@
+package io.slipway.universe.edge.route;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RoutePlannerTest {
+    private static final Routes NONE = Routes.first(Map.of());
+
+    private final RoutePlanner planner =
+            new RoutePlanner("external", host -> Optional.of("10.0.0.1"), port -> port != 80);
+
+    private static App app(String id, int port, String labels, String... states) {
+        Map<String, String> all = new TreeMap<>(Map.of("HAPROXY_GROUP", "external"));
+        Stream.of(labels.split(";", -1))
+                .filter(label -> !label.isEmpty())
+                .map(label -> label.split("=", 2))
+                .forEach(label -> all.put("HAPROXY_" + label[0], label[1]));
+        return new App(
+                id,
+                all,
+                List.of(port),
+                List.of(),
+                IntStream.range(0, states.length)
+                        .mapToObj(i -> new App.Task(id + i, "host", List.of(port + i), states[i]))
+                        .toList());
+    }
+
+    private Routes plan(Routes before, App... apps) {
+        return planner.plan(before, List.of(apps));
+    }
+
+    private static List<Integer> serving(Routes routes) {
+        return routes.all().get(0).servers().stream().map(Route.Server::port).toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        0_VHOST=a.example }               | HAPROXY_0_VHOST is 'a.example }': expected names
+        0_PATH=/api                       | expected HAPROXY_0_VHOST too
+        0_VHOST=a;0_PATH=api              | expected paths such as /api
+        0_PORT=70000                      | expected a port
+        0_BACKEND_WEIGHT=heavy            | expected a whole number
+        0_STICKY=maybe                    | expected true or false
+        0_STICKY=true                     | HAPROXY_0_MODE is '': expected http
+        0_BALANCE=uri                     | expected roundrobin
+        0_BACKEND_NETWORK_ALLOWED_ACL=1/8 | expected IPv4 networks
+        0_AUTH=realm:user:x               | the label HAPROXY_0_AUTH is not supported
+        1_VHOST=a                         | a port that the app does not have
+        """)
+    void anAppWithAWrongLabelIsLeftOutAlone(String labels, String reason) {
+        Routes routes = plan(NONE, app("/bad", 1000, labels), app("/good", 2000, ""));
+
+        assertThat(routes.problems())
+                .singleElement()
+                .asString()
+                .startsWith("/bad is left out: ")
+                .contains(reason);
+        assertThat(routes.all()).extracting(Route::service).containsExactly("/good");
+    }
+
+    @Test
+    void appsOfOtherGroupsAreNotItsBusiness() {
+        Routes routes = plan(
+                NONE,
+                app("/a", 1, "GROUP=internal;0_AUTH=x"),
+                app("/b", 2, "0_GROUP=internal"),
+                app("/c", 3, "0_ENABLED=false"),
+                app("/d", 4, "GROUP=internal,external"));
+
+        assertThat(routes.problems()).isEmpty();
+        assertThat(routes.all()).extracting(Route::service).containsExactly("/d");
+    }
+
+    @Test
+    void theFirstServiceKeepsAHostAndAPortAlsoOverARestart() {
+        App first = app("/web", 1000, "0_VHOST=shop.example");
+        App later = app("/another", 1000, "0_VHOST=Shop.Example,own.example;0_PATH=/");
+        Routes both = plan(plan(NONE, first), later, first);
+
+        assertThat(both.all().get(0).rules()).hasToString("[own.example]");
+        assertThat(both.all()).extracting(Route::port).containsExactly(0, 1000);
+        assertThat(both.problems())
+                .hasSize(2)
+                .contains("/another does not get shop.example: /web has it; change the labels of one of them");
+        assertThat(plan(Routes.first(both.contested()), later, first)).isEqualTo(both);
+        assertThat(plan(both, later).all().get(0).rules()).hasSize(2);
+        assertThat(plan(NONE, app("/low", 80, "")).problems().get(0)).contains("the port 80: it is in use");
+    }
+
+    @Test
+    void aDeploymentGroupSharesItsRouteWithinItsFolder() {
+        String labels = "DEPLOYMENT_GROUP=web;0_PORT=9000";
+        Routes routes = plan(
+                NONE,
+                app("/a/blue", 1000, labels, "READY"),
+                app("/a/green", 2000, labels, "READY"),
+                app("/b/blue", 3000, labels, "READY"));
+
+        assertThat(serving(routes)).containsExactly(1000, 2000);
+        assertThat(routes.all()).extracting(Route::port).containsExactly(9000, 0);
+    }
+
+    @Test
+    void onlyTasksThatHaveBeenReadyServe() {
+        Routes routes = plan(NONE, app("/a", 10, "", "READY", "READY", "UNCHECKED", "UNHEALTHY"));
+        assertThat(serving(routes)).containsExactly(10, 11);
+
+        routes = plan(routes, app("/a", 10, "", "STOPPING", "UNCHECKED", "UNCHECKED", "STOPPING"));
+        assertThat(serving(routes)).as("a new leader has no results yet").containsExactly(11);
+        assertThat(serving(plan(routes, app("/a", 10, "", "STOPPING", "UNHEALTHY", "UNCHECKED", "STOPPING"))))
+                .containsExactly(10);
+    }
+}
