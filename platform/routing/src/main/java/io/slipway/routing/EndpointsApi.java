@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** The part of the endpoint feed that load balancers need. A request waits for a change. Thread-safe. */
-public final class EndpointsApi implements HttpHandler {
+public final class EndpointsApi implements HttpHandler, AutoCloseable {
     private static final String PATH = "/net/v1/endpoints";
 
     /** What it serves. */
@@ -39,6 +39,7 @@ public final class EndpointsApi implements HttpHandler {
     private PersistentMap<PathId, AppEndpoints> apps = PersistentMap.of();
     private long changes;
     private long requests;
+    private boolean closed;
 
     /** @param process tells its versions from those of other masters and earlier processes */
     public EndpointsApi(EndpointFeed feed, String process) {
@@ -62,6 +63,8 @@ public final class EndpointsApi implements HttpHandler {
     public synchronized CompletionStage<HttpResponse> handle(HttpRequest request) {
         if (!request.path().equals(PATH)) {
             return CompletableFuture.completedStage(HttpResponse.message(404, "expected " + PATH));
+        } else if (closed) {
+            return CompletableFuture.completedStage(HttpResponse.message(503, "this master is stopping"));
         }
         CompletableFuture<Boolean> change = new CompletableFuture<>();
         long number = ++requests;
@@ -72,6 +75,13 @@ public final class EndpointsApi implements HttpHandler {
                     waiting.keySet().remove(number);
                     return page(); // not on the thread of the feed
                 });
+    }
+
+    /** Answers the requests that wait, which would delay the end of the server. */
+    @Override
+    public synchronized void close() {
+        closed = true;
+        List.copyOf(waiting.values()).forEach(one -> one.complete(false));
     }
 
     private String version() {

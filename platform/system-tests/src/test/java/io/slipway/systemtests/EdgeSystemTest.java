@@ -45,36 +45,7 @@ class EdgeSystemTest {
         try (Slipway started = Slipway.up(folder.resolve("home"))) {
             cluster = started;
             assertThat(cluster.cli("edge", "list").err()).contains("'slipway package install edge' installs one");
-            cli(
-                    "secret",
-                    "create",
-                    "edge/authority",
-                    "--value-file",
-                    folder.resolve("acme.pem").toString());
-            cli(
-                    "package",
-                    "install",
-                    "edge",
-                    "--wait",
-                    "--set",
-                    "service.public=false",
-                    "--set",
-                    "listen.address=" + LOOPBACK,
-                    "--set",
-                    "listen.http-port=" + http,
-                    "--set",
-                    "listen.https-port=" + https,
-                    "--set",
-                    "tls.interval=1",
-                    "--set",
-                    "tls.acme-directory=https://localhost:" + acme + "/dir",
-                    "--set",
-                    "tls.acme-ca=edge/authority");
-            add(
-                    "web",
-                    "'instances':2,'args':['" + String.join("','", VipSystemTest.program()) + "'],"
-                            + "'healthChecks':[{'protocol':'MESOS_HTTP','path':'/health','intervalSeconds':1,'delaySeconds':0,'timeoutSeconds':20}]",
-                    "'HAPROXY_0_VHOST':'localhost'");
+            install();
             Slipway.await("an answer", SOON, () -> get().equals("200") ? true : null);
 
             noRequestIsLost();
@@ -109,6 +80,39 @@ class EdgeSystemTest {
         } finally {
             pebble.destroy();
         }
+    }
+
+    private void install() {
+        cli(
+                "secret",
+                "create",
+                "edge/authority",
+                "--value-file",
+                folder.resolve("acme.pem").toString());
+        cli(
+                "package",
+                "install",
+                "edge",
+                "--wait",
+                "--set",
+                "service.public=false",
+                "--set",
+                "listen.address=" + LOOPBACK,
+                "--set",
+                "listen.http-port=" + http,
+                "--set",
+                "listen.https-port=" + https,
+                "--set",
+                "tls.interval=1",
+                "--set",
+                "tls.acme-directory=https://localhost:" + acme + "/dir",
+                "--set",
+                "tls.acme-ca=edge/authority");
+        add(
+                "web",
+                "'instances':2,'args':['" + String.join("','", VipSystemTest.program()) + "'],"
+                        + "'healthChecks':[{'protocol':'MESOS_HTTP','path':'/health','intervalSeconds':1,'delaySeconds':0,'timeoutSeconds':20}]",
+                "'HAPROXY_0_VHOST':'localhost'");
     }
 
     private void noRequestIsLost() {

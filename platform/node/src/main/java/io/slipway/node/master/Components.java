@@ -105,10 +105,7 @@ public final class Components {
             Wiring.fullPath(
                     VipsApi.COMPONENT, context -> context.controlPlane().vips().api()),
             Wiring.fullPath(
-                    EndpointsApi.COMPONENT,
-                    context -> new EndpointsApi(
-                            context.controlPlane().scheduler().endpoints(),
-                            context.controlPlane().shared().ids().hex(4))),
+                    EndpointsApi.COMPONENT, context -> context.controlPlane().endpoints()),
             Wiring.fullPath(IndexPage.COMPONENT, context -> new IndexPage()));
 
     /** For all their paths: who may use them, what a follower does, and their names in the metrics. */

@@ -46,6 +46,7 @@ import io.slipway.replication.MeasuredLog;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.replication.raft.LogTls;
 import io.slipway.replication.raft.RaftLog;
+import io.slipway.routing.EndpointsApi;
 import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.events.EventLog;
 import io.slipway.runtime.health.UnitHealth;
@@ -67,6 +68,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
@@ -93,6 +95,7 @@ import javax.net.ssl.SSLContext;
  * @param secrets the secret store
  * @param names the names of tasks and nodes
  * @param vips the virtual IPs
+ * @param endpoints the apps for load balancers
  */
 public record ControlPlane(
         Config config,
@@ -112,7 +115,8 @@ public record ControlPlane(
         Auth auth,
         Secrets secrets,
         ClusterNames names,
-        ClusterVips vips) {
+        ClusterVips vips,
+        EndpointsApi endpoints) {
     private static final Duration READY_LIMIT = Duration.ofSeconds(60);
 
     /** If connecting to the leader takes longer, it is considered unreachable. */
@@ -153,14 +157,11 @@ public record ControlPlane(
         ReplicatedLog log = new MeasuredLog(raft, process.metrics(), process.clock());
         ComponentContext shared = process.component("node");
         CompletableFuture<SchedulerApi> scheduling = new CompletableFuture<>();
-        Leadership leadership = new Leadership(
-                new Leadership.Self(config.membership().self(), config.frontDoor()),
-                shared.loop(),
-                log,
-                raft::leader,
-                () -> scheduling.isDone() && scheduling.join().isLeading(),
-                raft::majorityContactMs,
-                onFailure);
+        Leadership.Self self = new Leadership.Self(config.membership().self(), config.frontDoor());
+        BooleanSupplier schedules =
+                () -> scheduling.isDone() && scheduling.join().isLeading();
+        Leadership leadership =
+                new Leadership(self, shared.loop(), log, raft::leader, schedules, raft::majorityContactMs, onFailure);
         EventFile events = process.openEventLog(home);
         Admission admission = Admission.start(shared, log);
         Secrets secrets = Secrets.start(shared, log);
@@ -202,7 +203,12 @@ public record ControlPlane(
                 auth,
                 secrets,
                 names,
-                new ClusterVips(shared, names, scheduler.endpoints(), events));
+                new ClusterVips(shared, names, scheduler.endpoints(), events),
+                process.closers()
+                        .add(
+                                "endpoints",
+                                new EndpointsApi(
+                                        scheduler.endpoints(), shared.ids().hex(4))));
         all.closeInReverse(process.closers(), log);
         all.startLog(log, process.metrics());
         return all;

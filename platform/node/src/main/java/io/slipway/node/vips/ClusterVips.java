@@ -78,6 +78,7 @@ public final class ClusterVips {
                 settings,
                 () -> List.of(() -> names.leads() ? own : Objects.requireNonNullElse(frontDoor, own)));
         node = vips;
+        process.closers().onClose("requests that wait for virtual IPs", changes::withdraw);
         VipPlanner planner = new VipPlanner(settings.networks(), Labels::framework);
         process.closers()
                 .onClose(
