@@ -68,14 +68,14 @@ class HostsTest {
 
     /**
      * Everything that hosts could leave behind on this machine: processes, mounts, interfaces, firewall rules, cgroups,
-     * namespaces.
+     * namespaces. Without the cables of system tests, which may run at the same time.
      */
     private static String listing() {
         return Commands.run(
                 "sh",
                 "-c",
                 "ps -A -o args= | grep -E 'dockerd|containerd|slipway-hosts' | grep -v grep | sort; "
-                        + "grep -c . /proc/self/mounts; ip -o link | wc -l; ip netns list; "
+                        + "grep -c . /proc/self/mounts; ip -o link | grep -vc ' sw[0-9]*@'; ip netns list; "
                         + "nft list ruleset 2>/dev/null | wc -l; ls -d /sys/fs/cgroup/*/slipway-hosts-* 2>/dev/null;"
                         + " true");
     }
