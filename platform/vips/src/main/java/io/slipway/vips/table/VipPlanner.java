@@ -29,6 +29,7 @@ public record VipPlanner(List<String> networks, UnaryOperator<String> dnsName) {
     private static final List<String> RESERVED =
             List.of("0.0.0.0/8", Vip.NAMED + "0.0.0/8", "127.0.0.0/8", "169.254.0.0/16", "224.0.0.0/3");
     private static final int NAME_MAX = 200;
+    private static final int PORT_MAX = 65_535;
     private static final Comparator<Backend> ORDER =
             Comparator.comparing(Backend::task).thenComparing(Backend::place);
 
@@ -78,6 +79,8 @@ public record VipPlanner(List<String> networks, UnaryOperator<String> dnsName) {
             }
             if (backend.port() == 0) {
                 refuse(claim, "its port is only in the container; give it a hostPort, such as 0");
+            } else if (backend.port() < 0 || backend.port() > PORT_MAX) {
+                refuse(claim, "a task announces the port " + backend.port() + ", which does not exist");
             } else if (backend.ip().isEmpty()) {
                 refuse(claim, "the agent of a task has no IPv4 address");
             } else {

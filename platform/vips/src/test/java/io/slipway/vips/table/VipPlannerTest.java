@@ -92,12 +92,13 @@ class VipPlannerTest {
         assertThat(table.vips()).containsOnlyKeys(WEB, "1.2.3.4:80/tcp");
     }
 
-    @Test
-    void aPortThatOnlyAContainerHasIsReported() {
-        VipTable table = plan(VipTable.EMPTY, ready("/web", "/web:80", 0));
+    @ParameterizedTest
+    @CsvSource({"0,hostPort", "-1,does not exist", "65536,does not exist"})
+    void aPortThatNoHostHasIsReported(int port, String reason) {
+        VipTable table = plan(VipTable.EMPTY, ready("/web", "/web:80", port));
 
         assertThat(serving(table)).isEmpty();
-        assertThat(table.problems().get(0).reason()).contains("hostPort");
+        assertThat(table.problems().get(0).reason()).contains(reason);
     }
 
     @Test
