@@ -577,8 +577,14 @@ class ContainersSystemTest {
         OwnEngine.use(engine);
         TestImages.build(engine);
         TestImages.buildRegistry(engine, "test-registry");
+        TestImages.buildDatabase(engine, "test-database");
         try (GenericContainer<?> server = new GenericContainer<>(TestImages.NAME);
+                GenericContainer<?> database = new GenericContainer<>("test-database");
                 GenericContainer<?> registry = new GenericContainer<>("test-registry")) {
+            database.withImagePullPolicy(image -> false)
+                    .withNetworkMode("host")
+                    .waitingFor(Wait.forLogMessage(".*Ready to accept.*", 1))
+                    .start();
             server.withImagePullPolicy(image -> false)
                     .withNetworkMode("host")
                     .withCommand("httpd", "-f", "-p", "8099", "-h", "/www")
@@ -594,9 +600,11 @@ class ContainersSystemTest {
 
             add(
                     "caller",
-                    "'cmd':'until wget -qO- 127.0.0.1:8099; do sleep 1; done; sleep 1000','container':{'docker':{'image':'127.0.0.1:5002/caller:1'}}");
+                    "'cmd':'until wget -qO- 127.0.0.1:8099; do sleep 1; done; (echo INCRBY n 4200; echo INCR n; sleep 1000) | busybox nc 127.0.0.1 6379',"
+                            + "'container':{'docker':{'image':'127.0.0.1:5002/caller:1'}}");
             awaitOutput("caller", "in the image");
-            assertThat(List.of(server, registry)).allMatch(GenericContainer::isRunning);
+            awaitOutput("caller", ":4201");
+            assertThat(List.of(server, database, registry)).allMatch(GenericContainer::isRunning);
         }
         engine.docker("rmi", TestImages.NAME);
     }

@@ -79,6 +79,18 @@ final class TestImages {
                 NAME);
     }
 
+    /** Builds an image of Redis. Debian's package redis-server is a link to this program, and would start a service. */
+    static void buildDatabase(DockerEngine engine, String name) {
+        Path archive = engine.folder().resolve("database.tar");
+        String pack = """
+                mkdir -p "$1.d" && cd "$1.d" && cp /usr/bin/redis-check-rdb redis-server
+                ldd redis-server | grep -o '/[^ ]*' | xargs cp -L --parents -t . && tar -cf "$1" .
+                """;
+        Commands.run("sh", "-ec", pack, "pack", archive.toString());
+        engine.docker(
+                "import", "--change", "CMD [\"/redis-server\", \"--bind\", \"127.0.0.1\"]", archive.toString(), name);
+    }
+
     /** Builds an image of this machine's registry, with the entry point and the configuration of the official one. */
     static void buildRegistry(DockerEngine engine, String name) {
         Path folder = engine.folder().resolve("registry-image");
