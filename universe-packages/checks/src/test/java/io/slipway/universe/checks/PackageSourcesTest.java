@@ -98,7 +98,7 @@ class PackageSourcesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"jenkins", "hudson", "jenkins-agents"})
+    @ValueSource(strings = {"jenkins", "hudson", "jenkins-agents", "edge"})
     void usesTheTokenOfAServiceAccount(String name) throws IOException {
         ObjectNode json = PackageSource.named(name).render("{'service':{'account-token':'ci/account'}}");
         accepted(json);

@@ -1,5 +1,6 @@
 package io.slipway.universe.edge;
 
+import io.slipway.client.ClientException;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.json.Json;
 import io.slipway.http.HttpRequest;
@@ -45,7 +46,11 @@ public final class EdgeProgram {
     /** Many tasks change at once in a deployment. */
     private static final long GATHER_MS = 50;
 
-    private final HttpTransport cluster = TaskConnection.of(System.getenv());
+    private final HttpTransport cluster = TaskConnection.of(Map.of(
+            "SLIPWAY_URL",
+            setting("SLIPWAY_URL", ""),
+            "SLIPWAY_TOKEN",
+            setting("SLIPWAY_ACCOUNT_TOKEN", setting("SLIPWAY_TOKEN", ""))));
     private final SecretFolder secrets = SecretFolder.of(
             new SlipwayClient(cluster).secrets(),
             setting("MARATHON_APP_ID", "/edge").substring(1));
@@ -89,7 +94,14 @@ public final class EdgeProgram {
                 Path.of(Files.isWritable(Path.of("/dev/shm")) ? "/dev/shm" : "/tmp"), "slipway-edge");
         HaProxy haproxy = new HaProxy(program, folder);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(haproxy), "stop"));
-        new EdgeProgram(ports, haproxy).run();
+        try {
+            new EdgeProgram(ports, haproxy).run();
+        } catch (ClientException e) {
+            exit(
+                    e.status() == 401 || e.status() == 403
+                            ? "this task may not read its secrets; set the option service.account-token"
+                            : "cannot read its secrets: " + e.getMessage());
+        }
     }
 
     private static String setting(String name, String otherwise) {
