@@ -30,6 +30,13 @@ end_processes() { # UNIT
   return 0
 }
 
+# The rules of virtual IPs outlast their agent. Those of other nodes on this host have other ports, and stay.
+remove_vip_rules() { # CONFIGURATION
+  port=$(sed -n 's/^port = \([0-9][0-9]*\)$/\1/p' "$1" 2>/dev/null)
+  [ -z "$port" ] || nft delete table ip "slipway_$port" 2>/dev/null
+  return 0
+}
+
 remove_all() {
   if ! [ -f "$record" ]; then
     echo "nothing here"
@@ -41,9 +48,7 @@ remove_all() {
     systemctl stop "$unit" 2>/dev/null
     end_processes "$unit"
   done
-  if [ -z "$R" ]; then # the rules of virtual IPs outlast their agent
-    nft list tables ip 2>/dev/null | sed -n 's/^table ip \(slipway_[0-9]*\)$/\1/p' | while read -r table; do nft delete table ip "$table"; done
-  fi
+  [ -n "$R" ] || remove_vip_rules /etc/slipway/agent.conf
   listed file | while read -r path; do rm -f "$R$path"; done
   listed link | while read -r path; do rm -f "$R$path" "$R${path%/*}/previous"; done
   systemctl daemon-reload
