@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Kills tasks. The event is published at once. If the front door, a load balancer or a virtual IP leads to the task,
- * the kill itself is delayed until all nodes have stopped sending new requests.
+ * the kill itself is delayed by {@link #NOTICE}, so that nodes can stop sending new requests.
  *
  * <p>The delays are kept in memory only. After a failover, {@link MasterResync} repeats all kills without delay. On the
  * owner's loop.
