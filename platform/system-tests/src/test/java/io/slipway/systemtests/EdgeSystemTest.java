@@ -3,6 +3,7 @@ package io.slipway.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.testing.Commands;
+import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -18,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,7 +75,7 @@ class EdgeSystemTest {
                             .said())
                     .contains("issuer=CN", "Pebble");
 
-            cli("app", "restart", "edge", "--wait");
+            killTheProgram();
             assertThat(cli("edge", "list")).contains("/another does not get localhost");
             cli("package", "uninstall", "edge");
             Slipway.await("the end of HAProxy", SOON, () -> get().contains("ConnectException") ? true : null);
@@ -113,6 +115,31 @@ class EdgeSystemTest {
                 "'instances':2,'args':['" + String.join("','", VipSystemTest.program()) + "'],"
                         + "'healthChecks':[{'protocol':'MESOS_HTTP','path':'/health','intervalSeconds':1,'delaySeconds':0,'timeoutSeconds':20}]",
                 "'HAPROXY_0_VHOST':'localhost'");
+    }
+
+    /** Its HAProxy must free the ports for the next, which removes the keys that it has left. */
+    private void killTheProgram() {
+        List<String> before = privateFolders();
+        assertThat(before).hasSize(1);
+        ProcessHandle.of(cluster.pid())
+                .orElseThrow()
+                .descendants()
+                .filter(one -> one.info().command().orElse("").endsWith("/java")
+                        && one.info().commandLine().orElse("").endsWith("EdgeProgram"))
+                .forEach(ProcessHandle::destroyForcibly);
+        Slipway.await(
+                "the next instance",
+                SOON,
+                () -> !privateFolders().containsAll(before)
+                                && cluster.cli("edge", "list").exitCode() == 0
+                        ? true
+                        : null);
+    }
+
+    private List<String> privateFolders() {
+        return Stream.of(new File("/dev/shm").list())
+                .filter(name -> name.startsWith("slipway-edge-" + LOOPBACK + "-" + http + "-"))
+                .toList();
     }
 
     private void noRequestIsLost() {

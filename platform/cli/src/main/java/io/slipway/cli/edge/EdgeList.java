@@ -29,6 +29,10 @@ final class EdgeList extends ApiCommand {
     @Override
     protected void run() {
         Json status = status();
+        if (!status.get("serves").flag(true)) {
+            throw new CommandException("HAProxy has not started yet on "
+                    + status.get("host").text("") + "; 'slipway app log " + name + "' says what it waits for.");
+        }
         if (json()) {
             terminal().json(status);
             return;

@@ -18,7 +18,9 @@ import io.slipway.universe.edge.tls.Acme;
 import io.slipway.universe.edge.tls.Certificates;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Instant;
@@ -89,10 +91,7 @@ public final class EdgeProgram {
         if (!setting("EDGE_ACME_CA", "").isEmpty()) {
             SSLContext.setDefault(Acme.trusting(setting("EDGE_ACME_CA", "")));
         }
-        // Not in the sandbox: whoever may read its files would get the private keys.
-        Path folder = Files.createTempDirectory(
-                Path.of(Files.isWritable(Path.of("/dev/shm")) ? "/dev/shm" : "/tmp"), "slipway-edge");
-        HaProxy haproxy = new HaProxy(program, folder);
+        HaProxy haproxy = new HaProxy(program, privateFolder(ports));
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(haproxy), "stop"));
         try {
             new EdgeProgram(ports, haproxy).run();
@@ -102,6 +101,25 @@ public final class EdgeProgram {
                             ? "this task may not read its secrets; set the option service.account-token"
                             : "cannot read its secrets: " + e.getMessage());
         }
+    }
+
+    /**
+     * Not in the sandbox: whoever may read its files would get the private keys. It removes the folders of killed
+     * instances with the same port, which is free, so they have ended.
+     */
+    private static Path privateFolder(Front ports) throws IOException {
+        Path parent = Path.of(Files.isWritable(Path.of("/dev/shm")) ? "/dev/shm" : "/tmp");
+        String prefix = "slipway-edge-" + ports.address().replace("*", "any") + "-" + ports.httpPort() + "-";
+        Path folder = Files.createTempDirectory(parent, prefix);
+        try (DirectoryStream<Path> all = Files.newDirectoryStream(parent, prefix + "*")) {
+            for (Path other : all) {
+                if (!other.equals(folder)
+                        && Files.getOwner(other, LinkOption.NOFOLLOW_LINKS).equals(Files.getOwner(folder))) {
+                    FileTree.delete(other);
+                }
+            }
+        }
+        return folder;
     }
 
     private static String setting(String name, String otherwise) {

@@ -17,6 +17,7 @@ final class StatusPage {
                 statistics.stream().collect(Collectors.groupingBy(row -> cell(row, "pxname")));
         return Json.object()
                 .with("host", host)
+                .with("serves", state.serves())
                 .with(
                         "routes",
                         Json.array(state.routes().stream()
