@@ -9,8 +9,15 @@ import java.util.List;
  * @param host name or address of its agent
  * @param ports its host ports in the order of the app's ports; -1 for a port that only its container has
  * @param state whether it should get requests
+ * @param weight its share of the requests, in relation to the others that get any: 1 to {@link #WEIGHT_MAX}
  */
-public record Endpoint(String taskId, String host, List<Integer> ports, State state) {
+public record Endpoint(String taskId, String host, List<Integer> ports, State state, int weight) {
+    /** The weight of all endpoints, unless a release divides the requests. */
+    public static final int WEIGHT = 100;
+
+    /** The highest weight that HAProxy accepts. */
+    public static final int WEIGHT_MAX = 256;
+
     /** Whether an endpoint should get requests; an earlier state is preferred to a later one. */
     public enum State {
         /** It runs, and passes its health checks if it has any. */
@@ -20,11 +27,18 @@ public record Endpoint(String taskId, String host, List<Integer> ports, State st
         /** It fails a health check. */
         UNHEALTHY,
         /** It is about to be stopped. */
-        STOPPING
+        STOPPING,
+        /** A release gives its version no requests, whatever its health. */
+        STANDBY
     }
 
     /** Copies the list. */
     public Endpoint {
         ports = List.copyOf(ports);
+    }
+
+    /** One with the usual weight. */
+    public Endpoint(String taskId, String host, List<Integer> ports, State state) {
+        this(taskId, host, ports, state, WEIGHT);
     }
 }

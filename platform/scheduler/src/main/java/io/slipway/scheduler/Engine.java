@@ -2,6 +2,7 @@ package io.slipway.scheduler;
 
 import io.slipway.endpoints.EndpointFeed;
 import io.slipway.endpoints.EndpointPublisher;
+import io.slipway.endpoints.Proxies;
 import io.slipway.framework.MasterConnection;
 import io.slipway.marathonapi.ApiEvent;
 import io.slipway.marathonapi.PathId;
@@ -103,6 +104,7 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
     private final LaunchQueue launchQueue;
     private final ReconcileLoop reconcileLoop;
     private final EndpointPublisher endpoints = new EndpointPublisher();
+    private final Proxies proxies;
     private Instant subscribedAt = Instant.EPOCH;
     private volatile SchedulerSnapshot snapshot;
     private volatile boolean leading;
@@ -123,6 +125,7 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
         this.ids = context.ids();
         this.metrics = context.metrics();
         this.events = events;
+        this.proxies = new Proxies(loop.clock()::nanoTime);
         this.snapshot = SchedulerSnapshot.of(core, Map.of(), Map.of(), gateway, loop.clock());
         this.masterConnection = new MasterConnection(loop, gateway, ids, this);
         this.taskKiller = new TaskKiller(loop, core, masterConnection::call, events);
@@ -155,6 +158,11 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
     /** All apps with their endpoints. Any thread. */
     EndpointFeed endpoints() {
         return endpoints;
+    }
+
+    /** What proxies have reported. Any thread. */
+    Proxies proxies() {
+        return proxies;
     }
 
     /** Whether this process leads. Any thread. */

@@ -1,6 +1,7 @@
 package io.slipway.scheduler;
 
 import io.slipway.endpoints.EndpointFeed;
+import io.slipway.endpoints.Proxies;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.ApiEvent;
 import io.slipway.marathonapi.AppUpdate;
@@ -70,6 +71,11 @@ public final class Scheduler implements AutoCloseable {
     /** All apps with their endpoints, on the leader and on followers. */
     public EndpointFeed endpoints() {
         return engine.endpoints();
+    }
+
+    /** What proxies have reported to this master while it leads. */
+    public Proxies proxies() {
+        return engine.proxies();
     }
 
     /**

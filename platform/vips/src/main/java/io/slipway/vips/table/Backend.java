@@ -11,7 +11,9 @@ public record Backend(String task, String ip, int port, State state) {
         /** It fails a health check. */
         UNHEALTHY,
         /** It is about to be stopped. */
-        STOPPING
+        STOPPING,
+        /** A release gives its version no connections. */
+        STANDBY
     }
 
     /** Its address and port. */

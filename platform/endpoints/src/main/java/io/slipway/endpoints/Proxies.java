@@ -1,0 +1,201 @@
+package io.slipway.endpoints;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * What the leader knows of all proxies. Components name the tasks that they want to know about. Each proxy asks for
+ * that list, and reports on it with its next request. A proxy that stops asking is forgotten. Nothing is durable: a new
+ * leader hears from all proxies within seconds. Thread-safe.
+ */
+public final class Proxies {
+    /** A proxy that has had its answer for this long, and has not asked again, counts as gone. */
+    public static final Duration SILENCE = Duration.ofSeconds(5);
+
+    private final LongSupplier nanos;
+    private final Map<String, List<Watch>> byOwner = new HashMap<>();
+    private final Map<ProxyKind, List<Watch>> byKind = new EnumMap<>(ProxyKind.class);
+    private final Map<String, Proxy> proxies = new TreeMap<>();
+    private final Map<String, Counts> totals = new HashMap<>();
+    private final List<Consumer<ProxyKind>> listeners = new CopyOnWriteArrayList<>();
+
+    /** How soon a proxy has to report again. */
+    public enum Pace {
+        /** A stop or a release waits for it. */
+        AWAITED,
+        /** Its requests are being counted. */
+        COUNTING,
+        /** Only when other tasks are watched. */
+        IDLE
+    }
+
+    /** @param due when it should have asked again, in nanoseconds */
+    private record Proxy(String name, ProxyKind kind, Map<String, TaskTraffic> tasks, long due) {
+        TaskTraffic of(String task) {
+            return tasks.getOrDefault(task, TaskTraffic.NONE);
+        }
+
+        boolean hasReported(Watch watch) {
+            return tasks.containsKey(watch.task());
+        }
+
+        boolean agrees(Watch watch) {
+            return hasReported(watch) && of(watch.task()).weight() == watch.weight();
+        }
+    }
+
+    /** @param nanos a monotonic clock */
+    public Proxies(LongSupplier nanos) {
+        this.nanos = nanos;
+    }
+
+    /** Replaces the tasks that one component wants to know about. */
+    public void watch(String owner, List<Watch> watches) {
+        List<ProxyKind> changed = new ArrayList<>();
+        synchronized (this) {
+            if (watches.equals(byOwner.getOrDefault(owner, List.of()))) {
+                return;
+            }
+            byOwner.put(owner, List.copyOf(watches));
+            for (ProxyKind kind : ProxyKind.values()) {
+                List<Watch> own = all().filter(watch -> watch.kinds().contains(kind))
+                        .filter(watch -> kind.counts() || watch.purpose() != Watch.Purpose.COUNT)
+                        .toList();
+                if (!own.equals(watches(kind))) {
+                    byKind.put(kind, own);
+                    changed.add(kind);
+                }
+            }
+            totals.keySet().retainAll(Set.copyOf(all().map(Watch::task).toList()));
+        }
+        changed.forEach(kind -> listeners.forEach(listener -> listener.accept(kind)));
+    }
+
+    private Stream<Watch> all() {
+        return byOwner.values().stream().flatMap(List::stream);
+    }
+
+    private List<Watch> watches(ProxyKind kind) {
+        return byKind.getOrDefault(kind, List.of());
+    }
+
+    /** Calls a listener when the tasks or weights for a kind of proxies have changed. It must not block. */
+    public void onChange(Consumer<ProxyKind> listener) {
+        listeners.add(listener);
+    }
+
+    /** The tasks that proxies of this kind report on. */
+    public synchronized Set<String> wanted(ProxyKind kind) {
+        return new TreeSet<>(watches(kind).stream().map(Watch::task).toList());
+    }
+
+    /**
+     * Takes a report.
+     *
+     * @param id tells it from all other proxies, and from its earlier processes
+     * @param name for messages, such as its host
+     * @param tasks an entry for each task that it was asked about
+     */
+    public synchronized Pace report(String id, String name, ProxyKind kind, Map<String, TaskTraffic> tasks) {
+        proxies.values().removeIf(proxy -> !isPresent(proxy));
+        Proxy next = new Proxy(name, kind, Map.copyOf(tasks), nanos.getAsLong() + SILENCE.toNanos());
+        Proxy before = proxies.put(id, next);
+        for (String task : before == null || !kind.counts() ? Set.<String>of() : wanted(kind)) {
+            if (before != null && before.tasks().containsKey(task) && tasks.containsKey(task)) {
+                totals.merge(task, next.of(task).counts().since(before.of(task).counts()), Counts::plus);
+            }
+        }
+        List<Watch> own = watches(kind);
+        if (own.stream().anyMatch(watch -> isAwaited(next, watch))) {
+            return Pace.AWAITED;
+        }
+        return kind.counts() && own.stream().anyMatch(watch -> watch.purpose() != Watch.Purpose.DRAIN)
+                ? Pace.COUNTING
+                : Pace.IDLE;
+    }
+
+    private static boolean isAwaited(Proxy proxy, Watch watch) {
+        return switch (watch.purpose()) {
+            case DRAIN -> !proxy.agrees(watch) || proxy.of(watch.task()).open() > 0;
+            case RELEASE -> !proxy.agrees(watch);
+            case COUNT -> !proxy.hasReported(watch);
+        };
+    }
+
+    /** A proxy gets its answer after this time at the latest, and is silent until then. */
+    public synchronized void answers(String id, Duration after) {
+        long due = nanos.getAsLong() + after.plus(SILENCE).toNanos();
+        proxies.computeIfPresent(id, (any, proxy) -> new Proxy(proxy.name(), proxy.kind(), proxy.tasks(), due));
+    }
+
+    private boolean isPresent(Proxy proxy) {
+        return proxy.due() - nanos.getAsLong() > 0;
+    }
+
+    private Stream<Proxy> present(Set<ProxyKind> kinds) {
+        return proxies.values().stream().filter(proxy -> kinds.contains(proxy.kind()) && isPresent(proxy));
+    }
+
+    private List<String> names(Set<ProxyKind> kinds, Predicate<Proxy> which) {
+        return present(kinds)
+                .filter(which)
+                .map(proxy -> proxy.kind().text() + " on " + proxy.name())
+                .sorted()
+                .toList();
+    }
+
+    /** How many proxies there are. */
+    public synchronized int size() {
+        return proxies.size();
+    }
+
+    /** The proxies that have not confirmed that a task gets no new requests. */
+    public synchronized List<String> sending(Watch drained) {
+        return names(drained.kinds(), proxy -> !proxy.agrees(drained));
+    }
+
+    /** The requests and connections to a task that have not ended. */
+    public synchronized long open(Watch task) {
+        return present(task.kinds())
+                .mapToLong(proxy -> proxy.of(task.task()).open())
+                .sum();
+    }
+
+    /** The proxies that have not confirmed the weights of an app's tasks. One that uses none of them is not meant. */
+    public synchronized List<String> behind(List<Watch> app) {
+        return app.isEmpty()
+                ? List.of()
+                : names(
+                        app.get(0).kinds(),
+                        proxy -> !app.stream().allMatch(proxy::hasReported)
+                                || (app.stream()
+                                                .anyMatch(watch ->
+                                                        proxy.of(watch.task()).weight() > 0)
+                                        && !app.stream().allMatch(proxy::agrees)));
+    }
+
+    /** Whether a proxy that counts requests leads to one of these tasks. Otherwise no requests means no data. */
+    public synchronized boolean isCounted(Collection<String> tasks) {
+        return present(Set.of(ProxyKind.FRONT_DOOR, ProxyKind.EDGE))
+                .anyMatch(
+                        proxy -> tasks.stream().anyMatch(task -> proxy.of(task).weight() > 0));
+    }
+
+    /** The requests to a task through all proxies, since it is watched. */
+    public synchronized Counts counts(String task) {
+        return totals.getOrDefault(task, Counts.NONE);
+    }
+}

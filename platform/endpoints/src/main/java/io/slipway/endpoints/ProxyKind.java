@@ -1,0 +1,49 @@
+package io.slipway.endpoints;
+
+import io.slipway.marathonapi.AppDefinition;
+import io.slipway.marathonapi.RunSpec;
+import io.slipway.marathonapi.VipLabel;
+import java.util.EnumSet;
+import java.util.Set;
+
+/** The ways in which requests reach tasks. */
+public enum ProxyKind {
+    /** {@code /service/NAME} of a master. */
+    FRONT_DOOR("front door"),
+    /** The virtual IPs of a node. They carry connections, and see no requests. */
+    VIP("virtual IPs"),
+    /** A load balancer. */
+    EDGE("edge");
+
+    private final String text;
+
+    ProxyKind(String text) {
+        this.text = text;
+    }
+
+    /** For messages. */
+    public String text() {
+        return text;
+    }
+
+    /** Whether it counts requests, errors and response times. */
+    public boolean counts() {
+        return this != VIP;
+    }
+
+    /** Those that the labels of an app or a pod ask for. */
+    public static Set<ProxyKind> of(RunSpec app) {
+        Set<ProxyKind> kinds = EnumSet.noneOf(ProxyKind.class);
+        if (app.labels().containsKey("DCOS_SERVICE_NAME")) {
+            kinds.add(FRONT_DOOR);
+        }
+        if (app.portRequests().stream()
+                .anyMatch(port -> !VipLabel.in(port.labels()).isEmpty())) {
+            kinds.add(VIP);
+        }
+        if (app instanceof AppDefinition one && one.isBalanced()) {
+            kinds.add(EDGE);
+        }
+        return kinds;
+    }
+}

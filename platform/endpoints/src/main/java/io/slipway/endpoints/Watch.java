@@ -1,0 +1,37 @@
+package io.slipway.endpoints;
+
+import java.util.List;
+import java.util.Set;
+
+/**
+ * A task that proxies are asked to report on.
+ *
+ * @param kinds the proxies that may lead to it
+ * @param weight the weight that it should have; 0 for no requests
+ */
+public record Watch(String task, Set<ProxyKind> kinds, int weight, Purpose purpose) {
+    /** What the reports are needed for. */
+    public enum Purpose {
+        /** It is stopped when no proxy uses it any more. */
+        DRAIN,
+        /** A release waits for its weight, and compares its requests with those of others. */
+        RELEASE,
+        /** Only its requests are counted. */
+        COUNT
+    }
+
+    /** Copies the set. */
+    public Watch {
+        kinds = Set.copyOf(kinds);
+    }
+
+    /** For all tasks of an app that get requests or stand by. */
+    public static List<Watch> all(AppEndpoints app, Purpose purpose) {
+        Set<ProxyKind> kinds = ProxyKind.of(app.app());
+        return app.endpoints().stream()
+                .filter(one -> one.state() == Endpoint.State.READY || one.state() == Endpoint.State.STANDBY)
+                .map(one ->
+                        new Watch(one.taskId(), kinds, one.state() == Endpoint.State.READY ? one.weight() : 0, purpose))
+                .toList();
+    }
+}
