@@ -133,7 +133,8 @@ public final class CommonKeys {
         return Setting.require(text, HOST_NAME.matcher(text).matches());
     }
 
-    static String url(String text) {
+    /** @throws IllegalArgumentException unless it is an http or https address without a query */
+    public static String url(String text) {
         URI uri = URI.create(text);
         boolean http = "http".equals(uri.getScheme()) || "https".equals(uri.getScheme());
         return Setting.require(text, http && uri.getHost() != null && uri.getRawQuery() == null);

@@ -135,6 +135,14 @@ public final class MasterKeys {
                             + " CPUs, so that others stay free for large tasks. Apps with persistent volumes are"
                             + " always spread.")
             .or("spread");
+    public static final Setting<Optional<String>> PROMETHEUS_URL = Setting.of(
+                    "prometheus-url",
+                    "an address such as http://prometheus.example:9090",
+                    CommonKeys::url,
+                    "The Prometheus that answers the queries of autoscaling and of release checks. Everyone who"
+                            + " may change an app can read its values.")
+            .optional();
+
     public static final Setting<Integer> MAX_WAITING_CHANGES = Setting.number(
                     "max-waiting-changes",
                     1,
@@ -175,6 +183,7 @@ public final class MasterKeys {
             LOSS_INTERVAL,
             LOSS_SLOW,
             PLACEMENT,
+            PROMETHEUS_URL,
             DnsKeys.ON,
             DnsKeys.PORT,
             DnsKeys.UPSTREAM,

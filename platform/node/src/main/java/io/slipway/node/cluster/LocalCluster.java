@@ -15,6 +15,7 @@ import io.slipway.node.frontdoor.AgentRoutes;
 import io.slipway.node.frontdoor.FrontDoor;
 import io.slipway.node.master.Components;
 import io.slipway.node.master.ControlPlane;
+import io.slipway.node.master.PrometheusClient;
 import io.slipway.node.process.Distribution;
 import io.slipway.node.process.Home;
 import io.slipway.node.process.Node;
@@ -117,7 +118,8 @@ public final class LocalCluster implements Node {
                         Optional.empty(),
                         Strategy.SPREAD,
                         AuthConfig.of(settings.auth(), Distribution.VERSION, settings.host(), Optional.empty()),
-                        OverloadLimits.DEFAULT),
+                        OverloadLimits.DEFAULT,
+                        PrometheusClient.of(settings.prometheusUrl())),
                 home,
                 onFailure);
         List<AgentConfig> configs = settings.agentConfigs(home, server.port());

@@ -94,6 +94,13 @@ final class UpCommand implements Callable<Integer> {
     private List<String> allowedOrigins = List.of();
 
     @Option(
+            names = "--prometheus-url",
+            paramLabel = "URL",
+            description =
+                    "Prometheus for the queries of autoscaling and release checks, such as http://127.0.0.1:9090.")
+    private @Nullable String prometheusUrl;
+
+    @Option(
             names = "--auth",
             description = "Require a login. The first start creates the user admin and shows its password once.")
     private boolean auth;
@@ -110,6 +117,7 @@ final class UpCommand implements Callable<Integer> {
             UpSettings settings = UpSettings.of(
                             home, host, port, agents, Optional.ofNullable(resources), allowedHosts, stopTasks)
                     .withAuth(auth)
+                    .withPrometheus(Optional.ofNullable(prometheusUrl))
                     .withOrigins(allowedOrigins);
             return run(settings, out, err);
         } catch (ConfigException e) {

@@ -5,6 +5,7 @@ import io.slipway.access.AuthConfig;
 import io.slipway.access.secrets.Secrets;
 import io.slipway.admission.Admission;
 import io.slipway.admission.JoinApi;
+import io.slipway.endpoints.Prometheus;
 import io.slipway.events.EventFile;
 import io.slipway.http.AuthorizedTransport;
 import io.slipway.http.Headers;
@@ -135,6 +136,7 @@ public record ControlPlane(
      * @param logTls how the masters authenticate each other at the port of the log
      * @param placement how the scheduler chooses between agents
      * @param limits when requests and changes are refused
+     * @param prometheus answers the queries of users
      */
     public record Config(
             MasterConfig master,
@@ -145,7 +147,8 @@ public record ControlPlane(
             Optional<LogTls> logTls,
             Strategy placement,
             AuthConfig auth,
-            OverloadLimits limits) {}
+            OverloadLimits limits,
+            Prometheus prometheus) {}
 
     /**
      * Returns when this master has joined the others; if it is the only one, when it has become the leader.

@@ -84,7 +84,8 @@ public final class MasterNode implements Node {
                         tls.map(certificates -> new LogTls(certificates.keys(), certificates.trust(MASTERS))),
                         settings.placement(),
                         settings.auth(),
-                        settings.limits()),
+                        settings.limits(),
+                        PrometheusClient.of(settings.prometheusUrl())),
                 home,
                 reason -> onFailure.accept(Daemon.Failure.broken(reason)));
         controlPlane.open(

@@ -73,6 +73,11 @@ public record MasterSettings(
         };
     }
 
+    /** The cluster's Prometheus, if it has one. */
+    public Optional<String> prometheusUrl() {
+        return values.get(MasterKeys.PROMETHEUS_URL);
+    }
+
     /** How long certificates of agents are valid. */
     public Duration agentCertificates() {
         return values.get(MasterKeys.AGENT_CERTIFICATES);

@@ -10,6 +10,7 @@ import io.slipway.resources.OfferedResources;
 import io.slipway.resources.Resources;
 import io.slipway.runtime.config.ConfigException;
 import io.slipway.runtime.config.Problems;
+import io.slipway.settings.CommonKeys;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +28,7 @@ import java.util.Optional;
  * @param stopTasks whether tasks are stopped with the cluster; default no
  * @param auth whether users must log in; default no
  * @param crossOrigin the other sites whose pages may use the APIs
+ * @param prometheusUrl the cluster's Prometheus, if it has one
  */
 public record UpSettings(
         Path home,
@@ -37,7 +39,8 @@ public record UpSettings(
         List<String> allowedHosts,
         boolean stopTasks,
         boolean auth,
-        CrossOrigin crossOrigin) {
+        CrossOrigin crossOrigin,
+        Optional<String> prometheusUrl) {
     /** The limit up to which agents get disjoint port ranges below 31000. */
     static final int AGENTS_MAX = 20;
 
@@ -79,12 +82,14 @@ public record UpSettings(
                 allowedHosts,
                 stopTasks,
                 false,
-                CrossOrigin.NONE);
+                CrossOrigin.NONE,
+                Optional.empty());
     }
 
     /** The same with a login, or without one. */
     public UpSettings withAuth(boolean on) {
-        return new UpSettings(home, host, port, agents, resources, allowedHosts, stopTasks, on, crossOrigin);
+        return new UpSettings(
+                home, host, port, agents, resources, allowedHosts, stopTasks, on, crossOrigin, prometheusUrl);
     }
 
     /**
@@ -95,9 +100,42 @@ public record UpSettings(
     public UpSettings withOrigins(List<String> origins) {
         try {
             return new UpSettings(
-                    home, host, port, agents, resources, allowedHosts, stopTasks, auth, CrossOrigin.of(origins, auth));
+                    home,
+                    host,
+                    port,
+                    agents,
+                    resources,
+                    allowedHosts,
+                    stopTasks,
+                    auth,
+                    CrossOrigin.of(origins, auth),
+                    prometheusUrl);
         } catch (IllegalArgumentException e) {
             throw new ConfigException(List.of("--allow-origin: " + e.getMessage()));
+        }
+    }
+
+    /**
+     * The same with a Prometheus, or without one.
+     *
+     * @throws ConfigException if the URL is invalid
+     */
+    public UpSettings withPrometheus(Optional<String> url) {
+        try {
+            return new UpSettings(
+                    home,
+                    host,
+                    port,
+                    agents,
+                    resources,
+                    allowedHosts,
+                    stopTasks,
+                    auth,
+                    crossOrigin,
+                    url.map(CommonKeys::url));
+        } catch (IllegalArgumentException e) {
+            throw new ConfigException(List.of(
+                    "--prometheus-url '" + url.orElse("") + "': expected an address such as http://127.0.0.1:9090"));
         }
     }
 
