@@ -11,6 +11,7 @@ import io.slipway.marathonapi.Task;
 import io.slipway.master.view.MasterView;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.scheduler.http.Snapshot;
+import io.slipway.vips.copy.VipFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -33,6 +34,9 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>{@code state-4.zip}, from before reservations: {@code /shop/store} with a volume and a check, the pod {@code
  * /shop/pair}, a weight, and planned maintenance.
+ *
+ * <p>{@code state-5.zip}, from before weights and autoscaling: {@code /shop/web} with a virtual IP, and three releases
+ * of it, which are live, rolled back and under way.
  *
  * <p>Fixtures are never replaced. Whoever changes a form adds the next one, made by the version before the change.
  */
@@ -210,6 +214,29 @@ class StateFormatTest {
                 .singleElement()
                 .satisfies(entry -> assertThat(entry.task().task().resources())
                         .allMatch(resource -> resource.traits().isNone()));
+    }
+
+    @Test
+    void readsRollingReleasesAndVirtualIpsWithoutWeights() throws Exception {
+        EarlierHome.unpack("state-5.zip", home);
+        try (EarlierHome today = EarlierHome.lead(home, Instant.parse("2026-12-26T15:56:47Z"))) {
+            Snapshot apps = today.scheduler().api().snapshot();
+            assertThat(apps.releases())
+                    .extracting(release -> release.status().state().text())
+                    .containsExactly("live", "rolled-back", "deploying");
+            assertThat(apps.releases())
+                    .allMatch(release -> release.status().stage() == null
+                            && release.plan().policy().staging() == null);
+            assertThat(apps.releases().get(2).plan().before()).containsOnlyKeys(WEB);
+            assertThat(apps.tasks(WEB)).hasSize(2);
+        }
+        assertThat(new VipFile(home.resolve("vips.json"))
+                        .read()
+                        .orElseThrow()
+                        .vips()
+                        .values())
+                .singleElement()
+                .satisfies(vip -> assertThat(vip.serving()).hasSize(2).allMatch(backend -> backend.weight() == 100));
     }
 
     private static AppDefinition app(Snapshot apps, String id) {
