@@ -12,6 +12,10 @@
     <dependencies>
         <dependency>
             <groupId>io.slipway</groupId>
+            <artifactId>slipway-endpoints</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.slipway</groupId>
             <artifactId>slipway-json</artifactId>
         </dependency>
         <dependency>

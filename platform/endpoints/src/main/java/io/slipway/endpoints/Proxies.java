@@ -157,6 +157,13 @@ public final class Proxies {
                 .toList();
     }
 
+    /** The first few names, for a message. */
+    public static String listed(List<String> names) {
+        int shown = Math.min(3, names.size());
+        return String.join(", ", names.subList(0, shown))
+                + (names.size() > shown ? " and " + (names.size() - shown) + " more" : "");
+    }
+
     /** How many proxies there are. */
     public synchronized int size() {
         return proxies.size();

@@ -10,4 +10,9 @@ package io.slipway.endpoints;
 public record TaskTraffic(int weight, long open, Counts counts) {
     /** Of a task that the proxy does not know. */
     public static final TaskTraffic NONE = new TaskTraffic(0, 0, Counts.NONE);
+
+    /** Together with that of another port of the task. */
+    public TaskTraffic plus(TaskTraffic other) {
+        return new TaskTraffic(Math.max(weight, other.weight), open + other.open, counts.plus(other.counts));
+    }
 }

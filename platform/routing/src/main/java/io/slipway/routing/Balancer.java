@@ -1,5 +1,8 @@
 package io.slipway.routing;
 
+import io.slipway.endpoints.Counts;
+import io.slipway.endpoints.Endpoint;
+import io.slipway.endpoints.TaskTraffic;
 import io.slipway.http.Servers;
 import io.slipway.routing.Route.Backend;
 import io.slipway.runtime.time.Clock;
@@ -20,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * Chooses a backend of one service for each request: of those in the best state the one with the fewest open requests,
  * so that a hanging one gets no more; if equal, the one that was chosen longest ago.
  *
+ * <p>While a release gives the backends different weights, they take turns by these instead.
+ *
  * <p>A backend that refuses connections, does not respond, or fails several times in a row comes last for a while. The
  * time grows with each failure, from {@link #OUT} to {@link #OUT_MAX}. It comes last but stays in the list: if all of
  * them fail, each is still tried. Thread-safe.
@@ -35,8 +40,11 @@ final class Balancer {
     private static final int TRIES_MAX = 10;
 
     private final Clock clock;
-    private final Map<URI, Load> loads = new HashMap<>();
+    private final Map<String, Load> loads = new HashMap<>();
     private long turns;
+
+    /** The {@link Load#due} of the last chosen backend. */
+    private double present;
 
     Balancer(Clock clock) {
         this.clock = clock;
@@ -49,6 +57,10 @@ final class Balancer {
         private int errors;
         private int failures;
         private long outUntilNanos;
+        private Counts counts = Counts.NONE;
+
+        /** When it is its turn, on a clock that advances by the inverse of its weight with each of its requests. */
+        private double due;
 
         boolean isOut(long now) {
             return failures > 0 && outUntilNanos - now > 0;
@@ -92,10 +104,14 @@ final class Balancer {
         long now = clock.nanoTime();
         Comparator<Backend> order = Comparator.comparing(Backend::state)
                 .thenComparing(backend -> load(backend).isOut(now));
-        order = client == null
-                ? order.thenComparingInt(backend -> load(backend).requests)
-                        .thenComparingLong(backend -> load(backend).lastTurn)
-                : order.thenComparingInt(backend -> affinity(backend, client));
+        if (client != null) {
+            order = order.thenComparingDouble(backend -> distance(backend, client));
+        } else if (isDivided(backends)) {
+            order = order.thenComparingDouble(this::nextTurn);
+        } else {
+            order = order.thenComparingInt(backend -> load(backend).requests)
+                    .thenComparingLong(backend -> load(backend).lastTurn);
+        }
         Backend best = backends.stream()
                 .filter(backend -> !tried.contains(backend.address()))
                 .min(order)
@@ -104,29 +120,62 @@ final class Balancer {
         Load load = load(best);
         load.requests++;
         load.lastTurn = ++turns;
+        if (client == null) {
+            load.due = nextTurn(best);
+            present = load.due;
+        }
         return new Try(best.address(), load);
     }
 
+    private static boolean isDivided(List<Backend> backends) {
+        return backends.stream()
+                .anyMatch(backend -> backend.weight() != backends.get(0).weight());
+    }
+
+    /** One that was away does not catch up. */
+    private double nextTurn(Backend backend) {
+        return Math.max(present, load(backend).due + 1.0 / backend.weight());
+    }
+
     private Load load(Backend backend) {
-        return loads.computeIfAbsent(backend.address(), unused -> new Load());
+        return loads.computeIfAbsent(backend.task(), unused -> new Load());
     }
 
     /** When backends come or go, only their clients get another one (rendezvous hashing). */
-    private static int affinity(Backend backend, String client) {
+    private static double distance(Backend backend, String client) {
         int hash = (backend.address() + " " + client).hashCode() * 0x9E3779B9;
-        return hash ^ (hash >>> 15);
+        hash = (hash ^ (hash >>> 15)) * 0x85EBCA6B;
+        return -Math.log((Integer.toUnsignedLong(hash ^ (hash >>> 13)) + 0.5) / 0x1p32) / backend.weight();
+    }
+
+    /** What it knows of those of {@code tasks} that are backends or still have requests. */
+    synchronized Map<String, TaskTraffic> traffic(List<Backend> backends, Set<String> tasks) {
+        Optional<Endpoint.State> best = backends.stream().map(Backend::state).min(Comparator.naturalOrder());
+        Map<String, TaskTraffic> known = new HashMap<>();
+        loads.forEach((task, load) -> known.put(task, new TaskTraffic(0, load.requests, load.counts)));
+        backends.stream()
+                .filter(backend -> best.equals(Optional.of(backend.state())))
+                .forEach(backend -> known.merge(
+                        backend.task(), new TaskTraffic(backend.weight(), 0, Counts.NONE), TaskTraffic::plus));
+        known.keySet().retainAll(tasks);
+        return known;
+    }
+
+    synchronized boolean isIdle() {
+        return loads.values().stream().allMatch(load -> load.requests == 0);
     }
 
     /** Drops what is known of all others, except those with open requests. */
     synchronized void keep(List<Backend> backends) {
-        Set<URI> present = backends.stream().map(Backend::address).collect(Collectors.toSet());
-        loads.entrySet().removeIf(load -> load.getValue().requests == 0 && !present.contains(load.getKey()));
+        Set<String> tasks = backends.stream().map(Backend::task).collect(Collectors.toSet());
+        loads.entrySet().removeIf(load -> load.getValue().requests == 0 && !tasks.contains(load.getKey()));
     }
 
     private final class Try implements Servers.Attempt {
         private final URI server;
         private final Load load;
         private final AtomicBoolean over = new AtomicBoolean();
+        private final long begin = clock.nanoTime();
 
         Try(URI server, Load load) {
             this.server = server;
@@ -141,6 +190,7 @@ final class Balancer {
         @Override
         public void answered(int status) {
             synchronized (Balancer.this) {
+                count(status >= 500);
                 load.errors = status >= 500 ? load.errors + 1 : 0;
                 if (load.errors >= ERRORS_MAX) {
                     putOut();
@@ -153,8 +203,14 @@ final class Balancer {
         @Override
         public void failed() {
             synchronized (Balancer.this) {
+                count(true);
                 putOut();
             }
+        }
+
+        private void count(boolean error) {
+            long millis = Math.round((clock.nanoTime() - begin) / 1e6);
+            load.counts = load.counts.plus(new Counts(1, error ? 1 : 0, millis));
         }
 
         private void putOut() {

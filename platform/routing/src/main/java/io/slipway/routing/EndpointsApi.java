@@ -9,19 +9,17 @@ import io.slipway.endpoints.EndpointFeed;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
+import io.slipway.http.LongPolls;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Need;
 import io.slipway.json.Json;
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.PersistentMap;
-import java.util.List;
-import java.util.Map;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** The part of the endpoint feed that load balancers need. A request waits for a change. Thread-safe. */
@@ -32,13 +30,13 @@ public final class EndpointsApi implements HttpHandler, AutoCloseable {
     public static final Component COMPONENT =
             Component.of("endpoints", PATH).serves("GET", PATH, Need.VIEW, "apps for load balancers, with their tasks");
 
-    private static final long WAIT_SECONDS = 10;
+    private static final Duration WAIT = Duration.ofSeconds(10);
 
     private final String process;
-    private final Map<Long, CompletableFuture<Boolean>> waiting = new ConcurrentHashMap<>();
+    private final LongPolls waiting = new LongPolls();
     private PersistentMap<PathId, AppEndpoints> apps = PersistentMap.of();
     private long changes;
-    private long requests;
+
     private boolean closed;
 
     /** @param process tells its versions from those of other masters and earlier processes */
@@ -56,7 +54,7 @@ public final class EndpointsApi implements HttpHandler, AutoCloseable {
             return;
         }
         changes++;
-        List.copyOf(waiting.values()).forEach(one -> one.complete(true));
+        waiting.wake();
     }
 
     @Override
@@ -66,22 +64,15 @@ public final class EndpointsApi implements HttpHandler, AutoCloseable {
         } else if (closed) {
             return CompletableFuture.completedStage(HttpResponse.message(503, "this master is stopping"));
         }
-        CompletableFuture<Boolean> change = new CompletableFuture<>();
-        long number = ++requests;
-        waiting.put(number, change);
         boolean known = request.query().first("since").orElse("").equals(version());
-        return change.completeOnTimeout(false, known ? WAIT_SECONDS : 0, TimeUnit.SECONDS)
-                .thenApplyAsync(any -> {
-                    waiting.keySet().remove(number);
-                    return page(); // not on the thread of the feed
-                });
+        return waiting.await(known ? WAIT : Duration.ZERO).thenApplyAsync(any -> page()); // not on the feed's thread
     }
 
     /** Answers the requests that wait, which would delay the end of the server. */
     @Override
     public synchronized void close() {
         closed = true;
-        List.copyOf(waiting.values()).forEach(one -> one.complete(false));
+        waiting.wake();
     }
 
     private String version() {
@@ -119,7 +110,8 @@ public final class EndpointsApi implements HttpHandler, AutoCloseable {
         ObjectNode json = Json.object()
                 .put("task", endpoint.taskId())
                 .put("host", endpoint.host())
-                .put("state", endpoint.state().name());
+                .put("state", endpoint.state().name())
+                .put("weight", endpoint.weight());
         endpoint.ports().forEach(json.putArray("ports")::add);
         return json;
     }

@@ -24,8 +24,9 @@ record Route(ServiceLabels labels, PathId app, List<Backend> backends) {
      *
      * @param address such as {@code http://10.0.0.7:31005}
      * @param state whether it should get requests
+     * @param weight its share of them
      */
-    record Backend(URI address, Endpoint.State state) {}
+    record Backend(String task, URI address, Endpoint.State state, int weight) {}
 
     /** The route to an app with these labels. An endpoint without the port that the labels name is no backend. */
     static Route of(ServiceLabels labels, AppEndpoints app) {
@@ -33,12 +34,16 @@ record Route(ServiceLabels labels, PathId app, List<Backend> backends) {
                 labels,
                 app.app().id(),
                 app.endpoints().stream()
-                        .filter(endpoint -> !endpoint.host().isEmpty())
+                        .filter(endpoint -> !endpoint.host().isEmpty() && endpoint.state() != Endpoint.State.STANDBY)
                         .flatMap(endpoint -> endpoint.ports().stream()
                                 .filter(port -> port > 0)
                                 .skip(labels.portIndex())
                                 .limit(1)
-                                .map(port -> new Backend(address(labels, endpoint, port), endpoint.state())))
+                                .map(port -> new Backend(
+                                        endpoint.taskId(),
+                                        address(labels, endpoint, port),
+                                        endpoint.state(),
+                                        endpoint.weight())))
                         .toList());
     }
 

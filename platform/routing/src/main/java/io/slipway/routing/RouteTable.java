@@ -2,6 +2,7 @@ package io.slipway.routing;
 
 import io.slipway.endpoints.AppEndpoints;
 import io.slipway.endpoints.EndpointFeed;
+import io.slipway.endpoints.TaskTraffic;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.PersistentMap;
 import io.slipway.marathonapi.ServiceLabels;
@@ -11,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +34,9 @@ final class RouteTable implements EndpointFeed.Listener {
     private final Map<String, TreeMap<PathId, AppEndpoints>> claims = new HashMap<>();
 
     private final Map<String, Service> services = new ConcurrentHashMap<>();
+
+    /** Those of removed services that may still have requests. */
+    private final Set<Balancer> ended = ConcurrentHashMap.newKeySet();
 
     RouteTable(Clock clock) {
         this.clock = clock;
@@ -95,7 +100,8 @@ final class RouteTable implements EndpointFeed.Listener {
                 .min(Comparator.comparing(AppEndpoints::app, ServiceLabels.FIRST));
         if (first.isEmpty()) {
             claims.remove(name);
-            services.remove(name);
+            Optional.ofNullable(services.remove(name)).map(Service::balancer).ifPresent(ended::add);
+            ended.removeIf(Balancer::isIdle);
             return;
         }
         Service service = services.get(name);
@@ -104,6 +110,21 @@ final class RouteTable implements EndpointFeed.Listener {
         } else {
             service.app = first.get();
         }
+    }
+
+    boolean isEmpty() {
+        return services.isEmpty();
+    }
+
+    /** What it knows of some tasks. */
+    Map<String, TaskTraffic> traffic(Set<String> tasks) {
+        Map<String, TaskTraffic> known = new HashMap<>();
+        ended.removeIf(Balancer::isIdle);
+        ended.forEach(balancer -> known.putAll(balancer.traffic(List.of(), tasks)));
+        services.values()
+                .forEach(service ->
+                        known.putAll(service.balancer().traffic(service.route().backends(), tasks)));
+        return known;
     }
 
     /** The service that the segments of a path after {@code /service/} belong to. The shortest name that fits wins. */

@@ -1,6 +1,7 @@
 package io.slipway.routing;
 
 import io.slipway.endpoints.EndpointFeed;
+import io.slipway.endpoints.ProxyKind;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
@@ -47,6 +48,11 @@ public final class ServiceProxy implements HttpHandler {
         this.access = access;
         this.secure = secure;
         feed.subscribe(routes);
+    }
+
+    /** This proxy, for a {@link TrafficReporter}. */
+    public TrafficReporter.Source source(String id, String host) {
+        return new TrafficReporter.Source(id, host, ProxyKind.FRONT_DOOR, () -> !routes.isEmpty(), routes::traffic);
     }
 
     /** Whether a decoded path is one of a service, so that its request goes on with its body. */

@@ -2,7 +2,9 @@ package io.slipway.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.endpoints.Counts;
 import io.slipway.endpoints.Endpoint;
+import io.slipway.endpoints.TaskTraffic;
 import io.slipway.http.Servers;
 import io.slipway.routing.Route.Backend;
 import io.slipway.runtime.testing.SimulatedTime;
@@ -26,7 +28,7 @@ class BalancerTest {
     private final Balancer balancer = new Balancer(time);
 
     private static Backend ready(String host) {
-        return new Backend(URI.create("http://" + host), Endpoint.State.READY);
+        return new Backend(host, URI.create("http://" + host), Endpoint.State.READY, 100);
     }
 
     private Servers.Attempt take(List<Backend> instances) {
@@ -150,8 +152,8 @@ class BalancerTest {
     void eachBackendIsTriedOnceAndTheBestOneTwice() {
         Servers servers = balancer.choose(
                 List.of(
-                        new Backend(URI.create("http://leaves"), Endpoint.State.STOPPING),
-                        new Backend(URI.create("http://sick"), Endpoint.State.UNHEALTHY),
+                        new Backend("leaves", URI.create("http://leaves"), Endpoint.State.STOPPING, 100),
+                        new Backend("sick", URI.create("http://sick"), Endpoint.State.UNHEALTHY, 100),
                         ready("well")),
                 null);
         List<String> tried = new ArrayList<>();
@@ -185,5 +187,50 @@ class BalancerTest {
                         .isEqualTo(host);
             }
         });
+    }
+
+    private static Backend weighing(String host, int weight) {
+        return new Backend(host, URI.create("http://" + host), Endpoint.State.READY, weight);
+    }
+
+    @Test
+    void dividesRequestsAndClientsByWeights() {
+        List<Backend> divided = List.of(weighing("a", 256), weighing("b", 256), weighing("c", 57));
+        hosts(1000);
+        int requests = 0;
+        int clients = 0;
+        for (int i = 0; i < 2000; i++) {
+            Servers.Attempt attempt = take(divided);
+            attempt.ended();
+            requests += host(attempt).equals("c") ? 1 : 0;
+            clients += host(balancer.choose(divided, "10.0." + i / 250 + "." + i % 250)
+                                    .next()
+                                    .orElseThrow())
+                            .equals("c")
+                    ? 1
+                    : 0;
+        }
+        assertThat(requests).isBetween(197, 204);
+        assertThat(clients).isBetween(150, 250);
+    }
+
+    @Test
+    void reportsWeightsOpenRequestsAndCounts() {
+        Servers.Attempt slow = take(THREE);
+        time.advance(Duration.ofMillis(40));
+        slow.answered(503);
+        fail("b");
+        List<Backend> draining =
+                List.of(new Backend("a", slow.server(), Endpoint.State.STOPPING, 100), weighing("b", 7));
+
+        assertThat(balancer.traffic(draining, Set.of("a", "b", "x")))
+                .containsOnly(
+                        Map.entry("a", new TaskTraffic(0, 1, new Counts(1, 1, 40))),
+                        Map.entry("b", new TaskTraffic(7, 0, new Counts(1, 1, 0))));
+        assertThat(balancer.traffic(draining.subList(0, 1), Set.of("a"))
+                        .get("a")
+                        .weight())
+                .as("the last one still serves")
+                .isEqualTo(100);
     }
 }

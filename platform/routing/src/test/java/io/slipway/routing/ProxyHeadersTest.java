@@ -25,8 +25,8 @@ class ProxyHeadersTest {
                         new ServiceLabels("x", "http", 0, stripped, false, false),
                         PathId.absolute("/x"),
                         List.of(
-                                new Route.Backend(URI.create("http://10.0.0.8:31006"), Endpoint.State.READY),
-                                new Route.Backend(SERVER, Endpoint.State.READY))),
+                                new Route.Backend("t", URI.create("http://10.0.0.8:31006"), Endpoint.State.READY, 100),
+                                new Route.Backend("t", SERVER, Endpoint.State.READY, 100))),
                 "slipway:7070");
     }
 

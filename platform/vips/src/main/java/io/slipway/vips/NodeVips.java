@@ -2,6 +2,7 @@ package io.slipway.vips;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.endpoints.TaskTraffic;
 import io.slipway.json.Json;
 import io.slipway.runtime.time.Clock;
 import io.slipway.vips.copy.VipFile;
@@ -16,7 +17,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -51,6 +54,7 @@ public final class NodeVips implements AutoCloseable {
     // Owned by the worker.
     private @Nullable DataPath path;
     private VipTable saved = VipTable.EMPTY;
+    private VipTable carried = VipTable.EMPTY;
     private String whyProxy = "";
     private List<String> problems = List.of();
 
@@ -130,6 +134,7 @@ public final class NodeVips implements AutoCloseable {
         List<String> found;
         try {
             found = carry(table);
+            carried = table;
         } catch (IOException | RuntimeException e) {
             found = List.of("virtual IPs do not follow their tasks: " + e.getMessage());
         }
@@ -178,6 +183,26 @@ public final class NodeVips implements AutoCloseable {
         if (table != null && !table.equals(saved)) {
             file.write(table);
             saved = table;
+        }
+    }
+
+    /** Whether it has a data path with any virtual IP. */
+    public boolean isUsed() {
+        return mode != Mode.OFF
+                && applied().filter(table -> !table.vips().isEmpty()).isPresent();
+    }
+
+    /** The weights that some tasks have in its data path, and the TCP connections to those that are to stop. */
+    public CompletableFuture<Map<String, TaskTraffic>> traffic(Set<String> tasks) {
+        return CompletableFuture.supplyAsync(() -> VipTraffic.of(carried, tasks, this::usage), worker);
+    }
+
+    private List<Usage> usage() {
+        try {
+            return path == null ? List.of() : path.usage();
+        } catch (IOException e) {
+            LOG.debug("cannot count connections", e);
+            return List.of();
         }
     }
 

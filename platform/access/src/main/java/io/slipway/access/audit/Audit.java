@@ -24,7 +24,8 @@ public final class Audit {
     public static final String FORWARDED_FOR = "X-Forwarded-For";
 
     private static final Set<String> READING = Set.of("GET", "HEAD", "OPTIONS");
-    private static final Set<Need> NOT_WRITTEN = Set.of(Need.OPEN, Need.VIEW, Need.FILES, Need.NODE, Need.SERVICE);
+    private static final Set<Need> NOT_WRITTEN =
+            Set.of(Need.OPEN, Need.VIEW, Need.FILES, Need.NODE, Need.BALANCER, Need.SERVICE);
     private static final int TARGETS_MAX = 20;
 
     private final EventLog lines;

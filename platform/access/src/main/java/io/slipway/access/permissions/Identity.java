@@ -48,6 +48,12 @@ public record Identity(String name, Kind kind, List<Grant> grants) {
         return kind == Kind.USER || kind == Kind.SERVICE;
     }
 
+    /** Whether the caller is a task of this app, or of an app in this group. */
+    boolean isTaskIn(PathId path) {
+        return kind == Kind.TASK
+                && Targets.ofTask(name.substring(TASK.length())).isWithin(path);
+    }
+
     /** Whether the caller has all permissions. */
     public boolean mayAdminister() {
         return has(Role.ADMIN);

@@ -22,6 +22,8 @@ public record Verdict(int status, String why) {
     /** The request is allowed. */
     public static final Verdict YES = new Verdict(0, "");
 
+    private static final PathId BALANCERS = PathId.absolute("/edge");
+
     /** The request is refused. */
     public static Verdict no(String why) {
         return new Verdict(403, why);
@@ -44,6 +46,7 @@ public record Verdict(int status, String why) {
             case OPERATE -> needs(who.mayOperate(), who, need);
             case ADMINISTER -> needs(who.mayAdminister(), who, need);
             case NODE -> needs(who.kind() == Identity.Kind.NODE || who.mayOperate(), who, need);
+            case BALANCER -> needs(who.mayChange(BALANCERS) || who.isTaskIn(BALANCERS), who, need);
             case CALL -> needs(who.mayOperate() || (who.mayView() && reads(request)), who, need);
             case FILES -> files(who, Targets.ofFile(request));
             case EXEC ->

@@ -27,6 +27,8 @@ public enum Need {
     OPERATE("operator, admin"),
     /** For nodes of the cluster. */
     NODE("masters and agents of this cluster"),
+    /** To report traffic, which can delay stops and decide releases. */
+    BALANCER("tasks of apps in /edge; developer of /edge; operator, admin"),
     /** To change permissions or read secrets. */
     ADMINISTER("admin");
 

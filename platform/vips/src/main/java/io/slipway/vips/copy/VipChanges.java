@@ -1,17 +1,15 @@
 package io.slipway.vips.copy;
 
+import io.slipway.http.LongPolls;
 import io.slipway.json.Json;
 import io.slipway.vips.table.VipJson;
 import io.slipway.vips.table.VipTable;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 
 /** The leader's side: it sends a node what has changed since the version that the node has. Thread-safe. */
 public final class VipChanges {
@@ -25,14 +23,13 @@ public final class VipChanges {
 
     private final String process;
     private final Map<String, VipTable> tables = new LinkedHashMap<>();
-    private final Map<Long, CompletableFuture<Boolean>> waiting = new ConcurrentHashMap<>();
+    private final LongPolls waiting = new LongPolls();
 
     /** The changes up to the present version, by where they begin: most nodes ask for the same. */
     private final Map<String, byte[]> written = new HashMap<>();
 
     private String version = "";
     private long versions;
-    private long requests;
 
     /** @param process tells its versions from those of other masters and earlier processes */
     public VipChanges(String process) {
@@ -57,7 +54,7 @@ public final class VipChanges {
             }
             written.clear();
         }
-        List.copyOf(waiting.values()).forEach(one -> one.complete(true));
+        waiting.wake();
     }
 
     /** This master no longer leads. */
@@ -67,7 +64,7 @@ public final class VipChanges {
             tables.clear();
             written.clear();
         }
-        List.copyOf(waiting.values()).forEach(one -> one.complete(true));
+        waiting.wake();
     }
 
     /** The changes after a version, when there are any or after {@link #WAIT}; empty without a table. */
@@ -75,14 +72,7 @@ public final class VipChanges {
         if (version.isEmpty() || !version.equals(known)) {
             return CompletableFuture.completedFuture(now(known));
         }
-        CompletableFuture<Boolean> change = new CompletableFuture<>();
-        long request = ++requests;
-        waiting.put(request, change);
-        return change.completeOnTimeout(false, WAIT.toMillis(), TimeUnit.MILLISECONDS)
-                .thenApply(any -> {
-                    waiting.keySet().remove(request);
-                    return now(known);
-                });
+        return waiting.await(WAIT).thenApply(any -> now(known));
     }
 
     private synchronized Optional<byte[]> now(String known) {

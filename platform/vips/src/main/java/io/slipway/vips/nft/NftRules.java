@@ -85,12 +85,14 @@ record NftRules(String table) {
         if (serving.isEmpty()) {
             lines.add("add element %s down { " + element(vip) + " }");
         }
+        int left = serving.stream().mapToInt(Backend::weight).sum();
         for (int i = 0; i < serving.size(); i++) {
-            int left = serving.size() - i;
-            lines.add("add rule %s " + chain(vip) + (left > 1 ? " numgen random mod " + left + " == 0" : "")
+            int weight = serving.get(i).weight();
+            lines.add("add rule %s " + chain(vip) + (left > weight ? " numgen random mod " + left + " < " + weight : "")
                     + " meta l4proto " + vip.protocol() + " counter name " + counter(vip, serving.get(i))
                     + " meta mark set meta mark or " + MARK + " dnat to "
                     + serving.get(i).place());
+            left -= weight;
         }
     }
 

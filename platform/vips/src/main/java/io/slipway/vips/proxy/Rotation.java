@@ -4,6 +4,7 @@ import io.slipway.vips.table.Backend;
 import io.slipway.vips.table.Usage;
 import io.slipway.vips.table.Vip;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -16,13 +17,16 @@ import org.jspecify.annotations.Nullable;
 final class Rotation {
     private Map<String, Target> all = Map.of();
     private List<Target> serving = List.of();
-    private int next;
 
     /** A backend. */
     static final class Target {
         private final InetSocketAddress address;
         private long open;
         private long total;
+        private int weight;
+
+        /** Grows by its weight with each connection, and falls when it gets one. */
+        private long credit;
 
         Target(Backend backend) {
             this.address = new InetSocketAddress(backend.ip(), backend.port());
@@ -48,25 +52,32 @@ final class Rotation {
             targets.put(backend.place(), all.getOrDefault(backend.place(), new Target(backend)));
         }
         all = targets;
-        serving = vip.serving().stream()
-                .map(backend -> Objects.requireNonNull(targets.get(backend.place())))
-                .toList();
+        List<Target> next = new ArrayList<>();
+        for (Backend backend : vip.serving()) {
+            Target target = Objects.requireNonNull(targets.get(backend.place()));
+            target.credit = target.weight == backend.weight() ? target.credit : 0;
+            target.weight = backend.weight();
+            next.add(target);
+        }
+        serving = next;
     }
 
-    /** The next in turn that is none of these; null if there is none. */
+    /** The next in turn, by the weights, that is none of these; null if there is none. */
     @Nullable
     Target next(Collection<Target> tried) {
-        int first = next;
-        if (tried.isEmpty()) {
-            next = serving.isEmpty() ? 0 : (next + 1) % serving.size();
-        }
-        for (int i = 0; i < serving.size(); i++) {
-            Target target = serving.get((first + i) % serving.size());
+        Target best = null;
+        long sum = 0;
+        for (Target target : serving) {
             if (!tried.contains(target)) {
-                return target;
+                target.credit += target.weight;
+                sum += target.weight;
+                best = best == null || target.credit > best.credit ? target : best;
             }
         }
-        return null;
+        if (best != null) {
+            best.credit -= sum;
+        }
+        return best;
     }
 
     boolean serves(Target target) {

@@ -1,7 +1,13 @@
 package io.slipway.vips.table;
 
-/** A port of a task behind a virtual IP. */
-public record Backend(String task, String ip, int port, State state) {
+import io.slipway.endpoints.Endpoint;
+
+/**
+ * A port of a task behind a virtual IP.
+ *
+ * @param weight its share of the connections, in relation to the others that get any
+ */
+public record Backend(String task, String ip, int port, State state, int weight) {
     /** Whether it should get connections. */
     public enum State {
         /** It passes its checks, if it has any. */
@@ -14,6 +20,11 @@ public record Backend(String task, String ip, int port, State state) {
         STOPPING,
         /** A release gives its version no connections. */
         STANDBY
+    }
+
+    /** One with the usual weight. */
+    public Backend(String task, String ip, int port, State state) {
+        this(task, ip, port, state, Endpoint.WEIGHT);
     }
 
     /** Its address and port. */

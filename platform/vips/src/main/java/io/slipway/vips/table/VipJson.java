@@ -3,6 +3,7 @@ package io.slipway.vips.table;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.endpoints.Endpoint;
 import io.slipway.json.Json;
 import io.slipway.json.JsonPart;
 import io.slipway.marathonapi.PersistentMap;
@@ -73,7 +74,8 @@ public final class VipJson {
                                         .put("task", backend.task())
                                         .put("ip", backend.ip())
                                         .put("port", backend.port())
-                                        .put("state", backend.state().name())));
+                                        .put("state", backend.state().name())
+                                        .put("weight", backend.weight())));
     }
 
     private static Vip vip(JsonPart json) {
@@ -89,7 +91,17 @@ public final class VipJson {
                                 backend.get("task").text(),
                                 text(backend.get("ip"), ADDRESS),
                                 backend.get("port").wholeInt(),
-                                backend.get("state").choice(Backend.State.class))));
+                                backend.get("state").choice(Backend.State.class),
+                                weight(backend))));
+    }
+
+    /** Files of earlier versions have none. */
+    private static int weight(JsonPart backend) {
+        int weight = backend.get("weight", JsonPart::wholeInt, Endpoint.WEIGHT);
+        if (weight < 1 || weight > Endpoint.WEIGHT_MAX) {
+            throw backend.get("weight").wrong("expected 1 to " + Endpoint.WEIGHT_MAX);
+        }
+        return weight;
     }
 
     private static String text(JsonPart json, Pattern form) {

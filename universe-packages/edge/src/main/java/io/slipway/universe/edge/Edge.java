@@ -3,6 +3,7 @@ package io.slipway.universe.edge;
 import io.slipway.universe.edge.haproxy.Balancer;
 import io.slipway.universe.edge.haproxy.Front;
 import io.slipway.universe.edge.haproxy.HaProxy;
+import io.slipway.universe.edge.haproxy.Traffic;
 import io.slipway.universe.edge.route.App;
 import io.slipway.universe.edge.route.Route;
 import io.slipway.universe.edge.route.RoutePlanner;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,7 +38,15 @@ final class Edge {
     private volatile State state = new State(false, List.of(), List.of(), List.of());
 
     /** @param serves whether HAProxy has started */
-    record State(boolean serves, List<Route> routes, List<Certificate> certificates, List<String> problems) {}
+    record State(boolean serves, List<Route> routes, List<Certificate> certificates, List<String> problems) {
+        State with(List<String> moreProblems) {
+            return new State(
+                    serves,
+                    routes,
+                    certificates,
+                    Stream.concat(problems.stream(), moreProblems.stream()).toList());
+        }
+    }
 
     /** @param owners who had the ports and hosts that several services ask for */
     Edge(Front ports, String group, HaProxy haproxy, Map<String, String> owners) {
@@ -75,6 +85,11 @@ final class Edge {
         thumbprint = account;
         ofAcme = problems;
         apply();
+    }
+
+    /** The figures of all tasks. */
+    synchronized Map<String, Traffic> traffic() throws IOException {
+        return state.serves() ? balancer.traffic() : Map.of();
     }
 
     /** HAProxy starts when both are known: before that, clients are better off with another instance. */

@@ -58,6 +58,7 @@ public final class EdgeProgram {
             setting("MARATHON_APP_ID", "/edge").substring(1));
     private final HaProxy haproxy;
     private final Edge edge;
+    private final TrafficReports reports;
     private Map<String, String> owners;
     private String version = "";
 
@@ -67,6 +68,7 @@ public final class EdgeProgram {
                 .collect(Collectors.toMap(
                         Map.Entry::getKey, one -> one.getValue().text("")));
         this.edge = new Edge(ports, setting("EDGE_GROUP", "external"), haproxy, owners);
+        this.reports = new TrafficReports(cluster, edge, setting("HOST", "127.0.0.1"));
     }
 
     /** Runs until it is stopped or HAProxy ends. */
@@ -152,6 +154,10 @@ public final class EdgeProgram {
                 .filter(any -> !directory.isEmpty());
         long interval = TimeUnit.SECONDS.toMillis(Long.parseLong(setting("EDGE_CERTIFICATE_SECONDS", "60")));
         repeat("apps", this::followApps);
+        repeat("reports of traffic", () -> {
+            reports.send();
+            return 0L;
+        });
         repeat("certificates", () -> followCertificates(acme) || !edge.state().serves() ? RETRY_MS : interval);
         HealthServer server = HealthServer.start(
                 setting("HOST", "127.0.0.1"),
@@ -171,7 +177,9 @@ public final class EdgeProgram {
     private Json status() {
         try {
             return StatusPage.of(
-                    setting("HOST", ""), edge.state(), edge.state().serves() ? haproxy.statistics() : List.of());
+                    setting("HOST", ""),
+                    edge.state().with(reports.problems()),
+                    edge.state().serves() ? haproxy.statistics() : List.of());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

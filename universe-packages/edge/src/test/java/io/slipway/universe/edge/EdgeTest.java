@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.slipway.client.json.Json;
 import io.slipway.universe.edge.haproxy.Front;
 import io.slipway.universe.edge.haproxy.HaProxy;
+import io.slipway.universe.edge.haproxy.Traffic;
 import io.slipway.universe.edge.route.App;
 import io.slipway.universe.edge.tls.Acme;
 import java.io.EOFException;
@@ -23,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -47,6 +49,7 @@ class EdgeTest {
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 
     private final List<HttpServer> servers = new ArrayList<>();
+    private final Map<Integer, Integer> weights = new HashMap<>();
     private final int http = freePort();
     private final int https = freePort();
 
@@ -96,7 +99,7 @@ class EdgeTest {
         return server.getAddress().getPort();
     }
 
-    private static App app(String id, String labels, int... ports) {
+    private App app(String id, String labels, int... ports) {
         Map<String, String> all = new TreeMap<>(Map.of("HAPROXY_GROUP", "external"));
         Stream.of(labels.split(";", -1))
                 .map(label -> label.split("=", 2))
@@ -107,7 +110,8 @@ class EdgeTest {
                 List.of(0),
                 List.of(),
                 IntStream.of(ports)
-                        .mapToObj(port -> new App.Task(id + port, "127.0.0.1", List.of(port), "READY"))
+                        .mapToObj(port -> new App.Task(
+                                id + port, "127.0.0.1", List.of(port), "READY", weights.getOrDefault(port, 100)))
                         .toList());
     }
 
@@ -183,6 +187,28 @@ class EdgeTest {
     }
 
     @Test
+    void dividesRequestsByWeightsAndCountsThemForEachTask() throws IOException, InterruptedException {
+        int old = backend("old");
+        int fresh = backend("new");
+        route(app("/web", "VHOST=a;BALANCE=leastconn", old));
+        weights.putAll(Map.of(old, 256, fresh, 64));
+        route(app("/web", "VHOST=a;BALANCE=leastconn", old, fresh));
+        for (int i = 0; i < 50; i++) {
+            get(http, "a", "/fail");
+        }
+        Traffic traffic = edge.traffic().get("/web" + fresh);
+        assertThat(traffic.weight()).isEqualTo(64);
+        assertThat(traffic.requests()).isBetween(9L, 11L).isEqualTo(traffic.errors());
+
+        weights.clear();
+        route(app("/web", "VHOST=a", old, fresh));
+        weights.put(fresh, 7);
+        route(app("/web", "VHOST=a", fresh));
+        assertThat(edge.traffic().get("/web" + old).weight()).isZero();
+        assertThat(edge.traffic().get("/web" + fresh).weight()).isEqualTo(7);
+    }
+
+    @Test
     void aStickyClientKeepsItsTask() throws IOException, InterruptedException {
         int one = backend("one");
         route(app("/web", "VHOST=a;STICKY=true", backend("gone")));
@@ -217,6 +243,9 @@ class EdgeTest {
                                     .text(""))
                             .isEqualTo("draining");
                     route(app("/other", "VHOST=b"));
+                    assertThat(edge.traffic().get("/chat" + server.getLocalPort()))
+                            .as("with the old worker")
+                            .isEqualTo(new Traffic(0, 1, 0, 0, 0));
 
                     write(client, "!");
                     assertThat(task.getInputStream().read()).isEqualTo('!');

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,6 +21,12 @@ public final class Balancer {
     private final HaProxy haproxy;
     private Map<String, Slots> slots = Map.of();
     private Set<Integer> ports = Set.of();
+
+    /** The last figures of each {@code backend/server}. */
+    private final Map<String, Traffic> figures = new HashMap<>();
+
+    /** The connections of each task at reloads. They count for as long as a worker from before a reload runs. */
+    private final Map<String, Long> beforeReload = new HashMap<>();
 
     /** The configuration that runs, without its servers, and its certificates. */
     private List<String> structure = List.of();
@@ -56,17 +63,49 @@ public final class Balancer {
         Map<String, Slots> fresh = routes.stream().collect(Collectors.toMap(Route::name, Slots::new));
         Files.writeString(haproxy.folder().resolve(ConfigText.CERTIFICATES), next.get(1));
         structure = List.of();
+        rememberConnections();
         haproxy.load(ConfigText.of(
                 front,
                 routes,
                 route -> Objects.requireNonNull(fresh.get(route.name())).lines()));
         slots = fresh;
+        figures.clear();
         structure = next;
         ports = routes.stream().map(Route::port).collect(Collectors.toSet());
         LOG.info(
                 "HAProxy has loaded {} routes and {} certificates",
                 routes.size(),
                 front.certificates().size());
+    }
+
+    private void rememberConnections() {
+        try {
+            Map<String, Traffic> present = slots.isEmpty() ? Map.of() : traffic();
+            present.forEach((task, traffic) -> beforeReload.put(task, traffic.open()));
+        } catch (IOException e) {
+            LOG.debug("the connections before a reload are not known", e);
+        }
+    }
+
+    /** The figures of all tasks that have or last had a slot. */
+    public Map<String, Traffic> traffic() throws IOException {
+        Map<String, String> tasks = new HashMap<>();
+        slots.values().forEach(own -> tasks.putAll(own.tasks()));
+        if (!haproxy.hasOldWorkers()) {
+            beforeReload.clear();
+        }
+        Map<String, Traffic> all = new HashMap<>();
+        beforeReload.forEach((task, open) -> all.put(task, new Traffic(0, open, 0, 0, 0)));
+        for (Map<String, String> row : haproxy.statistics()) {
+            String server = row.get("pxname") + "/" + row.get("svname");
+            String task = tasks.get(server);
+            if (task != null) {
+                Traffic now = Traffic.of(row, figures.getOrDefault(server, Traffic.NONE));
+                figures.put(server, now);
+                all.merge(task, now, Traffic::plus);
+            }
+        }
+        return all;
     }
 
     /** False if only a reload gets all tasks in. */

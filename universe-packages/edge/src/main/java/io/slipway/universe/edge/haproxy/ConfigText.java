@@ -82,7 +82,9 @@ final class ConfigText {
         Route.Options options = route.options();
         section("backend " + route.name());
         line(mode(route));
-        line("balance " + options.balance());
+        // These two ignore weights while servers have few connections.
+        boolean inTurn = route.isDivided() && List.of("leastconn", "first").contains(options.balance());
+        line("balance " + (inTurn ? "roundrobin" : options.balance()));
         line("hash-type consistent");
         line("default-server check inter 2s fall 3 rise 1" + (options.h2() ? " proto h2" : ""));
         options.networks().forEach(network -> line("acl allowed src " + network));

@@ -49,6 +49,12 @@ public final class HaProxy implements AutoCloseable {
         return present != null && !present.isAlive();
     }
 
+    /** Whether a worker from before a reload still finishes its connections. */
+    boolean hasOldWorkers() {
+        Process present = master;
+        return present != null && present.children().count() > 1;
+    }
+
     /** @throws IOException with HAProxy's own reasons, if it does not accept this configuration */
     public void check(String config) throws IOException, InterruptedException {
         Files.writeString(folder.resolve("next.cfg"), config);

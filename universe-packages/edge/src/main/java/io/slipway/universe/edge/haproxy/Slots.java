@@ -4,6 +4,7 @@ import io.slipway.universe.edge.route.Route;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -21,7 +23,12 @@ final class Slots {
     private static final int LEAST = 8;
 
     private final String backend;
-    private final Map<Route.Server, Integer> used = new LinkedHashMap<>();
+
+    /** By task. */
+    private final Map<String, Integer> used = new LinkedHashMap<>();
+
+    /** Who has or last had a slot. */
+    private final Map<Integer, Route.Server> holders = new HashMap<>();
 
     /** The one that has been free for longest comes first. */
     private final Deque<Integer> free = new ArrayDeque<>();
@@ -31,15 +38,22 @@ final class Slots {
         this.backend = route.name();
         int size = Math.max(LEAST, 4 * Integer.highestOneBit(route.servers().size()));
         IntStream.rangeClosed(1, size).forEach(free::add);
-        route.servers().forEach(server -> used.computeIfAbsent(server, any -> free.remove()));
+        route.servers()
+                .forEach(server -> holders.put(used.computeIfAbsent(server.task(), any -> free.remove()), server));
     }
 
     /** As lines of a configuration. */
     List<String> lines() {
         List<String> lines = new ArrayList<>();
-        used.forEach((server, slot) -> lines.add("server s" + slot + " " + server));
+        used.values()
+                .forEach(slot -> lines.add("server s" + slot + " " + holder(slot) + " weight "
+                        + holder(slot).weight()));
         free.forEach(slot -> lines.add("server s" + slot + " 0.0.0.0:80 disabled"));
         return lines;
+    }
+
+    private Route.Server holder(int slot) {
+        return Objects.requireNonNull(holders.get(slot));
     }
 
     /**
@@ -50,29 +64,42 @@ final class Slots {
     List<String> change(List<Route.Server> wanted, Predicate<String> busy) {
         List<String> commands = new ArrayList<>();
         for (Route.Server server : wanted) {
-            Optional<Integer> slot = used.containsKey(server)
-                    ? Optional.empty()
-                    : free.stream().filter(one -> !busy.test(name(one))).findFirst();
-            slot.ifPresent(one -> {
-                free.remove(one);
-                used.put(server, one);
-                commands.add("set server " + name(one) + " addr " + server.ip() + " port " + server.port());
-                commands.add("set server " + name(one) + " state ready");
-            });
+            Optional.ofNullable(used.get(server.task()))
+                    .or(() -> free.stream().filter(one -> !busy.test(name(one))).findFirst())
+                    .ifPresent(slot -> put(server, slot, commands));
         }
-        Set<Route.Server> staying = Set.copyOf(wanted);
+        Set<String> staying = wanted.stream().map(Route.Server::task).collect(Collectors.toSet());
         // Without room the reload replaces them, so that there is no moment without any.
-        for (Route.Server server : holds(wanted) ? List.copyOf(used.keySet()) : List.<Route.Server>of()) {
-            if (!staying.contains(server)) {
-                free.add(Objects.requireNonNull(used.remove(server)));
+        for (String task : holds(wanted) ? List.copyOf(used.keySet()) : List.<String>of()) {
+            if (!staying.contains(task)) {
+                free.add(Objects.requireNonNull(used.remove(task)));
                 commands.add("set server " + name(free.getLast()) + " state maint");
             }
         }
         return commands;
     }
 
+    private void put(Route.Server server, int slot, List<String> commands) {
+        boolean enters = free.remove(slot);
+        used.put(server.task(), slot);
+        if (!server.equals(holders.put(slot, server)) || enters) {
+            commands.add("set server " + name(slot) + " addr " + server.ip() + " port " + server.port());
+            commands.add("set server " + name(slot) + " weight " + server.weight());
+        }
+        if (enters) {
+            commands.add("set server " + name(slot) + " state ready");
+        }
+    }
+
     boolean holds(List<Route.Server> servers) {
-        return used.keySet().containsAll(servers);
+        return servers.stream().allMatch(server -> used.containsKey(server.task()));
+    }
+
+    /** The task that has or last had each slot, by {@code backend/server}. */
+    Map<String, String> tasks() {
+        Map<String, String> tasks = new HashMap<>();
+        holders.forEach((slot, server) -> tasks.put(name(slot), server.task()));
+        return tasks;
     }
 
     private String name(int slot) {

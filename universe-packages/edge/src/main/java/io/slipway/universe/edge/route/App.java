@@ -13,7 +13,7 @@ import java.util.TreeMap;
 public record App(
         String id, Map<String, String> labels, List<Integer> servicePorts, List<Integer> httpPorts, List<Task> tasks) {
     /** @param ports on its host; -1 for one that only its container has */
-    public record Task(String id, String host, List<Integer> ports, String state) {}
+    public record Task(String id, String host, List<Integer> ports, String state, int weight) {}
 
     /** Reads one. */
     public static App of(Json json) {
@@ -31,7 +31,8 @@ public record App(
                                 task.get("task").text(""),
                                 task.get("host").text(""),
                                 numbers(task.get("ports")),
-                                task.get("state").text("")))
+                                task.get("state").text(""),
+                                (int) task.get("weight").number(100)))
                         .toList());
     }
 

@@ -34,12 +34,18 @@ public record Route(String name, String service, int port, List<Rule> rules, Opt
             List<String> networks,
             String strip) {}
 
-    /** A task's address and port. */
-    public record Server(String ip, int port) {
+    /** A port of a task, and its share of the requests. */
+    public record Server(String task, String ip, int port, int weight) {
         @Override
         public String toString() {
             return (ip.contains(":") ? "[" + ip + "]" : ip) + ":" + port;
         }
+    }
+
+    /** Whether a release gives its tasks different shares. */
+    public boolean isDivided() {
+        return servers.stream()
+                .anyMatch(server -> server.weight() != servers.get(0).weight());
     }
 
     /** With other tasks. */

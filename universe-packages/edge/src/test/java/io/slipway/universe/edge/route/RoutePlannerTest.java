@@ -30,7 +30,7 @@ class RoutePlannerTest {
                 List.of(port),
                 List.of(),
                 IntStream.range(0, states.length)
-                        .mapToObj(i -> new App.Task(id + i, "host", List.of(port + i), states[i]))
+                        .mapToObj(i -> new App.Task(id + i, "host", List.of(port + i), states[i], 100))
                         .toList());
     }
 

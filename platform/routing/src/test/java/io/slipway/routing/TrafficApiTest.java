@@ -1,0 +1,72 @@
+package io.slipway.routing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slipway.endpoints.Counts;
+import io.slipway.endpoints.Proxies;
+import io.slipway.endpoints.ProxyKind;
+import io.slipway.endpoints.TaskTraffic;
+import io.slipway.endpoints.Watch;
+import io.slipway.http.HttpRequest;
+import io.slipway.http.HttpResponse;
+import io.slipway.http.LoopbackTransport;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Timeout(60)
+class TrafficApiTest {
+    private final Proxies proxies = new Proxies(System::nanoTime);
+    private final TrafficApi api = new TrafficApi(proxies);
+
+    private static void await(BooleanSupplier condition) {
+        while (!condition.getAsBoolean() && !Thread.currentThread().isInterrupted()) {
+            LockSupport.parkNanos(1_000_000);
+        }
+    }
+
+    @Test
+    void aProxyIsAskedAboutATaskUntilItHasDrained() {
+        AtomicReference<TaskTraffic> traffic = new AtomicReference<>(new TaskTraffic(100, 2, Counts.NONE));
+        TrafficReporter.Source source = new TrafficReporter.Source(
+                "p", "node-1", ProxyKind.VIP, () -> true, tasks -> Map.of("t", traffic.get()));
+        TrafficReporter reporter = TrafficReporter.start(source, () -> List.of(() -> new LoopbackTransport(api)));
+        try (reporter) {
+            await(() -> proxies.size() == 1);
+            Watch drain = new Watch("t", Set.of(ProxyKind.VIP), 0, Watch.Purpose.DRAIN);
+            proxies.watch("stops", List.of(drain));
+            await(() -> proxies.open(drain) == 2);
+            assertThat(proxies.sending(drain)).containsExactly("virtual IPs on node-1");
+
+            traffic.set(TaskTraffic.NONE);
+            await(() -> proxies.sending(drain).isEmpty());
+            assertThat(proxies.open(drain)).isZero();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "[]",
+                "{'id':'a'}",
+                "{'id':'','host':'h'}",
+                "{'id':'a','host':'h','tasks':[{'task':'t','weight':1,'open':-1,'requests':0,'errors':0,'millis':0}]}"
+            })
+    void refusesWhatIsNoReport(String body) {
+        HttpResponse response = api.handle(
+                        HttpRequest.json("POST", "/net/v1/traffic/balancer", body.replace('\'', '"')))
+                .toCompletableFuture()
+                .join();
+
+        assertThat(response.status()).isEqualTo(400);
+        assertThat(proxies.size()).isZero();
+    }
+}

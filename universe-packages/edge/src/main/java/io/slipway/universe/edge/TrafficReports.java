@@ -1,0 +1,70 @@
+package io.slipway.universe.edge;
+
+import io.slipway.client.json.Json;
+import io.slipway.http.HttpRequest;
+import io.slipway.http.HttpResponse;
+import io.slipway.http.HttpTransport;
+import io.slipway.universe.edge.haproxy.Traffic;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Tells the leader about the tasks that it asks for: stops and releases wait for this. For one thread. */
+final class TrafficReports {
+    private final HttpTransport cluster;
+    private final Edge edge;
+    private final String id = UUID.randomUUID().toString();
+    private final String host;
+    private List<String> wanted = List.of();
+    private volatile boolean refused;
+
+    TrafficReports(HttpTransport cluster, Edge edge, String host) {
+        this.cluster = cluster;
+        this.edge = edge;
+        this.host = host;
+    }
+
+    /** Sends one. The leader responds when the next is due. */
+    void send() throws IOException, InterruptedException, ExecutionException, TimeoutException {
+        Map<String, Traffic> known = wanted.isEmpty() ? Map.of() : edge.traffic();
+        Json report = Json.object()
+                .with("id", id)
+                .with("host", host)
+                .with(
+                        "tasks",
+                        Json.array(wanted.stream()
+                                .map(task -> json(task, known.getOrDefault(task, Traffic.NONE)))
+                                .toList()));
+        HttpResponse.Full response = cluster.send(
+                        HttpRequest.json("POST", "/net/v1/traffic/balancer", report.toString()))
+                .get(15, TimeUnit.SECONDS);
+        refused = response.status() == 401 || response.status() == 403;
+        if (response.status() != 200) {
+            throw new IOException("the cluster has answered " + response.status());
+        }
+        wanted = Json.parse(response.body()).get("tasks").texts();
+    }
+
+    private static Json json(String task, Traffic traffic) {
+        return Json.object()
+                .with("task", task)
+                .with("weight", traffic.weight())
+                .with("open", traffic.open())
+                .with("requests", traffic.requests())
+                .with("errors", traffic.errors())
+                .with("millis", traffic.millis());
+    }
+
+    /** For the status page. Any thread. */
+    List<String> problems() {
+        return refused
+                ? List.of(
+                        "stops and releases do not wait for this load balancer, because it may not report its traffic;"
+                                + " name it edge or edge/NAME, or set service.account-token to a token of a developer of /edge")
+                : List.of();
+    }
+}
