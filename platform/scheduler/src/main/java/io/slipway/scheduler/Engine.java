@@ -23,6 +23,7 @@ import io.slipway.runtime.health.UnitHealth;
 import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.loop.EventLoop;
 import io.slipway.runtime.metrics.Metrics;
+import io.slipway.scheduler.analysis.ReleaseObserver;
 import io.slipway.scheduler.decision.DecisionBuilder;
 import io.slipway.scheduler.decision.Effect;
 import io.slipway.scheduler.instance.Instance;
@@ -32,11 +33,9 @@ import io.slipway.scheduler.launch.LaunchQueue;
 import io.slipway.scheduler.launch.OfferProcessor;
 import io.slipway.scheduler.offers.OfferDemand;
 import io.slipway.scheduler.offers.OfferRoles;
-import io.slipway.scheduler.operations.Releases;
 import io.slipway.scheduler.reconcile.DeploymentReconciler;
 import io.slipway.scheduler.reconcile.ReconcileLoop;
 import io.slipway.scheduler.reconcile.Throttle;
-import io.slipway.scheduler.release.Release;
 import io.slipway.scheduler.snapshot.EndpointViews;
 import io.slipway.scheduler.snapshot.SchedulerSnapshot;
 import io.slipway.scheduler.state.SchedulerCore;
@@ -105,6 +104,8 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
     private final ReconcileLoop reconcileLoop;
     private final EndpointPublisher endpoints = new EndpointPublisher();
     private final Proxies proxies;
+    private final ReleaseObserver observer;
+    private final ReleaseLoop releaseLoop;
     private Instant subscribedAt = Instant.EPOCH;
     private volatile SchedulerSnapshot snapshot;
     private volatile boolean leading;
@@ -128,11 +129,13 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
         this.proxies = new Proxies(loop.clock()::nanoTime);
         this.snapshot = SchedulerSnapshot.of(core, Map.of(), Map.of(), gateway, loop.clock());
         this.masterConnection = new MasterConnection(loop, gateway, ids, this);
-        this.taskKiller = new TaskKiller(loop, core, masterConnection::call, events);
+        this.taskKiller = new TaskKiller(loop, core, proxies, masterConnection::call, events, context.events());
         this.masterResync = new MasterResync(
                 loop, core, this::decide, () -> leading && masterConnection.isSubscribed(), taskKiller::isLater);
         this.offerProcessor = new OfferProcessor(loop, this::plan, this::launch);
         this.publishing = new Throttle(loop, this::publish);
+        this.observer = new ReleaseObserver(core, endpoints, proxies);
+        this.releaseLoop = new ReleaseLoop(core, ids, observer, decider -> decideNow(decider, false));
         this.releases = new Throttle(loop, this::advanceReleases);
         OfferRoles roles = new OfferRoles(config.roles(), config.defaultAcceptedRoles());
         this.offerDemand = new OfferDemand(loop, masterConnection, roles, this::registration);
@@ -163,6 +166,11 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
     /** What proxies have reported. Any thread. */
     Proxies proxies() {
         return proxies;
+    }
+
+    /** What observes releases. Any thread. */
+    ReleaseObserver releases() {
+        return observer;
     }
 
     /** Whether this process leads. Any thread. */
@@ -301,6 +309,7 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
                 core.deployments().size());
         launchQueue.begin();
         reconcileLoop.begin();
+        taskKiller.begin();
         updateSnapshot(); // before leading is true: readers of a leader must not get outdated state
         lastTickNanos = loop.clock().nanoTime();
         leading = true;
@@ -315,6 +324,7 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
         masterConnection.close();
         masterResync.end();
         taskKiller.forget();
+        observer.forget();
         offerProcessor.forget();
     }
 
@@ -414,11 +424,7 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
                 || loop.clock().now().isBefore(subscribedAt.plus(RECONCILIATION_TIME))) {
             return;
         }
-        boolean moved = false;
-        for (Release release : core.releases().active()) {
-            moved |= decideNow(builder -> new Releases(builder, ids).advance(release), false);
-        }
-        if (moved) {
+        if (releaseLoop.advance(snapshot.releases(), loop.clock().now())) {
             reconcileLoop.run();
             publishing.soon();
         }

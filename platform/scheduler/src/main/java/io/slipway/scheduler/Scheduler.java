@@ -15,14 +15,17 @@ import io.slipway.replication.ReplicatedLog;
 import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.health.UnitHealth;
 import io.slipway.runtime.id.Ids;
+import io.slipway.scheduler.analysis.Probes;
 import io.slipway.scheduler.decision.Effect;
 import io.slipway.scheduler.http.SchedulerApi;
+import io.slipway.scheduler.http.SchedulerApi.Steering;
 import io.slipway.scheduler.http.Snapshot;
 import io.slipway.scheduler.journal.Entry;
 import io.slipway.scheduler.operations.Operations;
 import io.slipway.scheduler.operations.Releases;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -71,6 +74,11 @@ public final class Scheduler implements AutoCloseable {
     /** All apps with their endpoints, on the leader and on followers. */
     public EndpointFeed endpoints() {
         return engine.endpoints();
+    }
+
+    /** Where the checks of releases send their queries and commands. */
+    public void checkWith(Probes probes) {
+        engine.releases().use(probes);
     }
 
     /** What proxies have reported to this master while it leads. */
@@ -192,6 +200,17 @@ public final class Scheduler implements AutoCloseable {
         public CompletableFuture<Void> abortRelease(String id, boolean rollBack, Options options) {
             return engine.submit(builder -> new Releases(builder, ids).abort(id, rollBack, options))
                     .thenAccept(done -> {});
+        }
+
+        @Override
+        public CompletableFuture<Void> steerRelease(String id, Steering how, OptionalInt step, Options options) {
+            return engine.submit(builder -> new Releases(builder, ids).steer(id, how, step, options))
+                    .thenAccept(done -> {});
+        }
+
+        @Override
+        public CompletableFuture<StartedRelease> retryRelease(String id, Options options) {
+            return engine.submit(builder -> new Releases(builder, ids).retry(id, options));
         }
 
         @Override

@@ -8,7 +8,6 @@ import io.slipway.marathonapi.ApiEvent;
 import io.slipway.marathonapi.Task;
 import io.slipway.mesosapi.Call;
 import io.slipway.scheduler.http.SchedulerApi.KillMode;
-import io.slipway.scheduler.tasks.TaskKiller;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -21,6 +20,8 @@ import org.junit.jupiter.api.Test;
 class TaskKillerTest {
     private static final String SLEEP = "'cmd':'sleep 100','cpus':0.1,'mem':32";
     private static final String SERVED = SLEEP + ",'labels':{'DCOS_SERVICE_NAME':'shop'}";
+
+    private static final Duration NOTICE = Duration.ofSeconds(1);
 
     private final TestCluster cluster = TestCluster.with("cpus:16;mem:16384;disk:10000;ports:[31000-31999]");
 
@@ -88,7 +89,7 @@ class TaskKillerTest {
         cluster.put("/web", "{'instances':1}");
         assertThat(kills()).isZero();
         CompletableFuture<List<String>> left = cluster.scheduler().finish(Duration.ofSeconds(10));
-        cluster.until(left::isDone, TaskKiller.NOTICE.dividedBy(2));
+        cluster.until(left::isDone, NOTICE.dividedBy(2));
         assertThat(left.join()).isEmpty();
         assertThat(cluster.master.tasks.live("web")).hasSize(1);
     }
@@ -107,7 +108,7 @@ class TaskKillerTest {
 
     private void assertEndsAfterNotice(int number) {
         long before = kills();
-        cluster.advance(TaskKiller.NOTICE.minusMillis(100));
+        cluster.advance(NOTICE.minusMillis(100));
         assertThat(kills()).as("front doors have time to react").isEqualTo(before);
         cluster.advance(Duration.ofMillis(200));
         assertThat(kills()).isEqualTo(before + number);
@@ -130,5 +131,59 @@ class TaskKillerTest {
                 .filter(ApiEvent.StatusUpdate.class::isInstance)
                 .map(event -> ((ApiEvent.StatusUpdate) event).taskStatus())
                 .toList();
+    }
+
+    @Test
+    void waitsUntilProxiesHaveAcknowledgedAndRequestsHaveEnded() {
+        FakeProxy proxy = stalledProxy();
+        cluster.put("/web", "{'instances':2}");
+
+        cluster.advance(Duration.ofSeconds(8));
+        proxy.follows = true;
+        cluster.advance(Duration.ofSeconds(25));
+        assertThat(kills()).isZero();
+        proxy.open.clear();
+        cluster.advance(Duration.ofMillis(300));
+
+        assertThat(kills()).isOne();
+        assertThat(proxy.lost).isZero();
+    }
+
+    @Test
+    void bothWaitsHaveALimitAndBeginAgainWithANewLeader() {
+        stalledProxy();
+        cluster.put("/web", "{'instances':2}");
+        cluster.advance(Duration.ofSeconds(30));
+        cluster.crashAndRestart();
+
+        cluster.advance(Duration.ofSeconds(39));
+        assertThat(kills()).isZero();
+        cluster.advance(Duration.ofSeconds(2));
+        assertThat(kills()).isOne();
+    }
+
+    @Test
+    void labelsSetTheTimes() {
+        cluster.put(
+                "/web",
+                "{'labels':{'DCOS_SERVICE_NAME':'shop','SLIPWAY_DRAIN_DELAY':'4','SLIPWAY_DRAIN_TIMEOUT':'2'}}");
+        cluster.untilDone();
+        FakeProxy proxy = stalledProxy();
+        proxy.follows = true;
+        long before = kills();
+        cluster.put("/web", "{'instances':2}");
+
+        cluster.advance(Duration.ofMillis(5800));
+        assertThat(kills()).isEqualTo(before);
+        cluster.advance(Duration.ofMillis(400));
+        assertThat(kills()).isEqualTo(before + 1);
+    }
+
+    private FakeProxy stalledProxy() {
+        FakeProxy proxy = new FakeProxy(cluster);
+        cluster.advance(Duration.ofSeconds(1));
+        proxy.follows = false;
+        tasks().forEach(task -> proxy.open.put(task.id(), 1L));
+        return proxy;
     }
 }

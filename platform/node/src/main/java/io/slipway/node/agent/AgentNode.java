@@ -76,6 +76,7 @@ public final class AgentNode implements Node {
         NodeVips vips = VipWiring.start(
                 process,
                 home,
+                settings.listen().hostname(),
                 ports.port(),
                 VipSettings.ofAgent(settings.values(), settings.listen()),
                 ports.vipSources());

@@ -30,6 +30,7 @@ import io.slipway.node.process.Distribution;
 import io.slipway.packages.http.CosmosHandler;
 import io.slipway.routing.EndpointsApi;
 import io.slipway.routing.ServiceProxy;
+import io.slipway.routing.TrafficApi;
 import io.slipway.scheduler.http.MarathonApi;
 import io.slipway.services.http.ServicesApi;
 import io.slipway.vips.VipsApi;
@@ -105,7 +106,11 @@ public final class Components {
             Wiring.fullPath(
                     VipsApi.COMPONENT, context -> context.controlPlane().vips().api()),
             Wiring.fullPath(
-                    EndpointsApi.COMPONENT, context -> context.controlPlane().endpoints()),
+                    EndpointsApi.COMPONENT,
+                    context -> context.controlPlane().traffic().endpoints()),
+            Wiring.fullPath(
+                    TrafficApi.COMPONENT,
+                    context -> context.controlPlane().traffic().reports()),
             Wiring.fullPath(IndexPage.COMPONENT, context -> new IndexPage()));
 
     /** For all their paths: who may use them, what a follower does, and their names in the metrics. */
@@ -161,10 +166,12 @@ public final class Components {
 
     private static HttpHandler services(Wiring.Context context) {
         ControlPlane controlPlane = context.controlPlane();
-        return new ServiceProxy(
-                controlPlane.scheduler().endpoints(),
-                new ServiceAuthorization(controlPlane.auth().visitors()),
-                controlPlane.shared().clock(),
-                context.tls());
+        return controlPlane
+                .traffic()
+                .reporting(new ServiceProxy(
+                        controlPlane.scheduler().endpoints(),
+                        new ServiceAuthorization(controlPlane.auth().visitors()),
+                        controlPlane.shared().clock(),
+                        context.tls()));
     }
 }

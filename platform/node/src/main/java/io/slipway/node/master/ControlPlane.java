@@ -39,6 +39,8 @@ import io.slipway.node.process.NodeException;
 import io.slipway.node.process.OverloadLimits;
 import io.slipway.node.process.ProcessContext;
 import io.slipway.node.settings.MembershipSettings;
+import io.slipway.node.traffic.ClusterTraffic;
+import io.slipway.node.traffic.TaskCommands;
 import io.slipway.node.vips.ClusterVips;
 import io.slipway.packages.Packages;
 import io.slipway.packages.PackagesConfig;
@@ -47,7 +49,6 @@ import io.slipway.replication.MeasuredLog;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.replication.raft.LogTls;
 import io.slipway.replication.raft.RaftLog;
-import io.slipway.routing.EndpointsApi;
 import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.events.EventLog;
 import io.slipway.runtime.health.UnitHealth;
@@ -57,6 +58,7 @@ import io.slipway.runtime.pem.Pem;
 import io.slipway.scheduler.Scheduler;
 import io.slipway.scheduler.SchedulerConfig;
 import io.slipway.scheduler.SchedulerMeters;
+import io.slipway.scheduler.analysis.Probes;
 import io.slipway.scheduler.events.EventHub;
 import io.slipway.scheduler.http.MarathonApi;
 import io.slipway.scheduler.http.SchedulerApi;
@@ -96,7 +98,7 @@ import javax.net.ssl.SSLContext;
  * @param secrets the secret store
  * @param names the names of tasks and nodes
  * @param vips the virtual IPs
- * @param endpoints the apps for load balancers
+ * @param traffic the apps for load balancers, and the reports of proxies
  */
 public record ControlPlane(
         Config config,
@@ -117,7 +119,7 @@ public record ControlPlane(
         Secrets secrets,
         ClusterNames names,
         ClusterVips vips,
-        EndpointsApi endpoints) {
+        ClusterTraffic traffic) {
     private static final Duration READY_LIMIT = Duration.ofSeconds(60);
 
     /** If connecting to the leader takes longer, it is considered unreachable. */
@@ -206,12 +208,19 @@ public record ControlPlane(
                 auth,
                 secrets,
                 names,
-                new ClusterVips(shared, names, scheduler.endpoints(), events),
+                new ClusterVips(
+                        shared,
+                        names,
+                        scheduler.endpoints(),
+                        events,
+                        config.master().hostname()),
                 process.closers()
                         .add(
-                                "endpoints",
-                                new EndpointsApi(
-                                        scheduler.endpoints(), shared.ids().hex(4))));
+                                "traffic",
+                                new ClusterTraffic(
+                                        scheduler,
+                                        shared.ids().hex(8),
+                                        config.master().hostname())));
         all.closeInReverse(process.closers(), log);
         all.startLog(log, process.metrics());
         return all;
@@ -270,6 +279,8 @@ public record ControlPlane(
         packages.copyBundlesFrom(asNode(new LoopbackTransport(forwarder)));
         names.copyFrom(asNode(new LoopbackTransport(forwarder)));
         vips.copyFrom(asNode(new LoopbackTransport(forwarder)));
+        traffic.reportTo(asNode(new LoopbackTransport(forwarder)));
+        scheduler.checkWith(new Probes(config.prometheus(), new TaskCommands(agents)));
         Revocation revocation = (peer, certificate) -> peer.role() == Peer.Role.AGENT
                 ? admission.refusal(peer.name(), () -> Pem.keyFingerprint(certificate))
                 : Optional.empty();

@@ -29,7 +29,7 @@ final class Claims {
     static List<Claim> of(Zone zone, PersistentMap<PathId, AppEndpoints> apps) {
         List<Claim> claims = new ArrayList<>();
         apps.values().forEach(app -> addDefinition(app.app(), claims));
-        Map<String, Optional<Map<String, Endpoint.State>>> states = new HashMap<>();
+        Map<String, Optional<Map<String, Endpoint>>> endpoints = new HashMap<>();
         Map<String, String> addresses = new HashMap<>();
         for (Entry.Agent agent : zone.agents()) {
             addresses.put(
@@ -41,12 +41,15 @@ final class Claims {
         }
         for (Entry.Backend task : zone.backends()) {
             Backend.State own = Backend.State.valueOf(task.state());
-            Backend.State state = states.computeIfAbsent(task.app(), app -> states(app, apps))
-                    .map(known -> combined(own, known.getOrDefault(task.id(), Endpoint.State.UNCHECKED)))
-                    .orElse(own);
+            Optional<Map<String, Endpoint>> ofApp = endpoints.computeIfAbsent(task.app(), app -> byTask(app, apps));
+            Optional<Endpoint> endpoint = ofApp.map(known -> known.get(task.id()));
+            Backend.State state = ofApp.isEmpty()
+                    ? own
+                    : combined(own, endpoint.map(Endpoint::state).orElse(Endpoint.State.UNCHECKED));
+            int weight = endpoint.map(Endpoint::weight).orElse(Endpoint.WEIGHT);
             for (Entry.Port label : task.labels()) {
-                Backend backend =
-                        new Backend(task.id(), addresses.getOrDefault(task.agentId(), ""), label.number(), state);
+                Backend backend = new Backend(
+                        task.id(), addresses.getOrDefault(task.agentId(), ""), label.number(), state, weight);
                 claims.add(new Claim(task.owner(), task.framework(), label.name(), label.protocol(), backend));
             }
         }
@@ -65,13 +68,15 @@ final class Claims {
         }
     }
 
-    private static Optional<Map<String, Endpoint.State>> states(String app, PersistentMap<PathId, AppEndpoints> apps) {
+    private static Optional<Map<String, Endpoint>> byTask(String app, PersistentMap<PathId, AppEndpoints> apps) {
         return Optional.ofNullable(app.isEmpty() ? null : apps.get(PathId.absolute(app)))
-                .map(known -> known.endpoints().stream().collect(Collectors.toMap(Endpoint::taskId, Endpoint::state)));
+                .map(known -> known.endpoints().stream().collect(Collectors.toMap(Endpoint::taskId, one -> one)));
     }
 
     /** A task that fails or has not passed its checks does not begin to serve because it is to be stopped. */
     private static Backend.State combined(Backend.State ofMaster, Endpoint.State ofScheduler) {
-        return ofMaster == Backend.State.READY ? Backend.State.valueOf(ofScheduler.name()) : ofMaster;
+        return ofMaster == Backend.State.READY || ofScheduler == Endpoint.State.STANDBY
+                ? Backend.State.valueOf(ofScheduler.name())
+                : ofMaster;
     }
 }

@@ -38,6 +38,7 @@ public final class ClusterVips {
     private final ClusterNames names;
     private final EndpointFeed feed;
     private final EventLog events;
+    private final String host;
     private final VipChanges changes;
     private final VipsApi api;
     private volatile @Nullable NodeVips node;
@@ -50,7 +51,8 @@ public final class ClusterVips {
     private record Input(Zone zone, PersistentMap<PathId, AppEndpoints> apps, boolean complete, Set<String> heard) {}
 
     /** Does nothing before {@link #serve}. */
-    public ClusterVips(ComponentContext context, ClusterNames names, EndpointFeed feed, EventLog events) {
+    public ClusterVips(ComponentContext context, ClusterNames names, EndpointFeed feed, EventLog events, String host) {
+        this.host = host;
         this.names = names;
         this.feed = feed;
         this.events = events;
@@ -63,7 +65,7 @@ public final class ClusterVips {
         return api;
     }
 
-    /** Where it gets the table while this master does not lead. */
+    /** Where it gets the table, and where its reports go. */
     public void copyFrom(HttpTransport leader) {
         frontDoor = leader;
     }
@@ -72,11 +74,7 @@ public final class ClusterVips {
     public VipNames serve(ProcessContext process, Home home, int port, VipSettings settings) {
         HttpTransport own = new LoopbackTransport(api);
         NodeVips vips = VipWiring.start(
-                process,
-                home,
-                port,
-                settings,
-                () -> List.of(() -> names.leads() ? own : Objects.requireNonNullElse(frontDoor, own)));
+                process, home, host, port, settings, () -> List.of(() -> Objects.requireNonNullElse(frontDoor, own)));
         node = vips;
         process.closers().onClose("requests that wait for virtual IPs", changes::withdraw);
         VipPlanner planner = new VipPlanner(settings.networks(), Labels::framework);

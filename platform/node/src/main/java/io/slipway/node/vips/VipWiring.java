@@ -4,11 +4,13 @@ import io.slipway.dns.names.Answer;
 import io.slipway.dns.source.Found;
 import io.slipway.dns.source.Names;
 import io.slipway.dns.source.VipNames;
+import io.slipway.endpoints.ProxyKind;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpTransport;
 import io.slipway.node.process.Home;
 import io.slipway.node.process.ProcessContext;
 import io.slipway.node.settings.VipSettings;
+import io.slipway.routing.TrafficReporter;
 import io.slipway.vips.NodeVips;
 import io.slipway.vips.VipsApi;
 import io.slipway.vips.copy.VipCopy;
@@ -29,12 +31,20 @@ public final class VipWiring {
     public static NodeVips start(
             ProcessContext process,
             Home home,
+            String host,
             int port,
             VipSettings settings,
             Supplier<List<Supplier<HttpTransport>>> masters) {
         NodeVips.Config config = new NodeVips.Config(settings.mode(), home.resolve("vips.json"), "slipway_" + port);
         NodeVips vips = process.closers().add("virtual IPs", NodeVips.start(config, Programs.SYSTEM, process.clock()));
         process.closers().add("the copy of virtual IPs", VipCopy.start(masters, vips::offer));
+        TrafficReporter.Source source = new TrafficReporter.Source(
+                process.ids().hex(8),
+                host,
+                ProxyKind.VIP,
+                vips::isUsed,
+                tasks -> vips.traffic(tasks).join());
+        process.closers().add("reports on virtual IPs", TrafficReporter.start(source, masters));
         return vips;
     }
 

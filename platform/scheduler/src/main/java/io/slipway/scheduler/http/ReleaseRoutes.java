@@ -8,8 +8,12 @@ import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.AppRequests;
 import io.slipway.marathonapi.ReleaseRequest;
 import io.slipway.marathonapi.Timestamps;
+import io.slipway.scheduler.http.SchedulerApi.Steering;
 import io.slipway.scheduler.release.Release;
 import io.slipway.scheduler.release.ReleaseStatus;
+import io.slipway.scheduler.release.Stage;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** {@code /slipway/v1/releases}: an API of Slipway's own, with the errors of Marathon's. */
 final class ReleaseRoutes {
     static final String RESOURCE = "/slipway/v1/releases";
-    private static final String ABORT = "abort";
+    private static final Set<String> ACTIONS = Set.of("abort", "promote", "hold", "retry");
 
     private final SchedulerApi scheduler;
 
@@ -30,8 +34,8 @@ final class ReleaseRoutes {
             route.allow(Set.of("GET", "POST"));
             return route.method().equals("GET") ? list() : create(route);
         }
-        if (route.parts().size() == 2 && route.part(0).equals(ABORT)) {
-            return route.only("POST", () -> abort(route, route.part(1)));
+        if (route.parts().size() == 2 && ACTIONS.contains(route.part(0))) {
+            return route.only("POST", () -> act(route, route.part(0), route.part(1)));
         }
         return route.only("GET", () -> AppRoutes.done(answer(200, String.join("/", route.parts()))));
     }
@@ -48,19 +52,36 @@ final class ReleaseRoutes {
         ReleaseRequest wanted = requests.release(requests.read(route.request().body()));
         Warnings warnings =
                 Warnings.of(requests, wanted.apps(), scheduler.snapshot().root());
-        return scheduler.release(wanted, route.options()).thenApply(started -> {
-            String id = started.release();
-            HttpResponse.Full response = id == null
-                    ? Answers.deployment(200, started.deployment())
-                    : Answers.with(answer(201, id), "Location", RESOURCE + "/" + id);
-            return warnings.on(response, started.deployment());
-        });
+        return scheduler
+                .release(wanted, route.options())
+                .thenApply(started -> warnings.on(answer(started), started.deployment()));
     }
 
-    private CompletableFuture<HttpResponse> abort(Route route, String id) {
-        return scheduler
-                .abortRelease(id, route.flag("rollback", true), route.options())
-                .thenApply(done -> answer(200, id));
+    private HttpResponse.Full answer(SchedulerApi.StartedRelease started) {
+        String id = started.release();
+        return id == null
+                ? Answers.deployment(200, started.deployment())
+                : Answers.with(answer(201, id), "Location", RESOURCE + "/" + id);
+    }
+
+    private CompletableFuture<HttpResponse> act(Route route, String action, String id) {
+        if (action.equals("retry")) {
+            return scheduler.retryRelease(id, route.options()).thenApply(this::answer);
+        }
+        Steering promote = route.flag("full", false) ? Steering.PROMOTE_FULLY : Steering.PROMOTE;
+        CompletableFuture<Void> decided = action.equals("abort")
+                ? scheduler.abortRelease(id, route.flag("rollback", true), route.options())
+                : scheduler.steerRelease(
+                        id, action.equals("hold") ? Steering.HOLD : promote, step(route), route.options());
+        return decided.thenApply(done -> answer(200, id));
+    }
+
+    private static OptionalInt step(Route route) {
+        Optional<String> step = route.request().query().first("step");
+        if (step.filter(text -> !text.matches("\\d{1,4}")).isPresent()) {
+            throw new ApiError(400, "The parameter step is '" + step.get() + "'; expected the number of a step.");
+        }
+        return step.stream().mapToInt(Integer::parseInt).findFirst();
     }
 
     private HttpResponse.Full answer(int status, String id) {
@@ -82,6 +103,9 @@ final class ReleaseRoutes {
                 .put("failedTasks", status.failures());
         put(json, "problem", status.problem());
         put(json, "rollbackProblem", status.rollbackProblem());
+        if (status.stage() != null) {
+            json.set("stage", write(status.stage()));
+        }
         ArrayNode deployments = json.putArray("deployments");
         status.deployments().forEach(deployments::add);
         ArrayNode apps = json.putArray("apps");
@@ -93,6 +117,23 @@ final class ReleaseRoutes {
             }
         });
         return json.setAll(release.plan().policy().write());
+    }
+
+    private static ObjectNode write(Stage stage) {
+        return Json.object()
+                .put("phase", stage.phase().text())
+                .put("step", stage.step() + 1)
+                .put("weight", stage.weight())
+                .put("since", Timestamps.format(stage.since()))
+                .put("note", stage.note())
+                .set(
+                        "results",
+                        Json.array(
+                                stage.results(),
+                                result -> Json.object()
+                                        .put("check", result.check())
+                                        .put("verdict", result.verdict().text())
+                                        .put("message", result.message())));
     }
 
     private static void put(ObjectNode json, String field, ReleaseStatus.@Nullable Problem problem) {

@@ -11,6 +11,7 @@ import io.slipway.marathonapi.Task;
 import io.slipway.scheduler.deployment.Answered;
 import java.time.Instant;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -114,6 +115,26 @@ public interface SchedulerApi {
      * @param rollBack restore the previous versions; otherwise only its deployment is cancelled
      */
     CompletableFuture<Void> abortRelease(String id, boolean rollBack, Options options);
+
+    /**
+     * Promotes or holds a blue-green or canary release.
+     *
+     * @param step fails with 409 if the release is at another one, counted from 1
+     */
+    CompletableFuture<Void> steerRelease(String id, Steering how, OptionalInt step, Options options);
+
+    /** Starts a new release of the same versions as one that has failed. */
+    CompletableFuture<StartedRelease> retryRelease(String id, Options options);
+
+    /** What a person can ask of a release with steps. */
+    enum Steering {
+        /** End the present step. */
+        PROMOTE,
+        /** Skip all steps. */
+        PROMOTE_FULLY,
+        /** Stay at the present weight. */
+        HOLD
+    }
 
     /** Ends the launch delay of an app. Fails with 404 if none of its instances wait in the queue. */
     CompletableFuture<Void> resetDelay(PathId app);

@@ -10,6 +10,7 @@ import io.slipway.marathonapi.RunSpecJson;
 import io.slipway.scheduler.release.Release;
 import io.slipway.scheduler.release.ReleaseStatus;
 import io.slipway.scheduler.release.ReleaseStatus.Problem;
+import io.slipway.scheduler.release.Stage;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -78,7 +79,41 @@ final class ReleaseJson {
         json.put("failures", status.failures());
         put(json, "problem", status.problem());
         put(json, "rollbackProblem", status.rollbackProblem());
-        return json;
+        return status.stage() == null ? json : json.set("stage", write(status.stage()));
+    }
+
+    private static ObjectNode write(Stage stage) {
+        ObjectNode json = Json.object()
+                .put("phase", stage.phase().name())
+                .put("step", stage.step())
+                .put("weight", stage.weight())
+                .put("note", stage.note())
+                .put("forced", stage.forced());
+        Fields.putTime(json, "since", stage.since());
+        return json.set(
+                "results",
+                Json.array(
+                        stage.results(),
+                        result -> Json.object()
+                                .put("check", result.check())
+                                .put("verdict", result.verdict().name())
+                                .put("message", result.message())));
+    }
+
+    private static Stage stage(JsonNode json) {
+        return new Stage(
+                Stage.Phase.valueOf(Fields.text(json, "phase")),
+                json.path("step").asInt(),
+                json.path("weight").asInt(),
+                Fields.time(json, "since"),
+                json.path("note").asText(),
+                Fields.list(
+                        json.path("results"),
+                        result -> new Stage.Result(
+                                Fields.text(result, "check"),
+                                Stage.Verdict.valueOf(Fields.text(result, "verdict")),
+                                result.path("message").asText())),
+                json.path("forced").asBoolean());
     }
 
     static ReleaseStatus readStatus(JsonNode json) {
@@ -88,7 +123,8 @@ final class ReleaseJson {
                 Fields.list(json.path("deployments"), JsonNode::asText),
                 json.path("failures").asInt(),
                 problem(json.path("problem")),
-                problem(json.path("rollbackProblem")));
+                problem(json.path("rollbackProblem")),
+                json.has("stage") ? stage(json.path("stage")) : null);
     }
 
     private static void put(ObjectNode json, String field, @Nullable Problem problem) {

@@ -39,6 +39,7 @@ import io.slipway.scheduler.instance.VolumeLocation;
 import io.slipway.scheduler.instance.WaitingQueue;
 import io.slipway.scheduler.journal.Entry;
 import io.slipway.scheduler.offers.OfferStats;
+import io.slipway.scheduler.release.Split;
 import io.slipway.scheduler.state.SchedulerCore;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,6 +48,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -139,14 +141,15 @@ public final class LaunchPlan {
         Map<PathId, Waiting> waiting = new HashMap<>();
         Map<PathId, List<Node>> placed = new HashMap<>();
         for (PathId id : core.instances().waitingApps()) {
-            RunSpec app = core.runSpec(id).orElse(null);
+            RunSpec app = toLaunch(id).orElse(null);
             if (app != null && !context.delayed().test(app)) {
                 Requirements requirements = Requirements.of(app, context.defaultAcceptedRoles());
                 if (app.isResident() && UniqueHosts.applies(app, core.volumes(id), offers)) {
-                    waiting.put(id, new Waiting(app, requirements.with(Constraints.OWN_HOST)));
+                    waiting.put(id, new Waiting(app, requirements.with(Constraints.OWN_HOST), false));
                     placed.put(id, UniqueHosts.taken(app, core.volumes(id), currentNodes(app)));
                 } else {
-                    waiting.put(id, new Waiting(app, requirements));
+                    waiting.put(
+                            id, new Waiting(app, requirements, core.split(id).isPresent()));
                     placed.put(id, currentNodes(app));
                 }
             }
@@ -163,8 +166,18 @@ public final class LaunchPlan {
         updateStats(plan, now);
     }
 
+    /** A plan has one version of each app. Of two, the one that a release keeps comes first. */
+    private Optional<RunSpec> toLaunch(PathId id) {
+        return core.split(id)
+                .filter(split -> !context.delayed().test(split.old())
+                        && core.instances(id).stream()
+                                .anyMatch(instance -> instance.isWaiting() && !split.isNew(instance)))
+                .map(Split::old)
+                .or(() -> core.runSpec(id));
+    }
+
     /** A waiting app that is not in back-off. */
-    private record Waiting(RunSpec app, Requirements requirements) {}
+    private record Waiting(RunSpec app, Requirements requirements, boolean divided) {}
 
     /** Provides the waiting instances for placement, up to the limit of a plan. */
     private final class Candidates implements Placement.WorkQueue {
@@ -185,12 +198,14 @@ public final class LaunchPlan {
                     return null;
                 }
                 Waiting of = apps.get(instance.app());
-                if (of != null) {
+                if (of == null) {
+                    instances.dropApp();
+                } else if (!of.divided
+                        || core.definition(instance).filter(of.app::equals).isPresent()) {
                     resident = of.app.isResident();
                     candidates.add(new Candidate(of.app, instance));
                     return new PendingInstance(of.requirements, instance.index(), dataLocation(of.app, instance));
                 }
-                instances.dropApp();
             }
             return null;
         }
@@ -299,7 +314,7 @@ public final class LaunchPlan {
             Instance instance = candidate.instance();
             boolean unchanged =
                     core.instances().get(instance.id()).filter(instance::equals).isPresent()
-                            && core.runSpec(instance.app())
+                            && core.definition(instance)
                                     .filter(candidate.app()::equals)
                                     .isPresent();
             if (!unchanged) {

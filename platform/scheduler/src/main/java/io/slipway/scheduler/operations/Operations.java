@@ -366,6 +366,7 @@ public final class Operations {
     public Decision<Entry, Effect, Optional<SchedulerApi.Deployment>> cancelDeployment(String id, Options options) {
         Deployment deployment = core.deployment(id).orElseThrow(() -> ApiError.unknownDeployment(id));
         options.review().checkEnding(deployment.affected());
+        deployment.affected().forEach(app -> StagedRequests.refuseDuringRelease(app, core));
         if (options.force()) {
             DeploymentLifecycle.fail(builder, deployment, "it was cancelled; the apps keep their present state");
             return builder.decide(Optional.empty());
@@ -423,6 +424,15 @@ public final class Operations {
         if (options.dryRun()) {
             return Decision.reply(
                     new SchedulerApi.Deployment(null, version, plan.describe(), scope.created(), remarks));
+        }
+        Optional<Deployment> release = StagedRequests.scaledDuring(proposal.changes(), core);
+        if (release.isPresent()) { // it scales both versions
+            builder.record(proposal.change());
+            scope.killed()
+                    .forEach(id ->
+                            core.instances().get(id).ifPresent(one -> builder.dismiss(one, Goal.STOPPED, KILL_REASON)));
+            builder.publish(new ApiEvent.GroupChangeSuccess(scope.group(), version, builder.now()));
+            return builder.decide(view(release.get(), Set.of(), remarks));
         }
         Set<Deployment> conflicts = core.deploymentsOf(plan.affected());
         if (!conflicts.isEmpty() && !options.force()) {

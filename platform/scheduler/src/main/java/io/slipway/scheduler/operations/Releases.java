@@ -1,11 +1,15 @@
 package io.slipway.scheduler.operations;
 
+import io.slipway.json.Json;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.ApiEvent;
 import io.slipway.marathonapi.AppUpdate;
 import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.ReleasePolicy;
 import io.slipway.marathonapi.ReleaseRequest;
 import io.slipway.marathonapi.RunSpec;
+import io.slipway.marathonapi.Staging;
+import io.slipway.marathonapi.Timestamps;
 import io.slipway.replication.Decision;
 import io.slipway.runtime.id.Ids;
 import io.slipway.scheduler.decision.DecisionBuilder;
@@ -17,18 +21,27 @@ import io.slipway.scheduler.http.SchedulerApi;
 import io.slipway.scheduler.http.SchedulerApi.AppMode;
 import io.slipway.scheduler.http.SchedulerApi.Options;
 import io.slipway.scheduler.http.SchedulerApi.StartedRelease;
+import io.slipway.scheduler.instance.Goal;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.journal.Entry;
 import io.slipway.scheduler.release.AppStatus;
+import io.slipway.scheduler.release.Observation;
 import io.slipway.scheduler.release.Release;
 import io.slipway.scheduler.release.ReleaseMachine;
 import io.slipway.scheduler.release.ReleaseStatus;
 import io.slipway.scheduler.release.ReleaseStatus.Problem;
 import io.slipway.scheduler.release.ReleaseStatus.State;
+import io.slipway.scheduler.release.Split;
+import io.slipway.scheduler.release.Stage;
+import io.slipway.scheduler.release.StageMachine;
 import io.slipway.scheduler.state.SchedulerCore;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -39,6 +52,9 @@ import java.util.TreeMap;
 public final class Releases {
     /** The maximum number of active releases. */
     static final int ACTIVE_MAX = 500;
+
+    /** How often a stage is recorded if only its texts have changed. */
+    private static final Duration TEXTS = Duration.ofSeconds(5);
 
     private static final Options AUTOMATIC = new Options(true, false);
 
@@ -64,6 +80,7 @@ public final class Releases {
             throw new ApiError(
                     403, ACTIVE_MAX + " releases are active, which is the limit. Wait for one to end, or abort it.");
         }
+        ReleasePolicy policy = StagedRequests.checked(request, core);
         SchedulerApi.Deployment deployment = operations
                 .updateApps(request.apps(), AppMode.PUT_WHOLE, options)
                 .reply();
@@ -73,7 +90,7 @@ public final class Releases {
         }
         String id = ids.uuid().toString();
         List<PathId> apps = request.apps().stream().map(AppUpdate::id).toList();
-        builder.record(new Entry.ReleaseStarted(id, request.policy(), apps, deploymentId, deployment.version()));
+        builder.record(new Entry.ReleaseStarted(id, policy, apps, deploymentId, deployment.version()));
         builder.publish(new ApiEvent.ReleaseChanged(id, State.DEPLOYING.text(), false, apps, null, builder.now()));
         return builder.decide(new StartedRelease(id, deployment));
     }
@@ -101,34 +118,138 @@ public final class Releases {
                             : "Release " + id + " is being rolled back already");
         }
         options.review().checkEnding(release.plan().apps().keySet());
+        if (!rollBack && release.status().isStaged()) {
+            throw new ApiError(
+                    409,
+                    "Release " + id + " runs two versions, which would share all requests afterwards."
+                            + " Hold it to keep it as it is, or abort it with a rollback.");
+        }
         updateStatus(release, ReleaseMachine.aborted(release, rollBack, builder.now()), options);
         if (!rollBack) {
-            activeDeployment(release)
-                    .ifPresent(deployment -> DeploymentLifecycle.fail(
-                            builder, deployment, "release " + id + " was aborted; everything stays as it is now"));
+            cancelDeployment(release, "was aborted");
         }
         return builder.decide(id);
     }
 
-    /** Updates the status of a release. Returns whether it has changed. */
-    public Decision<Entry, Effect, Boolean> advance(Release release) {
+    private void cancelDeployment(Release release, String why) {
+        activeDeployment(release)
+                .ifPresent(deployment -> DeploymentLifecycle.fail(
+                        builder,
+                        deployment,
+                        "release " + release.id() + " " + why + "; everything stays as it is now"));
+    }
+
+    /** @throws ApiError 404 if there is no such release, 409 if it has no steps, or is not where this is possible */
+    public Decision<Entry, Effect, String> steer(
+            String id, SchedulerApi.Steering how, OptionalInt step, Options options) {
+        Release release = core.releases().get(id).orElseThrow(() -> ApiError.unknownRelease(id));
+        options.review().checkEnding(release.plan().apps().keySet());
+        Stage stage = release.status().stage();
+        if (stage == null || !release.status().isStaged()) {
+            throw new ApiError(
+                    409,
+                    "Release " + id
+                            + (release.status().state() == State.DEPLOYING
+                                    ? " is a rolling one, which has no steps."
+                                    : " is " + release.status().state().text() + "."));
+        } else if (step.isPresent() && step.getAsInt() != stage.step() + 1) {
+            throw new ApiError(
+                    409, "Release " + id + " is at step " + (stage.step() + 1) + ", not " + step.getAsInt() + ".");
+        }
+        StageMachine machine = new StageMachine(release, builder.now());
+        Optional<ReleaseStatus> next = how == SchedulerApi.Steering.HOLD
+                ? machine.hold()
+                : machine.promote(how == SchedulerApi.Steering.PROMOTE_FULLY);
+        updateStatus(
+                release,
+                next.orElseThrow(() -> new ApiError(
+                        409,
+                        "Release " + id + " is " + stage.phase().text() + ", so it cannot be "
+                                + (how == SchedulerApi.Steering.HOLD ? "held" : "promoted") + " now.")),
+                options);
+        return builder.decide(id);
+    }
+
+    /**
+     * Starts a new release of the same versions, with the same policy.
+     *
+     * @throws ApiError 409 unless the release has ended without success, 410 if a version is no longer stored
+     */
+    public Decision<Entry, Effect, StartedRelease> retry(String id, Options options) {
+        Release release = core.releases().get(id).orElseThrow(() -> ApiError.unknownRelease(id));
+        State state = release.status().state();
+        if (!state.isEnd() || state == State.LIVE) {
+            throw new ApiError(
+                    409, "Release " + id + " is " + state.text() + "; only one that has failed can be retried.");
+        }
+        List<AppUpdate> apps = new ArrayList<>();
+        release.plan().apps().forEach((app, change) -> {
+            if (core.trees().versions(app).stream()
+                    .noneMatch(one -> one.version().equals(change.version()))) {
+                throw new ApiError(
+                        410,
+                        "The version " + Timestamps.format(change.version()) + " of " + app
+                                + " is no longer stored. Deploy it again.");
+            }
+            apps.add(new AppUpdate(app, Json.object().put("version", Timestamps.format(change.version()))));
+        });
+        return begin(new ReleaseRequest(apps, release.plan().policy()), options);
+    }
+
+    /**
+     * Updates the status of a release. Returns whether it has changed.
+     *
+     * @param recordedAt when it last did
+     */
+    public Decision<Entry, Effect, Boolean> advance(Release release, Observation seen, Instant recordedAt) {
         List<AppStatus> apps =
                 release.plan().apps().keySet().stream().map(this::status).toList();
-        Optional<ReleaseStatus> next = ReleaseMachine.next(release, apps, builder.now());
+        Optional<ReleaseStatus> next = ReleaseMachine.next(release, apps, seen, builder.now())
+                .filter(status -> !isLike(release.status(), status)
+                        || recordedAt.plus(TEXTS).isBefore(builder.now()));
         next.ifPresent(status -> updateStatus(release, status, AUTOMATIC));
         return builder.decide(next.isPresent());
+    }
+
+    private static boolean isLike(ReleaseStatus one, ReleaseStatus other) {
+        return one.state() == other.state()
+                && one.stage() != null
+                && other.stage() != null
+                && one.stage().isLike(other.stage());
+    }
+
+    /** When it is overtaken, the version without requests goes: otherwise it would get some until it is replaced. */
+    private void endDivision(Release release, Problem why) {
+        if (why.kind() != Problem.Kind.OVERTAKEN) {
+            cancelDeployment(release, "has failed");
+            return;
+        }
+        Split.of(release)
+                .forEach((app, split) -> core.instances(app).stream()
+                        .filter(instance -> instance.goal().stays()
+                                && !instance.configVersion().isAfter(split.configuredAt()))
+                        .filter(instance -> split.isNew(instance) == (split.weight() < Staging.ALL))
+                        .forEach(instance -> builder.dismiss(instance, Goal.STOPPED, "its release was overtaken")));
     }
 
     private void updateStatus(Release release, ReleaseStatus next, Options options) {
         ReleaseStatus status = next.state() == State.ROLLING_BACK ? rollBack(release, next, options) : next;
         builder.record(new Entry.ReleaseStatusChanged(release.id(), status));
+        if (release.status().isStaged() && status.state() == State.FAILED) {
+            endDivision(release, Objects.requireNonNull(status.problem()));
+        }
+        Stage stage = status.isStaged() ? status.stage() : null;
+        Stage before = release.status().stage();
+        if (stage != null && before != null && stage.phase() == before.phase() && stage.step() == before.step()) {
+            return;
+        }
         Problem problem = status.rollbackProblem() == null ? status.problem() : status.rollbackProblem();
         builder.publish(new ApiEvent.ReleaseChanged(
                 release.id(),
                 status.state().text(),
                 status.state().isEnd(),
                 List.copyOf(release.plan().apps().keySet()),
-                problem == null ? null : problem.message(),
+                problem != null ? problem.message() : stage == null ? null : stage.describe(),
                 builder.now()));
     }
 

@@ -25,6 +25,7 @@ import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.instance.InstanceId;
 import io.slipway.scheduler.instance.InstanceMachine;
 import io.slipway.scheduler.journal.Entry;
+import io.slipway.scheduler.release.Split;
 import io.slipway.scheduler.state.SchedulerCore;
 import java.time.Duration;
 import java.time.Instant;
@@ -93,8 +94,11 @@ public final class DeploymentReconciler {
                 continue;
             }
             Optional<Deployment> deployment = builder.core().deploymentOf(app);
-            if (deployment.isPresent()) {
-                touched.add(deployment.get().id());
+            Optional<Split> split = builder.core().split(app);
+            deployment.ifPresent(one -> touched.add(one.id()));
+            if (split.isPresent()) {
+                reconciler.keepBoth(app, split.get());
+            } else if (deployment.isPresent()) {
                 reconciler.replaceLost(app, deployment.get());
             } else {
                 reconciler.scaleToTarget(app);
@@ -203,6 +207,30 @@ public final class DeploymentReconciler {
         }
     }
 
+    /** Gives both versions of a blue-green or canary release their numbers of instances. */
+    private void keepBoth(PathId id, Split split) {
+        RunSpec app = core.runSpec(id).orElseThrow();
+        Map<Boolean, List<Instance>> byVersion =
+                core.instances(id).stream().filter(Instance::counts).collect(Collectors.partitioningBy(split::isNew));
+        int missingOld = keep(split.old(), byVersion.getOrDefault(false, List.of()), split.wantedOld(app.instances()));
+        int missingNew = keep(app, byVersion.getOrDefault(true, List.of()), split.wantedNew(app.instances()));
+        // One version in each round, because both would take the same indexes.
+        schedule(missingOld > 0 ? split.old() : app, missingOld > 0 ? missingOld : missingNew);
+    }
+
+    /** Stops surplus instances of one version, and those on drained agents that are replaced. Returns how many lack. */
+    private int keep(RunSpec version, List<Instance> present, int wanted) {
+        List<Instance> moving = present.stream().filter(Instance::isMoving).toList();
+        List<Instance> staying =
+                present.stream().filter(instance -> !instance.isMoving()).toList();
+        Set<InstanceId> serving = serving(version, staying);
+        KillOrder.choose(version, staying, Set.of(), serving, staying.size() - wanted)
+                .forEach(instance -> dismiss(version, instance, "the release needs fewer instances of its version"));
+        KillOrder.choose(version, moving, Set.of(), Set.of(), Math.min(wanted, serving.size()) + moving.size() - wanted)
+                .forEach(instance -> dismiss(version, instance, "its agent is being drained"));
+        return Math.max(0, wanted - staying.size());
+    }
+
     /** Replaces lost instances of apps for which the running deployment currently has no action. */
     private void replaceLost(PathId id, Deployment deployment) {
         Optional<RunSpec> app = core.runSpec(id);
@@ -302,6 +330,11 @@ public final class DeploymentReconciler {
         RunSpec app = deployment.after().get(action.app());
         if (app == null) {
             return true;
+        }
+        if (core.releases().split(app.id()).isPresent()) { // the release has it, and it may have been scaled
+            return core.runSpec(app.id())
+                    .filter(present -> isComplete(present, true))
+                    .isPresent();
         }
         int before = builder.size();
         if (action.type() == ActionType.RestartApplication) {

@@ -5,6 +5,7 @@ import io.slipway.marathonapi.ReleasePolicy;
 import io.slipway.marathonapi.RunSpec;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -55,9 +56,13 @@ public record Release(String id, Plan plan, ReleaseStatus status) {
         }
     }
 
-    /** A release that starts with this deployment. */
+    /** A release that starts with this deployment. It has no stages if no app has instances to keep. */
     public static Release started(String id, Plan plan, String deployment) {
-        return new Release(id, plan, ReleaseStatus.started(deployment, plan.startedAt));
+        ReleaseStatus status = ReleaseStatus.started(deployment, plan.startedAt);
+        boolean staged = plan.policy.staging() != null
+                && plan.before.values().stream()
+                        .anyMatch(old -> Split.divides(old, Objects.requireNonNull(plan.apps.get(old.id()))));
+        return new Release(id, plan, staged ? status.with(Stage.first(plan.startedAt)) : status);
     }
 
     /** Returns a copy with another status. After the release has ended, the data for a rollback is dropped. */

@@ -23,6 +23,8 @@ import java.util.Optional;
  *   <li>RollingBack to RollbackFailed: for the reasons above, with a new time limit, or a user aborted the rollback.
  * </ul>
  *
+ * <p>A blue-green or canary release goes through the phases of {@link StageMachine} while it is Deploying.
+ *
  * <p>Scaling an app does not count as a change by another request.
  */
 public final class ReleaseMachine {
@@ -33,16 +35,24 @@ public final class ReleaseMachine {
      *
      * @param apps the current status of its apps
      */
-    public static Optional<ReleaseStatus> next(Release release, List<AppStatus> apps, Instant now) {
+    public static Optional<ReleaseStatus> next(Release release, List<AppStatus> apps, Observation seen, Instant now) {
         ReleaseStatus status = release.status();
         if (status.state().isEnd()) {
             return Optional.empty();
         }
-        Optional<Problem> problem = changedByOthers(release, apps).or(() -> failed(release, apps));
+        Optional<Problem> overtaken = changedByOthers(release, apps);
+        Stage stage = status.isStaged() ? status.stage() : null;
+        if (stage != null && stage.phase() != Stage.Phase.RETIRING && overtaken.isEmpty()) {
+            return Optional.of(new StageMachine(release, now).next(seen, tasksFailed(release)))
+                    .filter(next -> !next.equals(status));
+        }
+        Optional<Problem> problem =
+                overtaken.or(() -> tasksFailed(release)).or(() -> stage == null ? incomplete(apps) : Optional.empty());
         if (problem.isEmpty() && isLive(release, apps, now)) {
             return Optional.of(status.succeeded(now));
         }
-        return problem.or(() -> late(release, apps, now)).map(why -> stopped(release, why, now));
+        return problem.or(() -> late(release, apps, stage == null ? status.since() : stage.since(), now))
+                .map(why -> stopped(release, why, now));
     }
 
     private static ReleaseStatus stopped(Release release, Problem why, Instant now) {
@@ -59,6 +69,9 @@ public final class ReleaseMachine {
      */
     public static ReleaseStatus aborted(Release release, boolean rollBack, Instant now) {
         Problem why = new Problem(Problem.Kind.ABORTED, "it was aborted");
+        if (rollBack && release.status().isStaged()) {
+            return new StageMachine(release, now).abort(why);
+        }
         return rollBack
                 ? release.status().rollingBack(why, now)
                 : release.status().ended(why, now);
@@ -85,12 +98,16 @@ public final class ReleaseMachine {
         return Optional.empty();
     }
 
-    private static Optional<Problem> failed(Release release, List<AppStatus> apps) {
+    private static Optional<Problem> tasksFailed(Release release) {
         int failures = release.status().failures();
         int most = release.plan().policy().maxFailures();
         if (most > 0 && failures >= most) {
             return Optional.of(new Problem(Problem.Kind.FAILED, tasks(failures) + " of the new version failed"));
         }
+        return Optional.empty();
+    }
+
+    private static Optional<Problem> incomplete(List<AppStatus> apps) {
         return apps.stream()
                 .filter(app -> !app.deploying() && app.outdated() > 0)
                 .findFirst()
@@ -110,8 +127,8 @@ public final class ReleaseMachine {
                                         .isAfter(now)));
     }
 
-    private static Optional<Problem> late(Release release, List<AppStatus> apps, Instant now) {
-        if (!release.status().since().plus(release.plan().policy().timeout()).isBefore(now)) {
+    private static Optional<Problem> late(Release release, List<AppStatus> apps, Instant since, Instant now) {
+        if (!since.plus(release.plan().policy().timeout()).isBefore(now)) {
             return Optional.empty();
         }
         String lacks = apps.stream()

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param failures the number of failed tasks of the last deployment; counted up to the allowed maximum
  * @param problem why it failed; null if it did not
  * @param rollbackProblem why the rollback failed; null if it did not
+ * @param stage where a blue-green or canary release is; null for a rolling one
  */
 public record ReleaseStatus(
         State state,
@@ -20,11 +21,23 @@ public record ReleaseStatus(
         List<String> deployments,
         int failures,
         @Nullable Problem problem,
-        @Nullable Problem rollbackProblem) {
+        @Nullable Problem rollbackProblem,
+        @Nullable Stage stage) {
 
     /** Copies the list. */
     public ReleaseStatus {
         deployments = List.copyOf(deployments);
+    }
+
+    /** Of a rolling release. */
+    public ReleaseStatus(
+            State state,
+            Instant since,
+            List<String> deployments,
+            int failures,
+            @Nullable Problem problem,
+            @Nullable Problem rollbackProblem) {
+        this(state, since, deployments, failures, problem, rollbackProblem, null);
     }
 
     /** The states of a release. */
@@ -97,25 +110,40 @@ public record ReleaseStatus(
 
     /** Returns a copy with one more failed task. */
     ReleaseStatus withFailure() {
-        return new ReleaseStatus(state, since, deployments, failures + 1, problem, rollbackProblem);
+        return new ReleaseStatus(state, since, deployments, failures + 1, problem, rollbackProblem, stage);
+    }
+
+    /** Whether {@link StageMachine} decides what comes next. */
+    public boolean isStaged() {
+        return state == State.DEPLOYING && stage != null;
+    }
+
+    ReleaseStatus with(Stage next) {
+        return new ReleaseStatus(state, since, deployments, failures, problem, rollbackProblem, next);
+    }
+
+    /** Returns the status while requests go back to the old version, before the rollback. */
+    ReleaseStatus aborting(Stage next, Problem why) {
+        return new ReleaseStatus(state, since, deployments, failures, why, null, next);
     }
 
     /** Returns the final status after the new version, or in a rollback the previous one, became live. */
     ReleaseStatus succeeded(Instant now) {
         State end = state == State.DEPLOYING ? State.LIVE : State.ROLLED_BACK;
-        return new ReleaseStatus(end, now, deployments, failures, problem, null);
+        return new ReleaseStatus(end, now, deployments, failures, problem, null, stage);
     }
 
     /** Returns the final status after the release or its rollback failed. */
     ReleaseStatus ended(Problem why, Instant now) {
         return state == State.DEPLOYING
-                ? new ReleaseStatus(State.FAILED, now, deployments, failures, why, null)
-                : new ReleaseStatus(State.ROLLBACK_FAILED, now, deployments, failures, problem, why);
+                ? new ReleaseStatus(State.FAILED, now, deployments, failures, why, null, stage)
+                : new ReleaseStatus(State.ROLLBACK_FAILED, now, deployments, failures, problem, why, stage);
     }
 
     /** Returns the status at the start of a rollback, before its deployment is known. */
     ReleaseStatus rollingBack(Problem why, Instant now) {
-        return new ReleaseStatus(State.ROLLING_BACK, now, deployments, 0, why, null);
+        Stage kept = stage == null || stage.phase() == Stage.Phase.RETIRING ? null : stage; // it divides the requests
+        return new ReleaseStatus(State.ROLLING_BACK, now, deployments, 0, why, null, kept);
     }
 
     /**
@@ -126,6 +154,6 @@ public record ReleaseStatus(
     public ReleaseStatus withRollback(String deployment, Instant version) {
         List<String> all = new java.util.ArrayList<>(deployments);
         all.add(deployment);
-        return new ReleaseStatus(state, version, all, failures, problem, rollbackProblem);
+        return new ReleaseStatus(state, version, all, failures, problem, rollbackProblem, stage);
     }
 }

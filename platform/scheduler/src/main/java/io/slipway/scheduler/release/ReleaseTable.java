@@ -100,6 +100,20 @@ public final class ReleaseTable {
         return Optional.ofNullable(releases.get(id));
     }
 
+    /** The release that keeps two versions of an app running, and has not begun to roll back. */
+    public Optional<Release> dividing(PathId app) {
+        return activeByApp.getOrDefault(app, Set.of()).stream()
+                .flatMap(id -> get(id).stream())
+                .filter(release ->
+                        release.status().isStaged() && Split.of(release, app).isPresent())
+                .findFirst();
+    }
+
+    /** How that release divides the app. */
+    public Optional<Split> split(PathId app) {
+        return activeByApp.isEmpty() ? Optional.empty() : dividing(app).flatMap(release -> Split.of(release, app));
+    }
+
     /** The release that started with this deployment. */
     public Optional<Release> startedBy(String deployment) {
         return releases.values().stream()

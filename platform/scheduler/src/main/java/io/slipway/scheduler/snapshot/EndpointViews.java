@@ -6,14 +6,21 @@ import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.GroupChanges;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.PersistentMap;
+import io.slipway.marathonapi.RunSpec;
 import io.slipway.scheduler.instance.Condition;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.instance.Run;
+import io.slipway.scheduler.release.Split;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** The endpoints of apps, computed from the instances of a snapshot. */
+/** The endpoints of apps, computed from the instances and releases of a snapshot. */
 public final class EndpointViews {
     private EndpointViews() {}
 
@@ -27,23 +34,76 @@ public final class EndpointViews {
         Set<PathId> changed = new TreeSet<>();
         GroupChanges.between(before.root(), after.root()).apps().forEach(app -> changed.add(app.id()));
         before.instances().changesTo(after.instances(), (app, old, now) -> changed.add(app));
+        Map<PathId, Split> earlier = splits(before);
+        Map<PathId, Split> splits = splits(after);
+        Stream.concat(earlier.keySet().stream(), splits.keySet().stream())
+                .filter(id -> !Objects.equals(earlier.get(id), splits.get(id)))
+                .forEach(changed::add);
         PersistentMap<PathId, AppEndpoints> next = apps;
         for (PathId id : changed) {
             AppDefinition app = after.root().app(id).orElse(null);
             next = app == null
                     ? next.without(id)
-                    : next.with(id, of(app, after.instances().getOrDefault(id, List.of())));
+                    : next.with(id, of(app, after.instances().getOrDefault(id, List.of()), splits.get(id)));
         }
         return next;
     }
 
-    private static AppEndpoints of(AppDefinition app, List<Instance> instances) {
+    private static Map<PathId, Split> splits(SchedulerSnapshot snapshot) {
+        Map<PathId, Split> splits = new HashMap<>();
+        snapshot.releases().stream()
+                .filter(release -> release.status().stage() != null)
+                .forEach(release -> splits.putAll(Split.of(release)));
+        return splits;
+    }
+
+    private static AppEndpoints of(AppDefinition app, List<Instance> instances, @Nullable Split split) {
         return new AppEndpoints(
-                app,
-                () -> instances.stream()
-                        .filter(EndpointViews::isEndpoint)
-                        .map(instance -> endpoint(app, instance))
-                        .toList());
+                app, () -> split == null ? endpoints(app, instances.stream()) : divided(app, instances, split));
+    }
+
+    private static List<Endpoint> endpoints(RunSpec app, Stream<Instance> instances) {
+        return instances
+                .filter(EndpointViews::isEndpoint)
+                .map(instance -> endpoint(app, instance))
+                .toList();
+    }
+
+    /** If one version has no ready task, the other gets all requests. */
+    private static List<Endpoint> divided(AppDefinition app, List<Instance> instances, Split split) {
+        List<Endpoint> old = endpoints(split.old(), instances.stream().filter(instance -> !split.isNew(instance)));
+        List<Endpoint> fresh = endpoints(app, instances.stream().filter(split::isNew));
+        // Each task's weight is its version's share, divided by the number of these tasks.
+        double ofOld = split.share(false) * (double) ready(fresh);
+        double ofNew = split.share(true) * (double) ready(old);
+        double scale = Endpoint.WEIGHT_MAX / Math.max(ofOld, ofNew);
+        boolean both = ofOld > 0 && ofNew > 0;
+        return Stream.concat(
+                        weighted(
+                                old,
+                                split.share(false) == 0 && ready(fresh) > 0,
+                                both ? ofOld * scale : Endpoint.WEIGHT),
+                        weighted(
+                                fresh,
+                                split.share(true) == 0 && ready(old) > 0,
+                                both ? ofNew * scale : Endpoint.WEIGHT))
+                .toList();
+    }
+
+    private static long ready(List<Endpoint> endpoints) {
+        return endpoints.stream()
+                .filter(one -> one.state() == Endpoint.State.READY)
+                .count();
+    }
+
+    private static Stream<Endpoint> weighted(List<Endpoint> version, boolean standsBy, double weight) {
+        return version.stream()
+                .map(one -> new Endpoint(
+                        one.taskId(),
+                        one.host(),
+                        one.ports(),
+                        standsBy && one.state() != Endpoint.State.STOPPING ? Endpoint.State.STANDBY : one.state(),
+                        (int) Math.max(1, Math.round(weight))));
     }
 
     private static boolean isEndpoint(Instance instance) {
@@ -51,16 +111,16 @@ public final class EndpointViews {
         return runs && (!instance.isPaused() || instance.isToBeKilled()); // then its own task still ends
     }
 
-    private static Endpoint endpoint(AppDefinition app, Instance instance) {
+    private static Endpoint endpoint(RunSpec app, Instance instance) {
         Run run = instance.placed();
         return new Endpoint(instance.taskId().value(), run.hostname(), run.ports(), state(app, instance, run));
     }
 
-    private static Endpoint.State state(AppDefinition app, Instance instance, Run run) {
+    private static Endpoint.State state(RunSpec app, Instance instance, Run run) {
         if (instance.isToBeKilled() || instance.condition() == Condition.KILLING) {
             return Endpoint.State.STOPPING;
         }
-        if (app.healthChecks().isEmpty() || Boolean.TRUE.equals(run.healthy())) {
+        if (!app.hasHealthChecks() || Boolean.TRUE.equals(run.healthy())) {
             return run.checks().isReady() ? Endpoint.State.READY : Endpoint.State.UNCHECKED;
         }
         return run.healthy() == null ? Endpoint.State.UNCHECKED : Endpoint.State.UNHEALTHY;

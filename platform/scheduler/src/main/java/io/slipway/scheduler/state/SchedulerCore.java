@@ -20,6 +20,7 @@ import io.slipway.scheduler.journal.EntryCodec;
 import io.slipway.scheduler.journal.SnapshotCodec;
 import io.slipway.scheduler.release.Release;
 import io.slipway.scheduler.release.ReleaseTable;
+import io.slipway.scheduler.release.Split;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -100,6 +101,8 @@ public final class SchedulerCore implements Core<Entry> {
         } else if (entry instanceof Entry.ReleaseStarted started) {
             releases.put(release(started));
         } else if (entry instanceof Entry.ReleaseStatusChanged moved) {
+            releases.get(moved.id())
+                    .ifPresent(release -> touchedApps.addAll(Split.of(release).keySet()));
             releases.updateStatus(moved.id(), moved.status());
         } else if (entry instanceof Entry.ReleasePut put) {
             releases.put(put.release());
@@ -308,6 +311,22 @@ public final class SchedulerCore implements Core<Entry> {
     /** The current definition of an app or a pod. */
     public Optional<RunSpec> runSpec(PathId id) {
         return root().runSpec(id);
+    }
+
+    /** How a release divides an app, unless someone else has changed the app since. */
+    public Optional<Split> split(PathId id) {
+        return releases.split(id)
+                .filter(split -> runSpec(id)
+                        .filter(app -> app.versionInfo().lastConfigChangeAt().equals(split.configuredAt()))
+                        .isPresent());
+    }
+
+    /** The definition for the next task of an instance: the current one, unless a release keeps the previous version. */
+    public Optional<RunSpec> definition(Instance instance) {
+        return split(instance.app())
+                .filter(split -> !split.isNew(instance))
+                .map(Split::old)
+                .or(() -> runSpec(instance.app()));
     }
 
     /** All instances. */

@@ -230,7 +230,7 @@ public final class StatusUpdates {
                     builder.now()));
         }
         return endedByItself(status)
-                ? new Result(builder.core().runSpec(instance.app()).orElse(null), ran(run, status))
+                ? new Result(builder.core().definition(instance).orElse(null), ran(run, status))
                 : Result.NOTHING;
     }
 

@@ -1,129 +1,212 @@
 package io.slipway.scheduler.tasks;
 
+import io.slipway.endpoints.Proxies;
+import io.slipway.endpoints.Watch;
 import io.slipway.marathonapi.ApiEvent;
-import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.RunSpec;
-import io.slipway.marathonapi.VipLabel;
 import io.slipway.mesosapi.Call;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.TaskStatus;
+import io.slipway.runtime.events.EventLog;
 import io.slipway.runtime.loop.EventLoop;
 import io.slipway.scheduler.decision.ApiEvents;
 import io.slipway.scheduler.decision.Effect;
+import io.slipway.scheduler.health.Serving;
 import io.slipway.scheduler.instance.Condition;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.instance.InstanceId;
 import io.slipway.scheduler.state.SchedulerCore;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Kills tasks. The event is published at once. If the front door, a load balancer or a virtual IP leads to the task,
- * the kill itself is delayed by {@link #NOTICE}, so that nodes can stop sending new requests.
+ * Kills tasks. The event is published at once, and the endpoint feed has the task as stopping. If proxies lead to it,
+ * the kill itself waits, by its {@link Drain}: until all of them have acknowledged that they send no more requests,
+ * and then until the open ones have ended.
  *
- * <p>The delays are kept in memory only. After a failover, {@link MasterResync} repeats all kills without delay. On the
- * owner's loop.
+ * <p>The waiting is kept in memory only. A new leader begins it again. On the owner's loop.
  */
 public final class TaskKiller {
-    /**
-     * The time for front doors to react: followers read new log records every 200 ms, and computing the routes of many
-     * apps takes a while.
-     */
-    public static final Duration NOTICE = Duration.ofSeconds(1);
-
-    /** The label of apps that are served at the front door. */
-    private static final String SERVICE_NAME = "DCOS_SERVICE_NAME";
+    private static final Duration LOOK = Duration.ofMillis(100);
 
     private final EventLoop loop;
     private final SchedulerCore core;
+    private final Proxies proxies;
     private final Consumer<Call> master;
     private final Consumer<ApiEvent> events;
-    /** Sorted by due time, because all delays are equal. */
-    private final ArrayDeque<Later> later = new ArrayDeque<>();
-
-    private final Set<TaskId> waiting = new HashSet<>();
+    private final EventLog eventLog;
+    private final Map<TaskId, Waiting> waiting = new LinkedHashMap<>();
     private EventLoop.@Nullable Timer timer;
     private boolean stopping;
 
-    private record Later(Call.Kill kill, long dueNanos) {}
+    /** A task whose kill waits. Times are nanoseconds. */
+    private static final class Waiting {
+        private final Call.Kill kill;
+        private final Drain drain;
+        private final Watch watch;
+        private final long earliest;
+        private long limit;
+        private boolean acknowledged;
+
+        Waiting(Call.Kill kill, Drain drain, long begin, Duration least) {
+            this.kill = kill;
+            this.drain = drain;
+            this.watch = drain.watch(kill.taskId().value());
+            this.earliest = begin + Math.max(least.toNanos(), drain.notice().toNanos());
+            this.limit = begin + Drain.ACKNOWLEDGEMENT.toNanos();
+        }
+    }
 
     /**
      * @param master receives the kill calls
      * @param events receives an event for each task that is being killed
+     * @param eventLog receives an entry when a limit ends the waiting
      */
-    public TaskKiller(EventLoop loop, SchedulerCore core, Consumer<Call> master, Consumer<ApiEvent> events) {
+    public TaskKiller(
+            EventLoop loop,
+            SchedulerCore core,
+            Proxies proxies,
+            Consumer<Call> master,
+            Consumer<ApiEvent> events,
+            EventLog eventLog) {
         this.loop = loop;
         this.core = core;
+        this.proxies = proxies;
         this.master = master;
         this.events = events;
+        this.eventLog = eventLog;
     }
 
     /** Kills a task. */
     public void end(Effect.Kill kill) {
         Call.Kill call = new Call.Kill(kill.task(), kill.agent(), null);
-        Optional<Instance> instance = InstanceId.ofTask(kill.task())
+        Optional<Instance> instance = ending(kill.task());
+        instance.ifPresent(one -> publishKilling(one, kill.reason()));
+        if (instance.isEmpty() || !delay(call, instance.get(), Duration.ZERO)) {
+            master.accept(call);
+        }
+    }
+
+    /** This process became the leader: tasks that are to be killed wait again, at first for proxies to find it. */
+    public void begin() {
+        for (Instance instance : core.instances().ending()) {
+            instance.taskIds()
+                    .forEach(task ->
+                            delay(new Call.Kill(task, instance.placed().agentId(), null), instance, Proxies.SILENCE));
+        }
+    }
+
+    private Optional<Instance> ending(TaskId task) {
+        return InstanceId.ofTask(task)
                 .flatMap(ref -> core.instances().get(ref.instance()))
                 .filter(one -> one.isToBeKilled()
-                        && one.taskIds().contains(kill.task())
+                        && one.taskIds().contains(task)
                         && !one.condition().isUnreachable());
-        instance.ifPresent(one -> publishKilling(one, kill.reason()));
-        if (stopping || instance.filter(this::isServed).isEmpty()) {
-            master.accept(call);
-        } else if (waiting.add(kill.task())) {
-            later.add(new Later(call, loop.clock().nanoTime() + NOTICE.toNanos()));
-            if (timer == null) {
-                next();
-            }
+    }
+
+    /** False if the kill need not wait. */
+    private boolean delay(Call.Kill kill, Instance instance, Duration least) {
+        if (stopping || instance.condition() != Condition.RUNNING) {
+            return false;
         }
+        Optional<Drain> drain = definition(instance)
+                .flatMap(app -> Drain.of(app, () -> Serving.isUnhealthy(instance) || isLast(instance)));
+        drain.ifPresent(rule -> waiting.computeIfAbsent(
+                kill.taskId(),
+                task -> new Waiting(
+                        kill, rule, loop.clock().nanoTime(), rule.kinds().isEmpty() ? Duration.ZERO : least)));
+        if (drain.isPresent() && timer == null) {
+            timer = loop.schedule(Duration.ZERO, this::look);
+        }
+        return drain.isPresent();
+    }
+
+    /** Proxies drop all tasks of a removed app. */
+    private boolean isLast(Instance instance) {
+        return core.runSpec(instance.app())
+                .filter(app -> app.instances() == 0
+                        || core.instances(app.id()).stream()
+                                .noneMatch(other -> other.condition() == Condition.RUNNING
+                                        && !other.isToBeKilled()
+                                        && !Serving.isUnhealthy(other)))
+                .isPresent();
     }
 
     /** Whether the kill of this task is delayed. */
     public boolean isLater(TaskId task) {
-        return waiting.contains(task);
+        return waiting.containsKey(task);
     }
 
     /** Sends all delayed kills, and delays no others, because this process is about to stop. */
     public void stopDelaying() {
         stopping = true;
-        later.forEach(each -> master.accept(each.kill));
+        waiting.values().forEach(each -> master.accept(each.kill));
         forget();
     }
 
     /** This process is no longer the leader; the next leader repeats the kills. */
     public void forget() {
-        later.clear();
         waiting.clear();
+        watch();
         if (timer != null) {
             timer.cancel();
             timer = null;
         }
     }
 
-    private void next() {
-        Later first = later.peek();
-        timer = first == null
-                ? null
-                : loop.schedule(
-                        Duration.ofNanos(
-                                Math.max(0, first.dueNanos - loop.clock().nanoTime())),
-                        this::endDue);
+    private void watch() {
+        proxies.watch("stops", waiting.values().stream().map(each -> each.watch).toList());
     }
 
-    private void endDue() {
+    private void look() {
         long now = loop.clock().nanoTime();
-        for (Later first = later.peek(); first != null && first.dueNanos <= now; first = later.peek()) {
-            later.remove();
-            waiting.remove(first.kill.taskId());
-            master.accept(first.kill);
+        for (Waiting task : List.copyOf(waiting.values())) {
+            if (ending(task.kill.taskId()).isEmpty() || isDrained(task, now)) {
+                waiting.remove(task.kill.taskId());
+                master.accept(task.kill);
+            }
         }
-        next();
+        watch();
+        timer = waiting.isEmpty() ? null : loop.schedule(LOOK, this::look);
+    }
+
+    private boolean isDrained(Waiting task, long now) {
+        if (now - task.earliest < 0) {
+            return false;
+        }
+        if (!task.acknowledged) {
+            List<String> sending = proxies.sending(task.watch);
+            if (!sending.isEmpty() && now - task.limit < 0) {
+                return false;
+            } else if (!sending.isEmpty()) {
+                log(
+                        task,
+                        "not acknowledged within " + Drain.ACKNOWLEDGEMENT.toSeconds() + " s by "
+                                + Proxies.listed(sending));
+            }
+            task.acknowledged = true;
+            task.limit = now + task.drain.limit().toNanos();
+        }
+        long open = task.drain.limit().isZero() ? 0 : proxies.open(task.watch);
+        if (open > 0 && now - task.limit >= 0) {
+            log(
+                    task,
+                    open + " requests or connections were still open after "
+                            + task.drain.limit().toSeconds() + " s; the label " + Drain.TIMEOUT_LABEL
+                            + " sets this limit");
+        }
+        return open == 0 || now - task.limit >= 0;
+    }
+
+    private void log(Waiting task, String reason) {
+        eventLog.log("task-drain-late", "task", task.kill.taskId().value(), "reason", reason);
     }
 
     private void publishKilling(Instance instance, String reason) {
@@ -133,17 +216,6 @@ public final class TaskKiller {
                 .because(null, reason);
         events.accept(ApiEvents.statusUpdate(instance, instance.placed(), status, now));
         events.accept(ApiEvents.instanceChanged(instance, Condition.KILLING, now));
-    }
-
-    private boolean isServed(Instance instance) {
-        return instance.condition() == Condition.RUNNING
-                && definition(instance)
-                        .filter(app -> app.labels().containsKey(SERVICE_NAME)
-                                || (app instanceof AppDefinition one && one.isBalanced())
-                                || app.portRequests().stream()
-                                        .anyMatch(port ->
-                                                !VipLabel.in(port.labels()).isEmpty()))
-                        .isPresent();
     }
 
     /** The version that the instance runs, or the last known one if the app was removed. */

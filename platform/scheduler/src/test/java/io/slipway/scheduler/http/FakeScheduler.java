@@ -22,6 +22,7 @@ import io.slipway.marathonapi.TaskFailure;
 import io.slipway.marathonapi.VersionInfo;
 import io.slipway.scheduler.group.Remarks;
 import io.slipway.scheduler.group.TreeIndex;
+import io.slipway.scheduler.http.SchedulerApi.Steering;
 import io.slipway.scheduler.release.Release;
 import io.slipway.scheduler.release.ReleaseMachine;
 import java.time.Instant;
@@ -30,6 +31,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -224,6 +226,16 @@ final class FakeScheduler implements SchedulerApi {
                     new Release(id, release.plan(), ReleaseMachine.aborted(release, rollBack, now)));
             return null;
         });
+    }
+
+    @Override
+    public CompletableFuture<Void> steerRelease(String id, Steering how, OptionalInt step, Options options) {
+        return decide("steer " + id + " " + how + " " + step, () -> null);
+    }
+
+    @Override
+    public CompletableFuture<StartedRelease> retryRelease(String id, Options options) {
+        return decide("retry " + id, () -> new StartedRelease(id, new Deployment("again", now, List.of(), Set.of())));
     }
 
     @Override

@@ -91,4 +91,47 @@ class ReleaseApiTest extends MarathonApiCalls {
 
         assertThat(response.headers().first("X-Slipway-Warning").orElseThrow()).contains("/autorollbak");
     }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            quoteCharacter = '`',
+            value = {
+                "'steps':[];is only for the strategies blue-green and canary",
+                "'strategy':'canary','steps':[{'weight':101}];is 101",
+                "'strategy':'canary','steps':[{'weight':'ten'}];/steps(0)/weight",
+                "'strategy':'canary','steps':[{'weight':2.5}];/steps(0)/weight",
+                "'strategy':'canary','steps':[{}];/steps(0)/weight",
+                "'strategy':'canary','steps':[{'weight':50},{'weight':10}];weights must not fall",
+                "'strategy':'blue-green','steps':[{'weight':50}];use the strategy canary",
+                "'strategy':'canary','checks':[{'type':'luck'}];error-rate",
+                "'strategy':'canary','checks':[{'type':'command'}];/checks(0)/command",
+                "'strategy':'canary','checks':[{'type':'prometheus','query':'up'}];a query needs max"
+            })
+    void refusesWrongStepsAndChecks(String fields, String message) {
+        HttpResponse.Full response = post(RELEASES, WEB + "," + fields + "}");
+
+        assertThat(response.status()).isIn(400, 422);
+        assertThat(response.text()).contains(message);
+        assertThat(scheduler.calls).isEmpty();
+    }
+
+    @Test
+    void steersARelease() {
+        post(RELEASES, WEB + ",'strategy':'canary'}");
+        String release = RELEASES + "/release-deployment-1/";
+
+        assertThat(body(post(release + "promote?full=true&step=2", ""))
+                        .get("steps")
+                        .findValuesAsText("weight"))
+                .containsExactly("10", "50");
+        assertThat(post(release + "hold", "").status()).isEqualTo(200);
+        assertThat(post(release + "retry", "").status()).isEqualTo(201);
+        assertThat(post(release + "promote?step=next", "").text()).contains("step is 'next'");
+        assertThat(scheduler.calls)
+                .endsWith(
+                        "steer release-deployment-1 PROMOTE_FULLY OptionalInt[2]",
+                        "steer release-deployment-1 HOLD OptionalInt.empty",
+                        "retry release-deployment-1");
+    }
 }

@@ -36,7 +36,7 @@ class ReleaseMachineTest {
     }
 
     private static Optional<ReleaseStatus> next(Release release, AppStatus app, int seconds) {
-        return ReleaseMachine.next(release, List.of(app), BEGIN.plusSeconds(seconds));
+        return next(release, List.of(app), BEGIN.plusSeconds(seconds));
     }
 
     private static Release withFailures(Release release, int count) {
@@ -174,5 +174,9 @@ class ReleaseMachineTest {
         Release ended = release(true).withStatus(next(release(true), READY, 3).orElseThrow());
 
         assertThat(next(ended, AppStatus.deleted(WEB, false), 1000)).isEmpty();
+    }
+
+    private static Optional<ReleaseStatus> next(Release release, List<AppStatus> apps, Instant now) {
+        return ReleaseMachine.next(release, apps, Observation.NONE, now);
     }
 }

@@ -1,0 +1,122 @@
+package io.slipway.scheduler.analysis;
+
+import io.slipway.endpoints.AppEndpoints;
+import io.slipway.endpoints.EndpointFeed;
+import io.slipway.endpoints.Proxies;
+import io.slipway.endpoints.Watch;
+import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.RunSpec;
+import io.slipway.marathonapi.Staging;
+import io.slipway.scheduler.health.Serving;
+import io.slipway.scheduler.instance.Instance;
+import io.slipway.scheduler.release.Observation;
+import io.slipway.scheduler.release.Release;
+import io.slipway.scheduler.release.Split;
+import io.slipway.scheduler.release.Stage;
+import io.slipway.scheduler.state.SchedulerCore;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/** Collects what the blue-green and canary releases decide on. On the loop, except {@link #use}. */
+public final class ReleaseObserver {
+    private final SchedulerCore core;
+    private final EndpointFeed feed;
+    private final Proxies proxies;
+    private Map<Key, Analysis> analyses = Map.of();
+    private volatile Probes probes = Probes.NONE;
+
+    private record Key(String release, int step, PathId app) {}
+
+    /** Asks {@code proxies} about the tasks of divided apps. */
+    public ReleaseObserver(SchedulerCore core, EndpointFeed feed, Proxies proxies) {
+        this.core = core;
+        this.feed = feed;
+        this.proxies = proxies;
+    }
+
+    /** Where queries and commands go from now on. */
+    public void use(Probes others) {
+        probes = others;
+    }
+
+    /** This process no longer leads. */
+    public void forget() {
+        analyses = Map.of();
+        proxies.watch("releases", List.of());
+    }
+
+    /**
+     * Observes all releases with stages; by their ids.
+     *
+     * @param published the releases that the endpoint feed shows
+     */
+    public Map<String, Observation> observe(List<Release> published, Instant now) {
+        List<Release> staged = core.releases().active().stream()
+                .filter(release -> release.status().isStaged())
+                .toList();
+        proxies.watch(
+                "releases",
+                staged.stream()
+                        .flatMap(release -> Split.of(release).keySet().stream())
+                        .flatMap(app -> watches(app).stream())
+                        .toList());
+        Map<Key, Analysis> used = new HashMap<>();
+        Map<String, Observation> observations = new HashMap<>();
+        for (Release release : staged) {
+            boolean shown = published.stream()
+                    .anyMatch(one ->
+                            one.id().equals(release.id()) && Split.of(one).equals(Split.of(release)));
+            observations.put(release.id(), observe(release, shown, new Analysis.Sources(proxies, probes, now), used));
+        }
+        analyses = used;
+        return observations;
+    }
+
+    private List<Watch> watches(PathId app) {
+        AppEndpoints endpoints = feed.apps().get(app);
+        return endpoints == null ? List.of() : Watch.all(endpoints, Watch.Purpose.RELEASE);
+    }
+
+    private Observation observe(Release release, boolean shown, Analysis.Sources sources, Map<Key, Analysis> used) {
+        Stage stage = Objects.requireNonNull(release.status().stage());
+        Staging staging = Objects.requireNonNull(release.plan().policy().staging());
+        Map<PathId, Split> splits = Split.of(release);
+        List<Observation.Versions> apps = new ArrayList<>();
+        Set<String> behind = new TreeSet<>(shown ? Set.of() : Set.of("the leading master"));
+        List<Stage.Result> results = new ArrayList<>();
+        splits.forEach((id, split) -> core.runSpec(id).ifPresent(app -> {
+            List<Instance> fresh = serving(app, split::isNew);
+            List<Instance> old = serving(split.old(), instance -> !split.isNew(instance));
+            Instant since =
+                    fresh.stream().map(Instance::since).max(Instant::compareTo).orElse(Instant.EPOCH);
+            apps.add(new Observation.Versions(id, split.wantedNew(app.instances()), fresh.size(), old.size(), since));
+            behind.addAll(proxies.behind(watches(id)));
+            if (stage.phase().measures()) {
+                Key key = new Key(release.id(), stage.step(), id);
+                Analysis analysis = Objects.requireNonNullElseGet(analyses.get(key), () -> new Analysis(sources.now()));
+                used.put(key, analysis);
+                results.addAll(analysis.results(
+                        staging.checks(),
+                        new Analysis.Subject(app, fresh, old, stage.weight()),
+                        staging.step(stage.step()).hold(),
+                        sources,
+                        splits.size() > 1 ? " of " + id : ""));
+            }
+        }));
+        return new Observation(apps, List.copyOf(behind), results);
+    }
+
+    private List<Instance> serving(RunSpec version, Predicate<Instance> which) {
+        return core.instances(version.id()).stream()
+                .filter(which)
+                .filter(instance -> Serving.isServing(version, instance))
+                .toList();
+    }
+}

@@ -1,0 +1,81 @@
+package io.slipway.scheduler.operations;
+
+import io.slipway.endpoints.ProxyKind;
+import io.slipway.marathonapi.ApiError;
+import io.slipway.marathonapi.AppUpdate;
+import io.slipway.marathonapi.GroupChanges;
+import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.ReleaseCheck;
+import io.slipway.marathonapi.ReleasePolicy;
+import io.slipway.marathonapi.ReleaseRequest;
+import io.slipway.marathonapi.RunSpec;
+import io.slipway.marathonapi.Staging;
+import io.slipway.scheduler.deployment.Deployment;
+import io.slipway.scheduler.state.SchedulerCore;
+import java.util.List;
+import java.util.Optional;
+
+/** The rules for requests about apps that run in two versions, or are to. */
+final class StagedRequests {
+    private StagedRequests() {}
+
+    /**
+     * Returns the policy of a new release. It loses the usual check if no proxy counts the requests of its apps.
+     *
+     * @throws ApiError if the apps cannot be released in this way
+     */
+    static ReleasePolicy checked(ReleaseRequest request, SchedulerCore core) {
+        List<PathId> ids = request.apps().stream().map(AppUpdate::id).toList();
+        ids.forEach(id -> refuseDuringRelease(id, core));
+        Staging staging = request.policy().staging();
+        List<RunSpec> present =
+                ids.stream().flatMap(id -> core.runSpec(id).stream()).toList();
+        if (staging == null || present.isEmpty()) {
+            return request.policy();
+        }
+        for (RunSpec app : present) {
+            if (app.isResident() || app.isSingleInstance()) {
+                throw ApiError.unprocessable(app.id() + " cannot run in two versions, because it has persistent volumes"
+                        + " or is a single instance. Use the strategy rolling.");
+            }
+            core.deploymentOf(app.id()).ifPresent(other -> {
+                throw new ApiError(
+                        409,
+                        "Deployment " + other.id() + " is changing " + app.id()
+                                + ", so there is no version to go back to. Wait for it, or cancel it.");
+            });
+        }
+        if (present.stream().flatMap(app -> ProxyKind.of(app).stream()).anyMatch(ProxyKind::counts)) {
+            return request.policy();
+        } else if (staging.checks().equals(ReleaseCheck.USUAL)) {
+            return request.policy().with(staging.with(List.of()));
+        } else if (staging.checks().stream().anyMatch(check -> check.type().isOfProxies())) {
+            throw ApiError.unprocessable("The checks error-rate and latency need requests through the front door or a"
+                    + " load balancer, but " + present.get(0).id()
+                    + " has neither DCOS_SERVICE_NAME nor HAPROXY_GROUP.");
+        }
+        return request.policy();
+    }
+
+    /** @throws ApiError 409 if a release divides the app */
+    static void refuseDuringRelease(PathId app, SchedulerCore core) {
+        core.releases().dividing(app).ifPresent(release -> {
+            throw new ApiError(
+                    409, "Release " + release.id() + " runs two versions of " + app + ". Promote or abort it first.");
+        });
+    }
+
+    /** The deployment of the release that divides all changed apps, if the changes only scale them. */
+    static Optional<Deployment> scaledDuring(GroupChanges changes, SchedulerCore core) {
+        boolean scaling = !changes.apps().isEmpty()
+                && changes.apps().stream().allMatch(app -> {
+                    RunSpec after = app.after();
+                    return after != null
+                            && core.split(app.id())
+                                    .filter(split -> split.configuredAt()
+                                            .equals(after.versionInfo().lastConfigChangeAt()))
+                                    .isPresent();
+                });
+        return scaling ? core.deploymentOf(changes.apps().get(0).id()) : Optional.empty();
+    }
+}

@@ -1,0 +1,48 @@
+package io.slipway.scheduler.release;
+
+import io.slipway.marathonapi.PathId;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What {@link StageMachine} decides on.
+ *
+ * @param apps the divided apps
+ * @param behind the proxies that do not have the present weights yet
+ * @param results of the checks, in this step
+ */
+public record Observation(List<Versions> apps, List<String> behind, List<Stage.Result> results) {
+    /** Of a release without stages. */
+    public static final Observation NONE = new Observation(List.of(), List.of(), List.of());
+
+    /**
+     * The instances of one app.
+     *
+     * @param wanted how many instances the new version needs for this step
+     * @param since when the last of those began to run
+     */
+    public record Versions(PathId app, int wanted, int newServing, int oldServing, Instant since) {}
+
+    /** Copies the lists. */
+    public Observation {
+        apps = List.copyOf(apps);
+        behind = List.copyOf(behind);
+        results = List.copyOf(results);
+    }
+
+    /** Why the new version is not complete for this step; empty if it is. */
+    Optional<String> lack() {
+        return apps.stream()
+                .filter(app -> app.newServing() < app.wanted())
+                .findFirst()
+                .map(app -> app.newServing() + " of " + app.wanted() + " new instances of " + app.app() + " serve");
+    }
+
+    Optional<String> first(Stage.Verdict verdict) {
+        return results.stream()
+                .filter(result -> result.verdict() == verdict)
+                .findFirst()
+                .map(Stage.Result::describe);
+    }
+}
