@@ -4,14 +4,18 @@ package io.slipway.delivery
 class CommandLine implements Serializable {
     private static final long serialVersionUID = 1L
 
+    /** The exit code of a command whose release waits for a person. */
+    static final int HELD = 5
+
     /**
      * {@code slipway deploy}.
      *
      * @param options file; optional: vars (a map), varFile, artifact (a file) or artifactSha256, timeout,
-     *     autoRollback (default: true), force
+     *     autoRollback (default: true), force, strategy, steps and checks (lists), keepOld, holdTimeout, approve
      */
     static String deploy(Map options) {
-        check(options, ['file', 'vars', 'varFile', 'artifact', 'artifactSha256', 'timeout', 'autoRollback', 'force'])
+        check(options, ['file', 'vars', 'varFile', 'artifact', 'artifactSha256', 'timeout', 'autoRollback', 'force',
+                'strategy', 'steps', 'checks', 'keepOld', 'holdTimeout', 'approve'])
         if (!options.file) {
             throw new IllegalArgumentException("slipwayDeploy needs a file, such as file: 'app.json'")
         }
@@ -30,7 +34,23 @@ class CommandLine implements Serializable {
         if (options.force) {
             words += ['--force']
         }
+        words += option('--strategy', options.strategy)
+        words += option('--steps', options.steps ? list(options.steps).join(',') : null)
+        for (one in list(options.checks ?: [])) {
+            words += ['--check', one]
+        }
+        words += option('--keep-old', options.keepOld?.toString())
+        words += option('--hold-timeout', options.holdTimeout)
+        if (options.approve) {
+            words += ['--until-hold', '--json']
+        }
         return quoted(words)
+    }
+
+    /** {@code slipway release}, for the release that the JSON of {@code slipway deploy} names. */
+    static String release(String verb, String result, List more = []) {
+        int end = result.indexOf('"release"') + '"release"'.length()
+        return quoted(['slipway', 'release', verb, result.substring(end).tokenize('"')[1]] + more)
     }
 
     /** {@code slipway app rollback}. Options: app; optional: to (a version), timeout. */
@@ -62,6 +82,10 @@ class CommandLine implements Serializable {
             result << (text ==~ /[A-Za-z0-9_\/.:=@%+,-]+/ ? text : "'" + text.replace("'", "'\\''") + "'")
         }
         return result.join(' ')
+    }
+
+    private static List list(value) {
+        return value instanceof List ? value : [value]
     }
 
     private static List option(String name, value) {

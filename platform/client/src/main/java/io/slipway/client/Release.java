@@ -58,6 +58,51 @@ public record Release(Json json) {
         return json.get("deployments").texts();
     }
 
+    /** Where a blue-green or canary release is, or last was. */
+    public Optional<Stage> stage() {
+        Json stage = json.get("stage");
+        return stage.isObject()
+                ? Optional.of(new Stage(
+                        stage.get("phase").text(""),
+                        (int) stage.get("step").number(0),
+                        json.get("steps").items().size() + 1,
+                        (int) stage.get("weight").number(0),
+                        stage.get("since").text(""),
+                        stage.get("note").text(""),
+                        stage.get("results").items().stream()
+                                .map(result -> new CheckResult(
+                                        result.get("check").text(""),
+                                        result.get("verdict").text(""),
+                                        result.get("message").text("")))
+                                .toList()))
+                : Optional.empty();
+    }
+
+    /** Whether it waits for a person: for approval, on request, or because a check has no data. */
+    public boolean isHeld() {
+        return state().equals(DEPLOYING)
+                && stage().filter(stage -> List.of("holding", "undecided").contains(stage.phase()))
+                        .isPresent();
+    }
+
+    /**
+     * The progress of a blue-green or canary release.
+     *
+     * @param step from 1; in the last one the new version has all requests
+     * @param weight the percentage of requests for the new version
+     * @param since when the phase began, ISO-8601
+     * @param note what it waits for; may be empty
+     */
+    public record Stage(
+            String phase, int step, int steps, int weight, String since, String note, List<CheckResult> results) {}
+
+    /**
+     * What a check last said.
+     *
+     * @param verdict {@code good}, {@code bad} or {@code no-data}
+     */
+    public record CheckResult(String check, String verdict, String message) {}
+
     /** Why the release failed. */
     public Optional<Problem> problem() {
         return problem("problem");

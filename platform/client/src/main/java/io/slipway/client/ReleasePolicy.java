@@ -12,19 +12,26 @@ import java.time.Duration;
  * @param timeout the time limit, for the release and again for a rollback
  * @param maxFailures the release fails after this number of failed tasks of the new version; 0 for no limit
  * @param minRunning how long the instances of an app without health checks have to run until it counts as live
+ * @param staging for blue-green and canary: an object with {@code steps}, {@code checks} and more, as in the API
  */
 public record ReleasePolicy(
-        String strategy, boolean autoRollback, Duration timeout, int maxFailures, Duration minRunning) {
+        String strategy, boolean autoRollback, Duration timeout, int maxFailures, Duration minRunning, Json staging) {
+    /** With the usual steps and checks of its strategy. */
+    public ReleasePolicy(
+            String strategy, boolean autoRollback, Duration timeout, int maxFailures, Duration minRunning) {
+        this(strategy, autoRollback, timeout, maxFailures, minRunning, Json.object());
+    }
+
     Json json() {
-        return Json.object()
-                .with("strategy", strategy)
+        return staging.with("strategy", strategy)
                 .with("autoRollback", autoRollback)
                 .with("timeoutSeconds", seconds(timeout))
                 .with("maxFailures", maxFailures)
                 .with("minRunningSeconds", seconds(minRunning));
     }
 
-    private static Json seconds(Duration duration) {
+    /** A time as the API has it. */
+    public static Json seconds(Duration duration) {
         return Json.of(BigDecimal.valueOf(duration.toMillis(), 3));
     }
 }

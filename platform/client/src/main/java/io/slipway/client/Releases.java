@@ -48,7 +48,30 @@ public final class Releases {
      * @param rollBack restores the previous version; otherwise the current state is kept
      */
     public Release abort(String id, boolean rollBack) {
-        return new Release(
-                api.send("POST", RELEASES + "/" + Paths.segment(id) + "/abort?rollback=" + rollBack, Json.MISSING));
+        return act(id, "abort?rollback=" + rollBack);
+    }
+
+    /**
+     * Ends the present step of a blue-green or canary release.
+     *
+     * @param step the step that is meant, so that a repeated request does not end the next one too
+     * @param full skips all other steps as well
+     */
+    public Release promote(String id, int step, boolean full) {
+        return act(id, "promote?step=" + step + "&full=" + full);
+    }
+
+    /** Keeps a blue-green or canary release at its present weight, until it is promoted or aborted. */
+    public Release hold(String id) {
+        return act(id, "hold");
+    }
+
+    /** Starts a new release of the same versions as one that has failed, and returns the new one. */
+    public Release retry(String id) {
+        return act(id, "retry");
+    }
+
+    private Release act(String id, String action) {
+        return new Release(api.send("POST", RELEASES + "/" + Paths.segment(id) + "/" + action, Json.MISSING));
     }
 }

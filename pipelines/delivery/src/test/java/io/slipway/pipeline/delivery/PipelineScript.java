@@ -88,4 +88,16 @@ public abstract class PipelineScript extends Script {
     static Object plain(Object value) {
         return value instanceof GString text ? text.toString() : value;
     }
+
+    /** A file of the workspace, which the build's shell has. */
+    public String readFile(String file) {
+        return build().sh("cat " + file).out();
+    }
+
+    /** Asks a person, whose answer is the exit code of the script {@code input MESSAGE}. */
+    public void input(Map<String, Object> options) {
+        if (build().sh("input " + options.get("message")).status() != 0) {
+            throw new BuildFailure("rejected");
+        }
+    }
 }

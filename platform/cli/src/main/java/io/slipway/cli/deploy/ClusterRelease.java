@@ -59,6 +59,9 @@ final class ClusterRelease {
             return describe(present);
         }
         Release back = client.releases().abort(release.id(), true);
+        if (back.deployments().size() == 1) {
+            return "release " + back.id() + " is aborted, and requests go back to the previous version";
+        }
         return "deployment " + back.deployments().get(0) + " is being rolled back by deployment "
                 + last(back.deployments());
     }

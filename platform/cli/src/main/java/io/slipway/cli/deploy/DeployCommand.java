@@ -33,13 +33,15 @@ import picocli.CommandLine.Option;
         },
         footer = {
             "%nExit codes: 0 live; 1 failed; 2 usage error or invalid definition; 3 not live in time; 4 failed and"
-                    + " rolled back.",
+                    + " rolled back; 5 waits for a person (--until-hold).",
             "%nThe file can contain variables, written as $${name}. GIT_COMMIT, BUILD_URL and ARTIFACT_SHA256 are set"
                     + " if the options or the environment provide them. Variables in the environment of tasks, such as"
                     + " $${PORT0}, are not replaced. Write $$$${name} for a literal $${name}.",
             "%nExamples:",
             "  slipway deploy -f app.json",
             "  slipway deploy -f app.json --var version=1.4.2 --artifact target/cart.jar --auto-rollback",
+            "  slipway deploy -f app.json --strategy canary --steps 5:2m,50:manual --check error-rate --check latency",
+            "  slipway deploy -f app.json --strategy blue-green --check 'command: ./smoke-test.sh'",
             "  slipway deploy -f shop.json --var-file staging.properties --dry-run"
         })
 public final class DeployCommand extends ApiCommand {

@@ -1,9 +1,11 @@
 package io.slipway.cli.deploy;
 
+import io.slipway.cli.command.CommandException;
 import io.slipway.cli.command.DurationConverter;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.ReleasePolicy;
 import java.time.Duration;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options of all commands that release something. */
@@ -33,11 +35,18 @@ final class ReleaseOptions {
             paramLabel = "NAME",
             defaultValue = StrategyConverter.ROLLING,
             converter = StrategyConverter.class,
-            description = "How new instances replace old ones. The only strategy, rolling, follows the app's"
-                    + " upgradeStrategy. Default: ${DEFAULT-VALUE}.")
+            description =
+                    "How new instances replace old ones: rolling follows the app's upgradeStrategy; blue-green and"
+                            + " canary run both versions, and roll back by themselves. Default: ${DEFAULT-VALUE}.")
     private String strategy = StrategyConverter.ROLLING;
 
-    @Option(names = "--force", description = "Cancel another deployment that is changing the app.")
+    @Mixin
+    private StagingOptions staging = new StagingOptions();
+
+    @Option(names = "--until-hold", description = "End with exit code 5 when the release waits for a person.")
+    private boolean untilHold;
+
+    @Option(names = "--force", description = "Cancel another deployment or release that is changing the app.")
     private boolean force;
 
     @Option(names = "--dry-run", description = "Let the cluster check the change and show it, without applying it.")
@@ -53,7 +62,13 @@ final class ReleaseOptions {
     }
 
     ReleaseRunner.Request request(Specification desired, BuildInfo buildInfo, boolean rollBack, boolean json) {
-        ReleasePolicy policy = new ReleasePolicy(strategy, rollBack, timeout, failuresMax, SETTLE_TIME);
-        return new ReleaseRunner.Request(desired, buildInfo, policy, force, json);
+        boolean staged = !strategy.equals(StrategyConverter.ROLLING);
+        if (!staged && !staging.json().fields().isEmpty()) {
+            throw CommandException.usage(
+                    "--steps, --check, --keep-old and --hold-timeout need --strategy blue-green or canary.");
+        }
+        ReleasePolicy policy =
+                new ReleasePolicy(strategy, rollBack || staged, timeout, failuresMax, SETTLE_TIME, staging.json());
+        return new ReleaseRunner.Request(desired, buildInfo, policy, force, untilHold, json);
     }
 }

@@ -3,6 +3,7 @@ package io.slipway.cli.deploy;
 import io.slipway.cli.app.LastOutput;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Context;
+import io.slipway.cli.release.ReleaseProgress;
 import io.slipway.cli.terminal.Format;
 import io.slipway.client.App;
 import io.slipway.client.ClientException;
@@ -22,10 +23,10 @@ import java.util.Optional;
 /** Runs one release and reports its progress. Used once. */
 final class ReleaseRunner {
     /** Exit codes, in addition to 0 for live and 2 for a usage error or invalid definition. */
-    static final int FAILED = 1;
+    static final int FAILED = ReleaseProgress.FAILED;
 
-    static final int TIMED_OUT = 3;
-    static final int ROLLED_BACK = 4;
+    static final int TIMED_OUT = ReleaseProgress.TIMED_OUT;
+    static final int ROLLED_BACK = ReleaseProgress.ROLLED_BACK;
 
     private final Context context;
     private final SlipwayClient client;
@@ -44,9 +45,16 @@ final class ReleaseRunner {
      * @param buildInfo where they come from
      * @param policy how to release them
      * @param force whether to cancel other deployments of the apps
+     * @param untilHold whether to end when the release waits for a person
      * @param json whether to print the result as JSON
      */
-    record Request(Specification desired, BuildInfo buildInfo, ReleasePolicy policy, boolean force, boolean json) {}
+    record Request(
+            Specification desired,
+            BuildInfo buildInfo,
+            ReleasePolicy policy,
+            boolean force,
+            boolean untilHold,
+            boolean json) {}
 
     /**
      * Reads the current state of the apps.
@@ -120,14 +128,32 @@ final class ReleaseRunner {
         ClusterRelease release = new ClusterRelease(client);
         ShutdownAction interruption = new ShutdownAction(() -> log.line(interrupted(release)));
         try {
+            if (request.force) {
+                abortOthers();
+            }
             Release started = release.start(desired, request.policy, request.force, outageRetry::hasTimeLeft);
             log.line("started deployment " + started.deployments().get(0));
-            Release now = watch.await(started, request.policy.timeout());
+            Release now = watch.await(started, request.policy.timeout(), request.untilHold);
             if (!interruption.isTriggered()) { // otherwise the interrupt has changed the apps and reports the result
                 end(release, now);
             }
         } finally {
             interruption.close();
+        }
+    }
+
+    /** The cluster does not replace a release that runs two versions: requests have to go back to the old one first. */
+    private void abortOthers() {
+        for (Release other : outageRetry.retry(() -> client.releases().list())) {
+            if (other.state().equals(Release.DEPLOYING)
+                    && other.stage().isPresent()
+                    && other.apps().stream().anyMatch(desired.ids()::contains)) {
+                log.line("aborting release " + other.id() + " first");
+                Release now = client.releases().abort(other.id(), true);
+                for (int states = 0; states < 2 && !now.hasEnded(); states++) {
+                    now = watch.await(now, request.policy.timeout(), false);
+                }
+            }
         }
     }
 
@@ -154,8 +180,14 @@ final class ReleaseRunner {
             reportLive();
             return;
         }
+        if (request.untilHold && now.isHeld()) {
+            if (request.json) {
+                context.terminal().json(result("held").with("release", now.id()));
+            }
+            throw ReleaseProgress.held(now);
+        }
         boolean late = now.problem().map(Release.Problem::isLate).orElse(true);
-        String reason = reason(now.problem());
+        String reason = reason(now.problem(), now.stage().isPresent());
         log.line("failed: " + reason);
         List<FailureReport.FailedTask> failedTasks =
                 new FailureReport(client).failedTasks(watch.failures(), watch.previous());
@@ -181,7 +213,7 @@ final class ReleaseRunner {
 
     private CommandException rolledBack(Release rollingBack, String reason) {
         log.line("rolling back");
-        Release now = rollingBack.hasEnded() ? rollingBack : watch.await(rollingBack, request.policy.timeout());
+        Release now = rollingBack.hasEnded() ? rollingBack : watch.await(rollingBack, request.policy.timeout(), false);
         if (now.state().equals(Release.ROLLED_BACK)) {
             String state = before.isEmpty() ? "removed again, because there was no previous version" : "rolled back";
             log.line(state + (before.isEmpty() ? "" : ": " + watch.summary()));
@@ -191,14 +223,14 @@ final class ReleaseRunner {
         return new CommandException(
                 FAILED,
                 desired.id() + " was not released: " + reason + ".\nThe rollback failed, too: "
-                        + reason(now.rollbackProblem()) + ".\n'slipway app status "
+                        + reason(now.rollbackProblem(), false) + ".\n'slipway app status "
                         + desired.ids().get(0)
                         + "' shows its state.");
     }
 
     /** Without a problem the cluster has not answered in time. */
-    private String reason(Optional<Release.Problem> problem) {
-        return problem.filter(one -> !one.isLate())
+    private String reason(Optional<Release.Problem> problem, boolean staged) {
+        return problem.filter(one -> staged || !one.isLate())
                 .map(Release.Problem::message)
                 .orElseGet(() -> "it was not live after " + Format.duration(request.policy.timeout()) + ": "
                         + watch.summary(watch.previous()));

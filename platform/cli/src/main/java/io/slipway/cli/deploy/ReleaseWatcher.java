@@ -3,6 +3,7 @@ package io.slipway.cli.deploy;
 import io.slipway.cli.app.AppReport;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.connection.Poller;
+import io.slipway.cli.release.ReleaseProgress;
 import io.slipway.client.App;
 import io.slipway.client.ClientException;
 import io.slipway.client.Node;
@@ -27,6 +28,7 @@ final class ReleaseWatcher {
     private final ProgressLog log;
     private final List<String> ids;
     private final ReleaseEvents releaseEvents;
+    private final ReleaseProgress progress = new ReleaseProgress();
     private final Map<String, TaskFailure> failures = new LinkedHashMap<>();
     private ReleaseState last = new ReleaseState(List.of(), List.of());
     private FailureFilter failureFilter;
@@ -62,15 +64,19 @@ final class ReleaseWatcher {
      *
      * @param limit the time limit of the release; for its first state it starts with this command
      */
-    Release await(Release release, Duration limit) {
+    Release await(Release release, Duration limit, boolean untilHold) {
         failureFilter = new FailureFilter(last, release.since());
         failures.clear();
         long begin = awaited ? context.clock().nanoTime() : log.start();
         awaited = true;
         while (true) {
             Optional<Release> now = poll(release.id());
-            if (now.isPresent() && !now.get().state().equals(release.state())) {
+            if (now.isPresent()
+                    && (!now.get().state().equals(release.state())
+                            || (untilHold && now.get().isHeld()))) {
                 return now.get();
+            } else if (now.flatMap(Release::stage).isPresent()) {
+                begin = context.clock().nanoTime(); // each of its phases has a limit in the cluster
             }
             Duration longest = now.isPresent() ? limit.plus(GRACE) : limit;
             if (context.clock().nanoTime() - begin > longest.toNanos()
@@ -118,6 +124,7 @@ final class ReleaseWatcher {
             }
             List<String> events = releaseEvents.newEvents(last, failureFilter);
             events.forEach(log::line);
+            progress.news(release).forEach(log::line);
             if (releaseEvents.isWaiting()) {
                 releaseEvents.nodeEvents(nodes()).forEach(log::line);
             }

@@ -8,7 +8,7 @@ import picocli.CommandLine.TypeConversionException;
 final class StrategyConverter implements ITypeConverter<String> {
     static final String ROLLING = "rolling";
 
-    private static final List<String> ALL = List.of(ROLLING);
+    private static final List<String> ALL = List.of(ROLLING, "blue-green", "canary");
 
     @Override
     public String convert(String name) {

@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
         description = "Aborts a running release and rolls it back, or keeps its changes with --keep.",
         footer = {"%nExamples:", "  slipway release abort 97c1", "  slipway release abort 97c1 --keep"})
 final class ReleaseAbort extends ApiCommand {
-    @Parameters(paramLabel = "RELEASE", description = "Id of the release. The beginning is enough.")
+    @Parameters(paramLabel = "RELEASE", description = Releases.PARAMETER)
     private String id = "";
 
     @Option(names = "--keep", description = "Keep all instances as they are instead of rolling back.")

@@ -35,7 +35,7 @@ final class ReleaseList extends ApiCommand {
         for (Release release : releases) {
             table.row(
                     release.id(),
-                    release.state(),
+                    Releases.state(release),
                     Format.since(release.startedAt(), now()),
                     String.join(",", release.apps()),
                     Releases.problem(release));

@@ -5,6 +5,7 @@ import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Format;
 import io.slipway.client.Release;
 import io.slipway.client.json.Json;
+import io.slipway.runtime.text.EscapedText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -14,7 +15,7 @@ import picocli.CommandLine.Parameters;
         description = "Shows a release: its state, its apps and what went wrong.",
         footer = {"%nExamples:", "  slipway release show 97c1", "  slipway release show 97c1 --json"})
 final class ReleaseShow extends ApiCommand {
-    @Parameters(paramLabel = "RELEASE", description = "Id of the release. The beginning is enough.")
+    @Parameters(paramLabel = "RELEASE", description = Releases.PARAMETER)
     private String id = "";
 
     ReleaseShow(Context context) {
@@ -37,8 +38,28 @@ final class ReleaseShow extends ApiCommand {
                     .line("  " + app.get("id").text("") + "  " + (before.isEmpty() ? "new" : before) + " -> "
                             + app.get("version").text(""));
         }
+        release.stage().ifPresent(stage -> show(release, stage));
         terminal().line("  deployments  " + String.join(", ", release.deployments()));
         release.problem().ifPresent(problem -> terminal().line("  problem      " + problem.message()));
         release.rollbackProblem().ifPresent(problem -> terminal().line("  rollback     " + problem.message()));
+    }
+
+    private void show(Release release, Release.Stage stage) {
+        terminal().line("  strategy     " + release.json().get("strategy").text(""));
+        if (release.state().equals(Release.DEPLOYING)) {
+            terminal()
+                    .line("  stage        " + ReleaseProgress.stage(stage) + ", for "
+                            + Format.since(stage.since(), now()));
+            terminal().line("  requests     " + ReleaseProgress.bar(stage));
+            if (!stage.note().isEmpty()) {
+                terminal().line("  waits        " + EscapedText.line(stage.note()));
+            }
+        }
+        stage.results()
+                .forEach(
+                        result -> terminal().line("  check        " + EscapedText.line(ReleaseProgress.check(result))));
+        if (release.isHeld()) {
+            terminal().line("  next         " + ReleaseProgress.choices(release));
+        }
     }
 }

@@ -7,13 +7,16 @@ import java.util.List;
 
 /** Finds releases by id. The beginning of the id is enough if it is unique. */
 final class Releases {
+    static final String PARAMETER = "Id of the release; the beginning is enough. Or /APP for its newest release.";
+
     private Releases() {}
 
     static Release get(SlipwayClient client, String prefix) {
         List<Release> fitting = client.releases().list().stream()
-                .filter(release -> release.id().startsWith(prefix))
+                .filter(release ->
+                        release.id().startsWith(prefix) || release.apps().contains(prefix))
                 .toList();
-        if (fitting.size() == 1) {
+        if (fitting.size() == 1 || (!fitting.isEmpty() && prefix.startsWith("/"))) {
             return fitting.get(0);
         }
         throw new CommandException(
@@ -23,6 +26,18 @@ final class Releases {
                                 + String.join(
                                         ", ", fitting.stream().map(Release::id).toList())
                                 + "; use a longer prefix.");
+    }
+
+    static String follow(Release release) {
+        return "'slipway release wait " + release.id() + "' follows it.";
+    }
+
+    /** The phase of an active blue-green or canary release with its weight, or else the state. */
+    static String state(Release release) {
+        return release.stage()
+                .filter(stage -> release.state().equals(Release.DEPLOYING))
+                .map(stage -> stage.phase() + " " + stage.weight() + "%")
+                .orElse(release.state());
     }
 
     /** Why it is not live; empty if it is or may still be. */

@@ -1,0 +1,64 @@
+package io.slipway.cli.release;
+
+import io.slipway.cli.connection.ApiCommand;
+import io.slipway.cli.connection.Context;
+import io.slipway.cli.connection.Poller;
+import io.slipway.client.ClientException;
+import io.slipway.client.Release;
+import java.time.Duration;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code slipway release wait}. */
+@Command(
+        name = "wait",
+        description = "Follows a release until it ends.",
+        footer = {
+            "%nExit codes: 0 live; 1 failed; 3 not live in time; 4 rolled back; 5 waits for a person (--until-hold).",
+            "%nExamples:",
+            "  slipway release wait /shop/cart",
+            "  slipway release wait 97c1 --until-hold"
+        })
+final class ReleaseWait extends ApiCommand {
+    @Parameters(paramLabel = "RELEASE", description = Releases.PARAMETER)
+    private String id = "";
+
+    /** A new leader is elected well within this time. */
+    private static final Duration OUTAGE = Duration.ofMinutes(10);
+
+    @Option(names = "--until-hold", description = "End with exit code 5 when the release waits for a person.")
+    private boolean untilHold;
+
+    ReleaseWait(Context context) {
+        super(context);
+    }
+
+    @Override
+    protected void run() {
+        Release now = Releases.get(client(), id);
+        ReleaseProgress progress = new ReleaseProgress();
+        long answered = context().clock().nanoTime();
+        while (!now.hasEnded() && !(untilHold && now.isHeld())) {
+            progress.news(now).forEach(terminal()::note);
+            context().pause().pause(Poller.INTERVAL);
+            try {
+                now = client().releases().get(now.id());
+                answered = context().clock().nanoTime();
+            } catch (ClientException e) {
+                if ((e.code() == ClientException.Code.REFUSED && e.status() < 500)
+                        || context().clock().nanoTime() - answered > OUTAGE.toNanos()) {
+                    throw e;
+                }
+            }
+        }
+        if (json()) {
+            terminal().json(now.json());
+        }
+        if (!now.state().equals(Release.LIVE)) {
+            throw now.hasEnded() ? ReleaseProgress.failure(now) : ReleaseProgress.held(now);
+        } else if (!json()) {
+            terminal().line("Release " + now.id() + " is live.");
+        }
+    }
+}
