@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** {@code slipway install --local}: a cluster on one machine, without SSH. */
 @DisabledIfSystemProperty(named = "slipway.skip.hosts", matches = "true", disabledReason = "no hosts can be made")
+@EnabledIfSystemProperty(named = "slipway.long", matches = "true", disabledReason = "only with --long")
 class InstallOneMachineTest {
     @Test
     void installsAndUninstallsOneMachine() {

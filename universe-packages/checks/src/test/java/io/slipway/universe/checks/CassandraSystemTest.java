@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real Cassandra nodes, and KairosDB on one, from the packages' templates. */
@@ -134,6 +135,7 @@ class CassandraSystemTest {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "slipway.long", matches = "true", disabledReason = "only with --long")
     void threeNodesOnTwoHostsSurviveReplacementAndScaleIn() throws Exception {
         try (Cluster cluster = new Cluster(folder)) {
             List<PackagedNode> nodes =

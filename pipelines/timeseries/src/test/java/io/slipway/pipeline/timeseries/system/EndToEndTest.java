@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,6 +83,7 @@ class EndToEndTest {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "slipway.long", matches = "true", disabledReason = "only with --long")
     void twoSinksShareThePartitionsAndOneContinuesAlone(Servers servers) throws IOException {
         List<String> lines = new CrimeGenerator(new CrimeGenerator.Plan(20_000, 4, DAY, 100, 0)).lines();
         Path file = Files.write(folder.resolve("crimes.csv"), lines);
@@ -114,6 +116,7 @@ class EndToEndTest {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "slipway.long", matches = "true", disabledReason = "only with --long")
     void readsGithubEvents(Servers servers) throws IOException {
         var events = new StringBuilder();
         for (int i = 0; i < 40; i++) {

@@ -18,11 +18,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares the results with those of a real KairosDB for the same points. */
 @ExtendWith(Servers.Extension.class)
+@EnabledIfSystemProperty(named = "slipway.long", matches = "true", disabledReason = "only with --long")
 class KairosParityTest {
     private static final long T = 1_445_208_600_000L;
     private static final String QUERY = "/api/v1/datapoints/query";
