@@ -139,8 +139,8 @@ class DeploySystemTest {
                     .isNotBlank();
             blocks++;
         }
-        assertThat(blocks).isEqualTo(3);
-        assertThat(slipway.json("/v2/apps/shop/cart").at("/app/cmd").asText()).contains("version 1 starts");
+        assertThat(blocks).isEqualTo(5);
+        assertThat(slipway.json("/v2/apps/shop/cart").at("/app/cmd").asText()).contains("version 5 starts");
     }
 
     @Test

@@ -9,6 +9,8 @@ import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.locks.LockSupport;
@@ -23,7 +25,7 @@ final class VipPrograms {
     private final InetSocketAddress vip;
     private final Set<String> answers = new ConcurrentSkipListSet<>();
     private final DatagramSocket udp = new DatagramSocket();
-    private Socket held;
+    private Socket held = new Socket();
     private Thread load;
     private volatile boolean loading;
 
@@ -89,7 +91,18 @@ final class VipPrograms {
                 loading = false;
                 load.join();
             }
+            case "drop" -> held.close();
+            case "sample" -> {
+                List<String> sample = new ArrayList<>();
+                while (sample.size() < 400) {
+                    try (Socket socket = connect()) {
+                        sample.add(get(socket, "/"));
+                    }
+                }
+                return String.join(",", sample);
+            }
             case "hold" -> {
+                held.close();
                 held = connect();
                 return get(held, "/");
             }

@@ -10,11 +10,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -58,6 +60,7 @@ class VipSystemTest {
             otherAppsCannotTakeIt();
             anUnhealthyTaskKeepsOnlyItsOpenConnections(kernel);
             anUnhealthyTaskKeepsOnlyItsOpenConnections(proxy);
+            aCanaryGetsItsShareAndStopsAfterItsLastConnection(kernel);
             nothingIsLost(all, leader);
             network.host("a1").run("nft", "flush", "ruleset");
             awaitRules("a1", true);
@@ -83,13 +86,17 @@ class VipSystemTest {
     }
 
     private void deploy() {
-        add("""
+        add(definition());
+        awaitDeployments();
+    }
+
+    private static String definition() {
+        return """
                 {'id':'web','instances':4,'cpus':0.1,'mem':32,'args':['%s'],
                  'portDefinitions':[{'port':0,'protocol':'udp,tcp','labels':{'VIP_0':'/web:8080','VIP_1':'%s:80'}}],
                  'healthChecks':[{'protocol':'MESOS_HTTP','path':'/health','intervalSeconds':1,'timeoutSeconds':20,'maxConsecutiveFailures':999}],
                  'upgradeStrategy':{'minimumHealthCapacity':1,'maximumOverCapacity':0.5}}
-                """.formatted(String.join("','", program()), ADDRESS));
-        awaitDeployments();
+                """.formatted(String.join("','", program()), ADDRESS);
     }
 
     private void add(String app) {
@@ -205,7 +212,48 @@ class VipSystemTest {
         awaitBackends(client, others);
         Slipway.await("datagrams to go elsewhere", SOON, () -> others.contains(ask(client, "udp")) ? true : null);
         assertThat(ask(client, "/well")).isEqualTo(sick);
+        ask(client, "drop");
         clients.forEach(each -> awaitBackends(each, all));
+    }
+
+    private void aCanaryGetsItsShareAndStopsAfterItsLastConnection(Process client) {
+        Set<String> old = backends();
+        String release = "{'strategy':'canary','steps':[{'weight':10,'approval':true}],'minRunningSeconds':0,'apps':["
+                + definition().replace("'mem':32", "'mem':33") + "]}";
+        String path = door.send("POST", "/slipway/v1/releases", release.replace('\'', '"'))
+                .headers()
+                .firstValue("Location")
+                .orElseThrow();
+        Slipway.await(
+                "the hold",
+                SOON,
+                () -> door.json(path).at("/stage/phase").asText().equals("holding") ? true : null);
+        assertThat(ask(client, "sample").split(",", -1))
+                .hasSize(400)
+                .filteredOn(answer -> !old.contains(answer))
+                .hasSizeBetween(15, 65);
+
+        String canary = Slipway.await(
+                "a connection to the canary",
+                SOON,
+                () -> Optional.of(ask(client, "hold"))
+                        .filter(answer -> !old.contains(answer))
+                        .orElse(null));
+        door.send("POST", path + "/abort", "");
+        Slipway.await(
+                "its stop",
+                SOON,
+                () -> door.json("/net/v1/vips/table").toString().contains("STOPPING") ? true : null);
+        Instant later = Instant.now().plusSeconds(3);
+        while (Instant.now().isBefore(later)) {
+            assertThat(ask(client, "/")).isEqualTo(canary);
+        }
+        ask(client, "drop");
+        Slipway.await(
+                "the rollback",
+                SOON,
+                () -> door.json(path).get("state").asText().equals("rolled-back") ? true : null);
+        assertThat(door.json("/system/events?kind=task-drain-late").toString()).doesNotContain("web");
     }
 
     private void nothingIsLost(List<Process> all, int leader) {
