@@ -99,7 +99,7 @@ public record Release(Json json) {
     /**
      * What a check last said.
      *
-     * @param verdict {@code good}, {@code bad} or {@code no-data}
+     * @param verdict {@code good}, {@code bad}, {@code no-data}, or {@code pending} before its first answer
      */
     public record CheckResult(String check, String verdict, String message) {}
 

@@ -1,5 +1,6 @@
 package io.slipway.scheduler;
 
+import io.slipway.endpoints.Prometheus;
 import static io.slipway.scheduler.TestCluster.FORCE;
 import static io.slipway.scheduler.TestCluster.PLAIN;
 import static io.slipway.scheduler.TestCluster.id;
@@ -163,6 +164,7 @@ class StagedReleaseTest {
         reach(Phase.HOLDING);
         cluster.advance(Duration.ofMinutes(2));
         assertThat(tasks("new")).hasSize(1);
+assertThat(cluster.snapshot().deployments().toString()).contains("is holding, the new version has 25 % of the requests: it waits for approval");
         assertThat(proxy.share("new")).isCloseTo(25, within(0.5));
         assertThatThrownBy(() -> cluster.await(
                         cluster.api().steerRelease(last().id(), Steering.PROMOTE, OptionalInt.of(2), PLAIN)))
@@ -326,7 +328,23 @@ class StagedReleaseTest {
     }
 
     @Test
-    void theFirstVersionHasNoStages() {
+void blueGreenWaitsForASlowCommandBeforeTheSwitch() {
+CompletableFuture<Probes.Exit> exit = new CompletableFuture<>();
+cluster.scheduler().checkWith(new Probes(Prometheus.NONE, (agent, task, command) -> exit));
+begin(BLUE_GREEN + ",'checks':[{'type':'command','command':'./smoke'}]");
+reach(Phase.MEASURING);
+
+cluster.advance(Duration.ofSeconds(25));
+assertThat(last().status().stage().phase()).isEqualTo(Phase.MEASURING);
+assertThat(proxy.share("old")).isEqualTo(100);
+exit.complete(new Probes.Exit(1, "the cart is empty"));
+
+assertEnds(State.ROLLED_BACK, "old", 4);
+assertThat(last().status().problem().message()).isEqualTo("a check failed at 0 %: command: exit code 1: the cart is empty");
+}
+
+@Test
+void theFirstVersionHasNoStages() {
         cluster.await(cluster.api().deleteApp(id("/web"), false, PLAIN));
         cluster.untilDone();
         begin(MANUAL);

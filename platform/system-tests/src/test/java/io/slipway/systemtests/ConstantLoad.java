@@ -47,7 +47,7 @@ final class ConstantLoad implements AutoCloseable {
                 return status + " " + (body == null ? "" : new String(body.readAllBytes(), StandardCharsets.UTF_8));
             }
         } catch (IOException e) {
-            return e.toString();
+            return e + " at " + url;
         }
     }
 

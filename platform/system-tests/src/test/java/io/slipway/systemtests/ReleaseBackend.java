@@ -31,6 +31,7 @@ final class ReleaseBackend {
         if (path.equals("/slow")) {
             LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(3));
         }
+        exchange.getResponseHeaders().set("Connection", "close"); // otherwise the client would use it again
         byte[] body = version.getBytes(StandardCharsets.UTF_8);
         exchange.sendResponseHeaders(
                 version.startsWith(path.equals("/health") ? "sick" : "errors") ? 500 : 200, body.length);

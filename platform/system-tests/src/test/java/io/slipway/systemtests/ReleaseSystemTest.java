@@ -124,15 +124,12 @@ class ReleaseSystemTest {
                     "--check=error-rate",
                     "--check=command: test -n \"$SLIPWAY_OLD\" && echo $VERSION");
             assertThat(held.exitCode()).isEqualTo(5);
-            Slipway.await(
-                    "approval",
-                    SOON,
-                    () -> cli("release", "show", "/web").contains("it waits for approval") ? true : null);
+            Slipway.await("requests", SOON, () -> cli("release", "show", "/web").contains("error-rate: good") ? true : null);
             assertThat(cli("release", "show", "/web"))
                     .contains(
                             "new [#####---------------] old",
                             "command: good, exit code 0: approved",
-                            "error-rate: good");
+                            "it waits for approval");
             URLS.forEach((proxy, url) -> assertThat(IntStream.range(0, 200)
                             .filter(any -> ConstantLoad.get(url + "/").contains("approved"))
                             .count())

@@ -1,5 +1,7 @@
 package io.slipway.cli.release;
 
+import java.util.HashMap;
+import java.util.Map;
 import io.slipway.cli.command.CommandException;
 import io.slipway.client.Release;
 import java.util.ArrayList;
@@ -22,7 +24,7 @@ public final class ReleaseProgress {
     private static final int BAR = 20;
 
     private String place = "";
-    private List<String> verdicts = List.of();
+    private final Map<Integer, String> verdicts = new HashMap<>();
 
     /** What has happened to its stage since the last call. */
     public List<String> news(Release release) {
@@ -32,15 +34,15 @@ public final class ReleaseProgress {
         }
         List<String> lines = new ArrayList<>();
         boolean moved = !place.equals(stage.phase() + stage.since());
-        List<String> present = stage.results().stream()
-                .map(result -> stage.step() + result.verdict())
-                .toList();
         boolean measured = !List.of("starting", "checking").contains(stage.phase());
-        if (measured && !present.equals(verdicts)) {
-            stage.results().forEach(result -> lines.add("check " + check(result)));
-            verdicts = present;
-        }
-        if (moved) {
+for (int i = 0; measured && i < stage.results().size(); i++) {
+Release.CheckResult result = stage.results().get(i);
+String verdict = stage.step() + result.verdict();
+if (!verdict.equals(verdicts.put(i, verdict)) && !result.verdict().equals("pending")) {
+lines.add("check " + check(result));
+}
+}
+if (moved) {
             lines.add(stage(stage) + (stage.note().isEmpty() ? "" : ": " + stage.note()));
         }
         if (moved && release.isHeld()) {

@@ -41,7 +41,7 @@ final class Analysis {
     /** A check that is asked elsewhere. */
     private static final class Probe {
         private @Nullable CompletableFuture<Comparison> running;
-        private Comparison last = new Comparison(Verdict.NO_DATA, "it has not answered yet");
+        private Comparison last = new Comparison(Verdict.PENDING, "it has not answered yet");
         private Instant next = Instant.EPOCH;
 
         Comparison look(Instant now, Supplier<CompletableFuture<Comparison>> start) {

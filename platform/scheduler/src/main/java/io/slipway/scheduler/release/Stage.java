@@ -52,7 +52,9 @@ public record Stage(
     public enum Verdict {
         /** Within its limits, or not applicable to this step. */
         GOOD,
-        /** Too few requests, or it cannot be evaluated. */
+        /** A query or a command has not answered for the first time. */
+PENDING,
+/** Too few requests, or it cannot be evaluated. */
         NO_DATA,
         /** Beyond a limit. */
         BAD;

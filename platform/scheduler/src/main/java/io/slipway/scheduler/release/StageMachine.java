@@ -23,7 +23,10 @@ public final class StageMachine {
     /** An abort does not wait longer for proxies. */
     private static final Duration ACKNOWLEDGEMENT = Duration.ofSeconds(10);
 
-    private final ReleasePolicy policy;
+    /** A step that lacks data is this much longer before it asks a person: reports of proxies take seconds. */
+private static final Duration LATE_DATA = Duration.ofSeconds(10);
+
+private final ReleasePolicy policy;
     private final Staging staging;
     private final ReleaseStatus status;
     private final Stage stage;
@@ -68,7 +71,7 @@ public final class StageMachine {
         return switch (stage.phase()) {
             case HOLDING, UNDECIDED -> staging.holdTimeout();
             case CHECKING -> policy.timeout().plus(policy.minRunning());
-            case MEASURING, PROMOTING -> policy.timeout().plus(step().hold());
+            case MEASURING, PROMOTING -> policy.timeout().plus(step().hold()).plus(LATE_DATA);
             default -> policy.timeout();
         };
     }
@@ -112,13 +115,20 @@ public final class StageMachine {
         } else if (stage.phase() != Phase.UNDECIDED && !isOver(step().hold())) {
             return known.withNote("");
         }
+Optional<String> pending = seen.first(Stage.Verdict.PENDING);
+if (pending.isPresent()) {
+return known.withNote(pending.get());
+} else if (step().approval()) {
+return known.in(Phase.HOLDING, now).withNote("it waits for approval");
+}
         Optional<String> missing = seen.first(Stage.Verdict.NO_DATA)
                 .filter(any ->
                         !stage.forced() && !(isLast() && staging.keepOld().isZero()));
-        if (missing.isPresent()) {
-            return (stage.phase() == Phase.UNDECIDED ? known : known.in(Phase.UNDECIDED, now)).withNote(missing.get());
-        }
-        return step().approval() ? known.in(Phase.HOLDING, now).withNote("it waits for approval") : after(known);
+        if (missing.isEmpty()) {
+return after(known);
+}
+boolean asks = stage.phase() != Phase.UNDECIDED && isOver(step().hold().plus(LATE_DATA));
+return (asks ? known.in(Phase.UNDECIDED, now) : known).withNote(missing.get());
     }
 
     private Stage after(Stage known) {

@@ -1,5 +1,6 @@
 package io.slipway.scheduler.snapshot;
 
+import io.slipway.scheduler.release.Stage;
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.DeploymentInfo;
 import io.slipway.marathonapi.Group;
@@ -162,9 +163,22 @@ public record SchedulerSnapshot(
                                 .toList(),
                         Math.min(
                                 deployment.currentStep() + 1, deployment.steps().size()),
-                        WaitReasons.deployment(deployment, instances, waiting)))
+                        waitReasons(deployment, waiting)))
                 .toList();
     }
+
+/** The deployment of a blue-green or canary release lasts as long as the release. */
+private List<String> waitReasons(Deployment deployment, Map<PathId, List<String>> waiting) {
+List<String> reasons = new ArrayList<>();
+for (Release release : releases) {
+Stage stage = release.status().stage();
+if (stage != null && release.status().isStaged() && release.status().deployments().contains(deployment.id())) {
+reasons.add("release " + release.id() + " is " + stage.describe());
+}
+}
+reasons.addAll(WaitReasons.deployment(deployment, instances, waiting));
+return reasons;
+}
 
     @Override
     public List<QueueItem> queue() {
