@@ -41,6 +41,7 @@ public final class AppBuilder {
     private List<Fetch> fetch = List.of();
     private Map<String, String> secrets = Map.of();
     private @Nullable Boolean tty;
+    private @Nullable Autoscale autoscale;
     private Instant version = Instant.EPOCH;
     private VersionInfo versionInfo = VersionInfo.at(Instant.EPOCH);
 
@@ -83,6 +84,7 @@ public final class AppBuilder {
         this.fetch = app.fetch();
         this.secrets = app.secrets();
         this.tty = app.tty();
+        this.autoscale = app.autoscale();
         this.version = app.version();
         this.versionInfo = app.versionInfo();
     }
@@ -124,6 +126,7 @@ public final class AppBuilder {
                 fetch,
                 secrets,
                 tty,
+                autoscale,
                 version,
                 versionInfo);
     }
@@ -329,6 +332,12 @@ public final class AppBuilder {
     /** Sets {@link AppDefinition#tty}. */
     public AppBuilder tty(@Nullable Boolean value) {
         this.tty = value;
+        return this;
+    }
+
+    /** Sets {@link AppDefinition#autoscale}. */
+    public AppBuilder autoscale(@Nullable Autoscale value) {
+        this.autoscale = value;
         return this;
     }
 

@@ -44,6 +44,7 @@ import org.jspecify.annotations.Nullable;
  * @param fetch files that are fetched into the sandbox before a task starts
  * @param secrets sources of secrets by name
  * @param tty whether its tasks need a terminal
+ * @param autoscale how its number of instances follows its load
  * @param version when this definition was created
  * @param versionInfo times of the last changes
  * @see <a href="https://mesosphere.github.io/marathon/docs/application-basics.html">Marathon apps</a>
@@ -83,6 +84,7 @@ public record AppDefinition(
         List<Fetch> fetch,
         Map<String, String> secrets,
         @Nullable Boolean tty,
+        @Nullable Autoscale autoscale,
         Instant version,
         VersionInfo versionInfo)
         implements RunSpec {
@@ -208,6 +210,7 @@ public record AppDefinition(
 
     private AppDefinition sameBut(AppDefinition other) {
         return with().instances(other.instances)
+                .autoscale(other.autoscale)
                 .version(other.version)
                 .versionInfo(other.versionInfo)
                 .build();

@@ -91,6 +91,7 @@ final class AppReader {
                 .acceptedResourceRoles(
                         fields.has("acceptedResourceRoles") ? fields.texts("acceptedResourceRoles") : null)
                 .role(fields.text("role", "*"))
+                .autoscale(AutoscaleJson.read(fields))
                 .residency(fields.object("residency", AppReader::residency));
         UpgradeStrategy upgrade = fields.object("upgradeStrategy", AppReader::upgradeStrategy);
         if (upgrade != null) {

@@ -41,7 +41,7 @@ public final class AppSpecs {
         if (!violations.isEmpty()) {
             throw ValidationFailure.notValid(violations);
         }
-        return app;
+        return AutoscaledInstances.onlyScales(update, partial) ? app : AutoscaledInstances.kept(app, current);
     }
 
     /** Replaces whole top-level fields, and removes fields that only made sense with the old values. */

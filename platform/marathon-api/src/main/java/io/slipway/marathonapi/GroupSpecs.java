@@ -44,7 +44,7 @@ public final class GroupSpecs {
         Group changed;
         if (version != null) {
             changed = history.apply(version)
-                    .map(earlier -> enforcingAs(earlier, root))
+                    .map(earlier -> AutoscaledInstances.kept(enforcingAs(earlier, root), root))
                     .orElseThrow(() -> ApiError.unknownGroupVersion(update.id(), version))
                     .withVersion(now);
         } else if (scaleBy != null) {
