@@ -1,5 +1,6 @@
 package io.slipway.scheduler.app;
 
+import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.ServiceLabels;
 import io.slipway.marathonapi.VersionInfo;
@@ -19,9 +20,9 @@ public final class Versions {
     public enum Change {
         /** No difference. */
         NONE,
-        /** Only the number of instances differs. */
+        /** Only the number of instances differs, or how it is autoscaled. */
         SCALING,
-        /** More than the number of instances differs. */
+        /** What its tasks run differs. */
         CONFIG
     }
 
@@ -30,7 +31,9 @@ public final class Versions {
         if (before == null || !before.hasSameConfigAs(after)) {
             return Change.CONFIG;
         }
-        return before.instances() == after.instances() ? Change.NONE : Change.SCALING;
+        boolean samePolicy = !(before instanceof AppDefinition was && after instanceof AppDefinition is)
+                || Objects.equals(was.autoscale(), is.autoscale());
+        return samePolicy && before.instances() == after.instances() ? Change.NONE : Change.SCALING;
     }
 
     /** Returns {@code after} with its change times; unchanged parts keep the times of {@code before}. */

@@ -61,7 +61,7 @@ final class AppRoutes {
             return route.only("GET", () -> versions(route.id(1)));
         }
         if (route.part(1).equals("versions") && route.parts().size() > 2) {
-            return route.only("GET", () -> version(route.id(2), route.time(0)));
+            return route.only("GET", () -> version(route, route.id(2), route.time(0)));
         }
         boolean pauses = route.part(0).equals("pause") || route.part(0).equals("resume");
         if (pauses && route.method().equals("POST") && route.parts().size() > 1) {
@@ -164,14 +164,14 @@ final class AppRoutes {
                         return warnings.on(Answers.deployment(200, deployment), deployment);
                     }
                     Snapshot snapshot = scheduler.snapshot();
-                    HttpResponse.Full response = created(snapshot, update.id(), deployment);
+                    HttpResponse.Full response = created(route, snapshot, update.id(), deployment);
                     announcements.posted(route.request(), snapshot, List.of(update.id()));
                     return warnings.on(response, deployment);
                 });
     }
 
     /** The app as it was when it was created: without tasks, whatever has happened since. */
-    private static HttpResponse.Full created(Snapshot snapshot, PathId id, Deployment deployment) {
+    private static HttpResponse.Full created(Route route, Snapshot snapshot, PathId id, Deployment deployment) {
         AppDefinition app = snapshot.appAt(id, deployment.version())
                 .or(() -> snapshot.root().app(id))
                 .orElseThrow(() -> ApiError.unknownApp(id));
@@ -181,7 +181,7 @@ final class AppRoutes {
                 .put("tasksHealthy", 0)
                 .put("tasksUnhealthy", 0);
         body.putArray("deployments").addObject().put("id", deployment.id());
-        HttpResponse.Full response = Answers.with(Answers.json(201, body), "Location", id.toString());
+        HttpResponse.Full response = Answers.with(route.json(201, body), "Location", id.toString());
         return Answers.with(response, "Marathon-Deployment-Id", String.valueOf(deployment.id()));
     }
 
@@ -189,7 +189,7 @@ final class AppRoutes {
         AppRequests requests = new AppRequests();
         Kind kind = mode == AppMode.PUT_WHOLE ? Kind.WHOLE : Kind.PARTIAL;
         List<AppUpdate> updates = requests.apps(requests.read(route.request().body()), kind);
-        Warnings warnings = Warnings.of(requests, updates, scheduler.snapshot().root());
+        Warnings warnings = Warnings.of(requests, updates, scheduler.snapshot().root(), kind);
         return scheduler.updateApps(updates, mode, route.options()).thenApply(deployment -> {
             List<PathId> ids = updates.stream().map(AppUpdate::id).toList();
             return changed(route, warnings, ids, deployment, 200);
@@ -201,7 +201,7 @@ final class AppRoutes {
         Kind kind = mode == AppMode.PUT_WHOLE ? Kind.WHOLE : Kind.PARTIAL;
         AppUpdate update = requests.app(requests.read(route.request().body()), app, kind);
         Warnings warnings =
-                Warnings.of(requests, List.of(update), scheduler.snapshot().root());
+                Warnings.of(requests, List.of(update), scheduler.snapshot().root(), kind);
         return scheduler.updateApps(List.of(update), mode, route.options()).thenApply(deployment -> {
             boolean created = deployment.created().contains(app);
             HttpResponse.Full response = changed(route, warnings, List.of(app), deployment, created ? 201 : 200);
@@ -255,10 +255,10 @@ final class AppRoutes {
         return done(Answers.json(200, body));
     }
 
-    private CompletableFuture<HttpResponse> version(PathId app, Instant version) {
+    private CompletableFuture<HttpResponse> version(Route route, PathId app, Instant version) {
         AppDefinition found =
                 scheduler.snapshot().appAt(app, version).orElseThrow(() -> ApiError.unknownVersion(app, version));
-        return done(Answers.json(200, AppJson.write(found)));
+        return done(route.json(200, AppJson.write(found)));
     }
 
     static CompletableFuture<HttpResponse> done(HttpResponse response) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
+import io.slipway.marathonapi.AutoscaleJson;
 import java.util.List;
 
 /**
@@ -31,6 +32,11 @@ final class SlipwayFields {
             for (String field : FIELDS) {
                 for (JsonNode holder : body.findParents(field)) {
                     ((ObjectNode) holder).remove(field);
+                }
+            }
+            for (JsonNode holder : body.findParents(AutoscaleJson.FIELD)) {
+                if (holder.path(AutoscaleJson.FIELD).has("max")) { // not a label or a variable with this name
+                    ((ObjectNode) holder).remove(AutoscaleJson.FIELD);
                 }
             }
         }

@@ -3,6 +3,7 @@ package io.slipway.scheduler.http;
 import io.slipway.http.HttpResponse;
 import io.slipway.marathonapi.AppRequests;
 import io.slipway.marathonapi.AppUpdate;
+import io.slipway.marathonapi.AutoscaledInstances;
 import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.GroupUpdate;
 import io.slipway.marathonapi.UnknownField;
@@ -27,8 +28,16 @@ final class Warnings {
      * @throws io.slipway.marathonapi.ValidationFailure for unsupported fields
      */
     static Warnings of(AppRequests requests, List<AppUpdate> apps, Group root) {
+        return of(requests, apps, root, AppRequests.Kind.WHOLE);
+    }
+
+    /** The same for a request that may have only some fields. */
+    static Warnings of(AppRequests requests, List<AppUpdate> apps, Group root, AppRequests.Kind kind) {
         Unsupported.check(apps);
-        return warnings(requests, Unsupported.withoutEffect(apps), ServiceNameOwners.warnings(root, apps));
+        List<String> withoutEffect = new ArrayList<>(Unsupported.withoutEffect(apps));
+        apps.forEach(app -> AutoscaledInstances.warning(app, root, kind == AppRequests.Kind.PARTIAL)
+                .ifPresent(withoutEffect::add));
+        return warnings(requests, withoutEffect, ServiceNameOwners.warnings(root, apps));
     }
 
     /**
@@ -39,7 +48,20 @@ final class Warnings {
      */
     static Warnings of(AppRequests requests, GroupUpdate group, Group root) {
         Unsupported.check(group);
-        return warnings(requests, Unsupported.withoutEffect(group), ServiceNameOwners.warnings(root, group));
+        List<String> withoutEffect = new ArrayList<>(Unsupported.withoutEffect(group));
+        startValues(group, root, withoutEffect);
+        return warnings(requests, withoutEffect, ServiceNameOwners.warnings(root, group));
+    }
+
+    private static void startValues(GroupUpdate group, Group root, List<String> warnings) {
+        if (group.apps() != null) {
+            group.apps()
+                    .forEach(
+                            app -> AutoscaledInstances.warning(app, root, false).ifPresent(warnings::add));
+        }
+        if (group.groups() != null) {
+            group.groups().forEach(child -> startValues(child, root, warnings));
+        }
     }
 
     private static Warnings warnings(AppRequests requests, List<String> withoutEffect, List<String> names) {

@@ -4,6 +4,7 @@ import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.ApiEvent;
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.AppUpdate;
+import io.slipway.marathonapi.AutoscaledInstances;
 import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.GroupScope;
 import io.slipway.marathonapi.GroupSpecs;
@@ -164,6 +165,7 @@ public final class Operations {
                 .filter(app -> app.version().equals(rollback))
                 .filter(AppDefinition.class::isInstance)
                 .map(AppDefinition.class::cast)
+                .map(app -> AutoscaledInstances.kept(app, current))
                 .findFirst()
                 .orElseThrow(() -> ApiError.unknownVersion(update.id(), rollback));
     }
