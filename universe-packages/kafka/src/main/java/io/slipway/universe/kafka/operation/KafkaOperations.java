@@ -43,6 +43,7 @@ public final class KafkaOperations {
         all.put("check-quorum", calling(admin, (client, parameters) -> QuorumOperations.check(client)));
         all.put("upgrade-quorum", calling(admin, (client, parameters) -> QuorumOperations.upgrade(client)));
         all.put("show-controllers", calling(admin, (client, parameters) -> QuorumOperations.show(client)));
+        all.put("show-lag", calling(admin, ConsumerLag::report));
         all.putAll(TopicOperations.of(admin));
         all.putAll(TopicReports.of(admin));
         return all;
