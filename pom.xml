@@ -44,6 +44,7 @@
         <module>platform/dns</module>
         <module>platform/vips</module>
         <module>platform/services</module>
+        <module>platform/autoscale</module>
         <module>platform/client</module>
         <module>platform/cli</module>
         <module>platform/node</module>
@@ -203,6 +204,11 @@
             <dependency>
                 <groupId>io.slipway</groupId>
                 <artifactId>slipway-services</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.slipway</groupId>
+                <artifactId>slipway-autoscale</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

@@ -1,0 +1,143 @@
+package io.slipway.autoscale.measure;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.autoscale.rule.Load;
+import io.slipway.endpoints.Endpoint;
+import io.slipway.marathonapi.AppDefinition;
+import io.slipway.marathonapi.AppJson;
+import io.slipway.marathonapi.Autoscale;
+import io.slipway.marathonapi.Timestamps;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * An autoscaled app as the scheduler has shown it.
+ *
+ * @param tasks those that work for it, or soon will
+ * @param placed how many tasks it has, with those that get no requests during a release
+ * @param deployments the ids of those that change it
+ * @param failures when tasks have failed lately, by their ids
+ */
+public record AppState(
+        AppDefinition app,
+        Autoscale policy,
+        List<Member> tasks,
+        int placed,
+        List<String> deployments,
+        Map<String, Instant> failures) {
+    /** Ends that are the fault of the app, not of an agent. */
+    private static final Set<String> CRASHES = Set.of("TASK_FAILED", "TASK_ERROR", "TASK_FINISHED", "TASK_KILLED");
+
+    private static final Set<String> ALIVE = Set.of("TASK_STAGING", "TASK_STARTING", "TASK_RUNNING");
+
+    /**
+     * A task.
+     *
+     * @param readySince empty unless it runs and passes its checks
+     * @param outdated whether it runs an earlier configuration
+     */
+    public record Member(String id, String agent, Optional<Instant> readySince, boolean outdated) {}
+
+    /** Copies the collections. */
+    public AppState {
+        tasks = List.copyOf(tasks);
+        deployments = List.copyOf(deployments);
+        failures = Map.copyOf(failures);
+    }
+
+    /**
+     * Reads an app with its tasks; empty if it is not autoscaled.
+     *
+     * @param endpoints tell which tasks get requests
+     */
+    static Optional<AppState> read(JsonNode json, List<Endpoint> endpoints) {
+        AppDefinition app = AppJson.read(json);
+        Autoscale policy = app.autoscale();
+        if (policy == null) {
+            return Optional.empty();
+        }
+        Map<String, Endpoint.State> states = new HashMap<>();
+        endpoints.forEach(endpoint -> states.put(endpoint.taskId(), endpoint.state()));
+        List<Member> tasks = new ArrayList<>();
+        List<JsonNode> ends = new ArrayList<>(List.of(json.path("lastTaskFailure")));
+        int placed = 0;
+        for (JsonNode task : json.path("tasks")) {
+            task.path("lastFailures").forEach(ends::add);
+            Endpoint.State state = states.getOrDefault(task.path("id").asText(), Endpoint.State.UNCHECKED);
+            if (ALIVE.contains(task.path("state").asText()) && state != Endpoint.State.STOPPING) {
+                placed++;
+                if (state != Endpoint.State.STANDBY) {
+                    tasks.add(member(task, state == Endpoint.State.READY, app));
+                }
+            }
+        }
+        Map<String, Instant> failures = new HashMap<>();
+        for (JsonNode end : ends) {
+            if (CRASHES.contains(end.path("state").asText())) {
+                failures.put(
+                        end.path("taskId").asText(),
+                        Timestamps.parse(end.path("timestamp").asText()));
+            }
+        }
+        return Optional.of(new AppState(
+                app, policy, tasks, placed, json.path("deployments").findValuesAsText("id"), failures));
+    }
+
+    private static Member member(JsonNode task, boolean ready, AppDefinition app) {
+        List<JsonNode> times = new ArrayList<>(List.of(task.path("startedAt")));
+        task.path("healthCheckResults").forEach(result -> times.add(result.path("firstSuccess")));
+        Optional<Instant> since = times.stream()
+                .filter(JsonNode::isTextual)
+                .map(time -> Timestamps.parse(time.asText()))
+                .max(Comparator.naturalOrder());
+        JsonNode configured = task.path("configVersion");
+        return new Member(
+                task.path("id").asText(),
+                task.path("slaveId").asText(),
+                since.filter(time -> ready),
+                configured.isTextual()
+                        && !Timestamps.parse(configured.asText())
+                                .equals(app.versionInfo().lastConfigChangeAt()));
+    }
+
+    /** The instances without a task. */
+    public int waiting() {
+        return Math.max(0, app.instances() - placed);
+    }
+
+    /** The tasks that have been ready since this time. */
+    List<Member> readyAt(Instant time) {
+        return tasks.stream()
+                .filter(task ->
+                        task.readySince().filter(since -> !since.isAfter(time)).isPresent())
+                .toList();
+    }
+
+    /** @param counted the tasks whose values count */
+    Load load(List<Member> counted, Map<String, Double> values) {
+        List<Double> measured = new ArrayList<>();
+        List<Double> outdated = new ArrayList<>();
+        for (Member task : counted) {
+            Double value = values.get(task.id());
+            if (value != null) {
+                measured.add(value);
+                if (task.outdated()) {
+                    outdated.add(value);
+                }
+            }
+        }
+        int ready = readyAt(Instant.MAX).size();
+        return new Load(
+                measured,
+                outdated,
+                counted.size() - measured.size(),
+                ready - counted.size(),
+                Math.max(0, app.instances() - ready));
+    }
+}

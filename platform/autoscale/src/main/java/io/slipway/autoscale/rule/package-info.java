@@ -1,0 +1,5 @@
+/** The rules of autoscaling, as pure functions. */
+@NullMarked
+package io.slipway.autoscale.rule;
+
+import org.jspecify.annotations.NullMarked;

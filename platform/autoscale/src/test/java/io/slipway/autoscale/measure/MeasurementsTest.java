@@ -1,0 +1,156 @@
+package io.slipway.autoscale.measure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slipway.autoscale.rule.Reading;
+import io.slipway.endpoints.Counts;
+import io.slipway.endpoints.Endpoint;
+import io.slipway.endpoints.Prometheus;
+import io.slipway.endpoints.Proxies;
+import io.slipway.endpoints.ProxyKind;
+import io.slipway.endpoints.TaskTraffic;
+import io.slipway.endpoints.Watch;
+import io.slipway.http.HttpResponse;
+import io.slipway.http.LoopbackTransport;
+import io.slipway.json.Json;
+import io.slipway.marathonapi.Timestamps;
+import io.slipway.runtime.testing.SimulatedTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class MeasurementsTest {
+    private final SimulatedTime time = new SimulatedTime();
+    private final Instant begin = time.now();
+    private final Proxies proxies = new Proxies(time::nanoTime);
+    private final Rates rates = new Rates();
+    private final List<String> asked = new ArrayList<>();
+    private HttpResponse kafka = HttpResponse.text(404, "Element not found");
+    private CompletableFuture<OptionalDouble> value = new CompletableFuture<>();
+    private final Measurements measurements = new Measurements(
+            time.newLoop("autoscale"),
+            new Sources(
+                    agent -> CompletableFuture.completedFuture(Optional.of(request -> statistics(agent))),
+                    proxies,
+                    new LoopbackTransport(request -> {
+                        asked.add(request.path() + request.query().written());
+                        return CompletableFuture.completedFuture(kafka);
+                    }),
+                    query -> value));
+
+    /** Each task uses 0.4 CPUs and 50 MiB. The agent "silent" never answers. */
+    private CompletableFuture<HttpResponse> statistics(String agent) {
+        asked.add(agent);
+        double seconds = Duration.between(begin, time.now()).toSeconds();
+        String tasks = Stream.of("old", "young")
+                .map(task -> "{'source':'" + task + "','statistics':{'timestamp':" + seconds + ",'cpus_user_time_secs':"
+                        + seconds * 0.3 + ",'cpus_system_time_secs':" + seconds * 0.1 + ",'mem_rss_bytes':52428800}}")
+                .collect(Collectors.joining(",", "[", "]"));
+        return agent.equals("silent")
+                ? new CompletableFuture<>()
+                : CompletableFuture.completedFuture(HttpResponse.json(200, tasks.replace('\'', '"')));
+    }
+
+    private String task(String id, String agent, int healthyFor) {
+        return "{'id':'%s','slaveId':'%s','state':'TASK_RUNNING','startedAt':'%s','healthCheckResults':[{'firstSuccess':'%s'}]}"
+                .formatted(
+                        id,
+                        agent,
+                        Timestamps.format(begin.minusSeconds(999)),
+                        Timestamps.format(begin.minusSeconds(healthyFor)));
+    }
+
+    private List<String> read(String metrics) {
+        String app = "{'id':'/a','instances':4,'cpus':0.5,'mem':200,'autoscale':{'max':9," + metrics + "},'tasks':["
+                + String.join(
+                        ",",
+                        task("old", "one", 100),
+                        task("young", "one", 0),
+                        task("far", "silent", 100),
+                        task("sick", "one", 100),
+                        task("spare", "one", 100))
+                + "]}";
+        List<Endpoint> endpoints = new ArrayList<>();
+        Map.of(
+                        "old",
+                        Endpoint.State.READY,
+                        "young",
+                        Endpoint.State.READY,
+                        "far",
+                        Endpoint.State.READY,
+                        "sick",
+                        Endpoint.State.UNHEALTHY,
+                        "spare",
+                        Endpoint.State.STANDBY)
+                .forEach((id, state) -> endpoints.add(new Endpoint(id, "host", List.of(), state)));
+        CompletableFuture<List<Reading>> readings = measurements.read(
+                AppState.read(Json.parse(app.replace('\'', '"')), endpoints).orElseThrow(), rates);
+        time.advance(Duration.ofSeconds(10));
+        assertThat(readings).isDone();
+        return readings.join().stream().map(Reading::text).toList();
+    }
+
+    @Test
+    void useIsRelativeToTheRequestAndOnlyThatOfWarmInstances() {
+        String others = " on 1 instance, 1 without data, 1 warming up, 1 not ready, target 10 %";
+        assertThat(read("'cpu':10,'mem':10"))
+                .containsExactly(
+                        "no data: no instance has been measured yet, or their agents do not answer", "25 %" + others);
+        assertThat(asked).as("each agent is asked once").containsExactly("one", "silent");
+        assertThat(read("'cpu':10")).containsExactly("80 %" + others);
+        assertThat(read("'mem':10,'warmUpSeconds':600"))
+                .containsExactly("no data: no instance has been ready for 600 s");
+    }
+
+    @Test
+    void withoutAProxyNoRequestsAreNoData() {
+        assertThat(read("'requestsPerInstance':5"))
+                .containsExactly("no data: no front door or edge reports requests to its instances");
+        proxies.watch("test", List.of(new Watch("young", Set.of(ProxyKind.EDGE), 100, Watch.Purpose.COUNT)));
+        report(0);
+        assertThat(read("'requestsPerInstance':5")).containsExactly("no data: counting has just begun");
+        report(300);
+        assertThat(read("'requestsPerInstance':5"))
+                .containsExactly("30/s on 1 instance, 2 without data, 1 not ready, target 5/s");
+    }
+
+    private void report(long requests) {
+        proxies.report(
+                "edge", "edge", ProxyKind.EDGE, Map.of("young", new TaskTraffic(100, 0, new Counts(requests, 0, 0))));
+        proxies.answers("edge", Duration.ofMinutes(1));
+    }
+
+    @Test
+    void lagComesFromTheService() {
+        String lag = "'kafka':{'service':'data/bus','topic':'t','group':'g','lagPerInstance':10}";
+        assertThat(read(lag)).singleElement().asString().contains("no data: /data/bus", "update its package");
+        assertThat(asked)
+                .singleElement()
+                .asString()
+                .startsWith("/services/data/bus/v1/show/lag?")
+                .contains("topic=t", "group=g");
+        kafka = HttpResponse.message(400, "there is no topic 't'");
+        assertThat(read(lag)).containsExactly("no data: /data/bus: there is no topic 't'");
+    }
+
+    @Test
+    void aQueryThatIsSlowWrongOrNegativeIsNoData() {
+        String query = "'prometheus':{'query':'q','target':0.2}";
+        assertThat(read(query)).containsExactly("no data: no answer within 10 s");
+        value = Prometheus.NONE.value("q");
+        assertThat(read(query)).singleElement().asString().contains("no data", "prometheus-url");
+        value = CompletableFuture.completedFuture(OptionalDouble.of(-2));
+        assertThat(read(query)).containsExactly("no data: the query returns -2.0, expected 0 or more");
+        value = CompletableFuture.completedFuture(OptionalDouble.of(0.5));
+        assertThat(read(query)).containsExactly("0.5 on 2 instances, 1 warming up, 1 not ready, target 0.2");
+    }
+}
