@@ -32,7 +32,7 @@ public final class Targets {
     /** The number of segments in {@code /secrets/v1/secret/default}. */
     private static final int STORE_SEGMENTS = 4;
 
-    /** The first segment of {@code /slipway/v1/releases}, the only path below it. */
+    /** The first segment of {@code /slipway/v1/releases}, the only path below it that changes apps. */
     private static final String SLIPWAY = "slipway";
 
     /** The first segment of {@code /service/metronome}, an alias for the paths of jobs. */

@@ -3,6 +3,7 @@ package io.slipway.node.master;
 import io.slipway.access.http.AuthApi;
 import io.slipway.access.secrets.Secrets;
 import io.slipway.admission.JoinApi;
+import io.slipway.autoscale.AutoscaleApi;
 import io.slipway.dns.http.MesosDnsApi;
 import io.slipway.dns.http.NodesApi;
 import io.slipway.events.EventsApi;
@@ -67,6 +68,9 @@ public final class Components {
                             controlPlane -> controlPlane.jobs().health(),
                             controlPlane -> controlPlane.jobs().close()),
             Wiring.withoutPrefix(JobsApi.SERVICE, Components::jobs),
+            Wiring.fullPath(
+                    AutoscaleApi.COMPONENT,
+                    context -> context.controlPlane().autoscaling().api()),
             Wiring.fullPath(ServiceProxy.COMPONENT, Components::services),
             Wiring.fullPath(
                     ServicesApi.COMPONENT,

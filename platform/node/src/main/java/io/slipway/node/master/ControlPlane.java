@@ -92,6 +92,7 @@ import javax.net.ssl.SSLContext;
  * @param jobs runs jobs by schedule and on request
  * @param packages installs packages
  * @param services runs plans for stateful services
+ * @param autoscaling changes the number of instances of apps with their load
  * @param events the event log
  * @param admission which agents may get certificates
  * @param auth logins and permissions
@@ -113,6 +114,7 @@ public record ControlPlane(
         Jobs jobs,
         Packages packages,
         Services services,
+        Autoscaling autoscaling,
         EventFile events,
         Admission admission,
         Auth auth,
@@ -184,11 +186,9 @@ public record ControlPlane(
                 .withPaths(Components.PATHS);
         Auth auth = auth(process, authConfig, home, log);
         Packages packages = packages(process, home, config, log, auth, marathon, master);
-        Services services = Services.start(
-                new ComponentContext(shared.loop(), shared.ids(), shared.metrics(), events),
-                log,
-                new LoopbackTransport(marathon),
-                scheduler.endpoints());
+        Services services = services(shared, events, log, marathon, scheduler);
+        Autoscaling autoscaling = new Autoscaling(
+                process.component("autoscale", events), log, marathon, scheduler, services, config.prometheus());
         ClusterNames names = process.closers().add("names", new ClusterNames(shared, master, raft, leadership));
         ControlPlane all = new ControlPlane(
                 config,
@@ -203,6 +203,7 @@ public record ControlPlane(
                 jobs,
                 packages,
                 services,
+                autoscaling,
                 events,
                 admission,
                 auth,
@@ -259,6 +260,7 @@ public record ControlPlane(
      * @param joinApi issues the certificates of agents
      */
     public void open(FrontDoor door, AgentRoutes agents, Optional<SSLContext> tls, Optional<JoinApi> joinApi) {
+        autoscaling.measureAt(agents);
         CompletableFuture<HttpHandler> guarded = new CompletableFuture<>();
         HttpHandler local = Components.router(new Wiring.Context(
                 this,
@@ -316,6 +318,15 @@ public record ControlPlane(
         process.metrics().declare(SchedulerMeters.ALL); // a gauge has no help if it is declared later
         return new EventHub(
                 process.loop("events"), process.metrics(), process.ids().hex(4));
+    }
+
+    private static Services services(
+            ComponentContext shared, EventLog events, ReplicatedLog log, HttpHandler marathon, Scheduler scheduler) {
+        return Services.start(
+                new ComponentContext(shared.loop(), shared.ids(), shared.metrics(), events),
+                log,
+                new LoopbackTransport(marathon),
+                scheduler.endpoints());
     }
 
     private static Packages packages(

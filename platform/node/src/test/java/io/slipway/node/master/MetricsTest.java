@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slipway.access.http.Gate;
 import io.slipway.access.login.Login;
 import io.slipway.agent.AgentMeters;
+import io.slipway.autoscale.Autoscaler;
 import io.slipway.events.EventFile;
 import io.slipway.http.Admission;
 import io.slipway.http.MeasuredHandler;
@@ -41,6 +42,7 @@ class MetricsTest {
                     Gauges.METERS,
                     SchedulerMeters.ALL,
                     JobsMeters.ALL,
+                    Autoscaler.METERS,
                     CosmosHandler.METERS,
                     AgentMeters.ALL,
                     EventFile.METERS,

@@ -56,13 +56,14 @@ class DependencyRulesTest {
             may("dns", "http runtime json marathonapi"),
             may("vips", "http runtime json marathonapi"),
             may("services", "endpoints membership replication http runtime " + API),
+            may("autoscale", "endpoints membership replication http runtime json marathonapi"),
             may("client", "http runtime resources " + API),
             may("installer", "cli client certificates settings http runtime"),
             may("cli", "client packages artifacts http runtime resources " + API),
             may(
                     "node",
                     "cli client master scheduler jobs agent packages access routing dns vips services admission"
-                            + " membership events mesoswire"
+                            + " autoscale membership events mesoswire"
                             + " endpoints placement allocator artifacts replication certificates settings http runtime"
                             + " resources "
                             + API)));
@@ -85,6 +86,7 @@ class DependencyRulesTest {
             "io.slipway.dns.names..",
             "io.slipway.vips.table..",
             "io.slipway.services.plan..",
+            "io.slipway.autoscale.rule..",
             "io.slipway.scheduler.health..",
             "io.slipway.jobs.schedule..",
             "io.slipway.jobs.definition..",
