@@ -103,6 +103,11 @@ public final class Apps {
         return update(id, Json.object().with("instances", instances), force);
     }
 
+    /** The autoscaled apps, each with its policy, the last decision and the last changes. */
+    public List<Json> autoscaled() {
+        return api.get("/slipway/v1/autoscale").get("apps").items();
+    }
+
     /** Replaces all tasks. */
     public Change restart(String id, boolean force) {
         return Change.of(api.change("POST", Paths.below(APPS, id) + "/restart?force=" + force, Json.MISSING));

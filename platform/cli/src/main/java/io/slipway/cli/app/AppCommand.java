@@ -14,6 +14,7 @@ import picocli.CommandLine.Command;
             AppAdd.class,
             AppUpdate.class,
             AppScale.class,
+            AppAutoscale.class,
             AppRestart.class,
             AppRemove.class,
             AppTasks.class,

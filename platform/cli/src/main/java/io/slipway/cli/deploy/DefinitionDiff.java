@@ -37,7 +37,12 @@ final class DefinitionDiff {
             "fetch",
             "container",
             "healthChecks",
-            "dependencies");
+            "dependencies",
+            "autoscale");
+
+    /** The parts of {@code autoscale} without a default. */
+    private static final Set<String> METRICS =
+            Set.of("cpu", "mem", "requestsPerInstance", "kafka", "prometheus", "schedule");
 
     /** Maps, in which a missing name is removed. */
     private static final Set<String> MAPS = Set.of("env", "labels");
@@ -67,11 +72,24 @@ final class DefinitionDiff {
                     : complete.get(field); // Marathon treats null like a missing field
             Json desired = given.isMissing() && defaultValue != null ? Json.of(defaultValue) : given;
             boolean counts = !desired.isMissing() || ABSENT.contains(field);
-            if (counts && (MAPS.contains(field) || !covers(before.get(field), desired))) {
+            if (field.equals("instances") && isOnlyTheStartValue(before, definition)) {
+                continue;
+            }
+            boolean fewerMetrics = field.equals("autoscale")
+                    && METRICS.stream()
+                            .anyMatch(name -> isEmpty(desired.get(name)) && !isEmpty(before.at(field, name)));
+            if (counts && (MAPS.contains(field) || fewerMetrics || !covers(before.get(field), desired))) {
                 compare(field, before.get(field), desired, lines);
             }
         }
         return lines;
+    }
+
+    /** An autoscaled app keeps its number of instances, unless it was stopped. */
+    private static boolean isOnlyTheStartValue(Json before, Json definition) {
+        return !isEmpty(definition.get("autoscale"))
+                && (before.get("instances").number(0) > 0
+                        || before.at("autoscale", "min").number(1) == 0);
     }
 
     /** The scheduler shows {@code uris} of older definitions as {@code fetch}. */

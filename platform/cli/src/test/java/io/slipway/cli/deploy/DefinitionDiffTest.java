@@ -53,4 +53,14 @@ class DefinitionDiffTest {
 
         assertThat(DefinitionDiff.between(one, two)).containsExactly("image cart:1 -> cart:2", "instances 1 -> 3");
     }
+
+    @Test
+    void theInstancesOfAnAutoscaledAppAreNoChangeButARemovedMetricIs() {
+        Json policy = Json.parse("{\"max\":9,\"cpu\":70}");
+        Json runs = RUNS.with("instances", 7).with("autoscale", policy.with("min", 1));
+        assertThat(DefinitionDiff.to(runs, RUNS.with("autoscale", policy))).isEmpty();
+        assertThat(DefinitionDiff.to(runs.with("autoscale", policy.with("mem", 80)), RUNS.with("autoscale", policy)))
+                .containsExactly("autoscale changed");
+        assertThat(DefinitionDiff.to(runs, RUNS)).containsExactly("autoscale removed", "instances 7 -> 2");
+    }
 }

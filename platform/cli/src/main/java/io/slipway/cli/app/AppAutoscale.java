@@ -1,0 +1,160 @@
+package io.slipway.cli.app;
+
+import io.slipway.cli.command.CommandException;
+import io.slipway.cli.connection.ApiCommand;
+import io.slipway.cli.connection.Context;
+import io.slipway.cli.terminal.Format;
+import io.slipway.cli.terminal.Table;
+import io.slipway.client.App;
+import io.slipway.client.Change;
+import io.slipway.client.json.Json;
+import io.slipway.runtime.text.EscapedText;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Shows and changes how apps are autoscaled. */
+@Command(
+        name = "autoscale",
+        description = {
+            "Lets the number of instances follow the load, or shows what the autoscaler decides and why.",
+            "Options change only what they name. No task is restarted."
+        },
+        footer = {
+            "%nExamples:",
+            "  slipway app autoscale /shop/cart --min 2 --max 20 --cpu 70",
+            "  slipway app autoscale /shop/cart --requests 50 --without cpu",
+            "  slipway app autoscale /shop/cart --schedule 'mon-fri 08:00-18:00 UTC=10'",
+            "  slipway app autoscale /bill --max 12 --lag 1000 --topic orders --group bill",
+            "  slipway app autoscale /mail --max 8 --query 'sum(queued)' --per-instance 30",
+            "  slipway app autoscale /shop/cart",
+            "  slipway app autoscale /shop/cart --off"
+        })
+final class AppAutoscale extends ApiCommand {
+    @Parameters(arity = "0..1", paramLabel = "APP", description = "Id of the app. Default: list all autoscaled apps.")
+    private @Nullable String id;
+
+    @Mixin
+    private AutoscaleOptions options = new AutoscaleOptions();
+
+    @Option(names = "--off", description = "End autoscaling. The app keeps its instances.")
+    private boolean off;
+
+    @Option(names = "--force", description = "Cancel another deployment that is changing the app.")
+    private boolean force;
+
+    AppAutoscale(Context context) {
+        super(context);
+    }
+
+    @Override
+    protected void run() {
+        boolean changes = options.any();
+        if (off && changes) {
+            throw CommandException.usage(
+                    "--off ends autoscaling, so it cannot be combined with options that change it.");
+        }
+        if (id == null && (off || changes)) {
+            throw CommandException.usage(
+                    "APP is missing: name the app, such as 'slipway app autoscale /shop/cart --max 10 --cpu 70'.");
+        }
+        if (id == null) {
+            list();
+        } else if (off || changes) {
+            change(Apps.get(client(), id));
+        } else {
+            show(Apps.get(client(), id).id());
+        }
+    }
+
+    private void change(App app) {
+        Json present = app.json().get("autoscale");
+        Json policy = off ? Json.object() : options.applyTo(present.isObject() ? present : Json.object());
+        if (!off) {
+            AutoscaleOptions.checkComplete(policy);
+        }
+        Change change = client().apps().update(app.id(), Json.object().with("autoscale", policy), force);
+        if (json()) {
+            terminal()
+                    .json(Json.object()
+                            .with("id", app.id())
+                            .with("version", change.version())
+                            .with("autoscale", off ? Json.NULL : policy));
+        } else if (off) {
+            terminal()
+                    .line("App " + app.id() + " is not autoscaled; it keeps "
+                            + Format.count(app.instances(), "instance") + ".");
+        } else {
+            terminal()
+                    .line("App " + app.id() + " is autoscaled from " + range(policy)
+                            + " instances. 'slipway app autoscale " + app.id() + "' shows the decisions.");
+        }
+    }
+
+    private static String range(Json policy) {
+        return policy.get("min").number(1) + " to " + policy.get("max").number(0);
+    }
+
+    private void list() {
+        List<Json> apps = client().apps().autoscaled();
+        if (json()) {
+            terminal().json(Json.array(apps));
+        } else if (apps.isEmpty()) {
+            terminal().line("No app is autoscaled. See 'slipway app autoscale --help'.");
+        } else {
+            Table table = new Table("APP", "INSTANCES", "RANGE", "RULE", "REASON");
+            for (Json app : apps) {
+                table.row(
+                        app.get("id").text(""),
+                        Format.number(app.get("instances").number(0)),
+                        range(app.get("autoscale")),
+                        app.at("decision", "rule").text("-"),
+                        reason(app.get("decision")));
+            }
+            table.print(terminal());
+        }
+    }
+
+    private static String reason(Json decision) {
+        return EscapedText.line(decision.get("reason").text("none yet"));
+    }
+
+    private void show(String app) {
+        Json status = client().apps().autoscaled().stream()
+                .filter(one -> one.get("id").text("").equals(app))
+                .findFirst()
+                .orElseThrow(() -> new CommandException("app " + app
+                        + " is not autoscaled. Start with 'slipway app autoscale " + app + " --max 10 --cpu 70'."));
+        if (json()) {
+            terminal().json(status);
+            return;
+        }
+        Json policy = status.get("autoscale");
+        terminal()
+                .line(app + ": " + Format.count(status.get("instances").number(0), "instance") + ", autoscaled from "
+                        + range(policy));
+        for (Json period : policy.get("schedule").items()) {
+            terminal()
+                    .line("Schedule: at least " + period.get("min").number(0) + " on "
+                            + period.get("days").text("") + " "
+                            + period.get("from").text("") + "-"
+                            + period.get("to").text("") + " "
+                            + period.get("timezone").text(""));
+        }
+        terminal().line("Last decision: " + reason(status.get("decision")));
+        List<Json> changes = status.get("changes").items();
+        if (!changes.isEmpty()) {
+            Table table = new Table("CHANGED", "FROM", "TO", "REASON");
+            changes.forEach(change -> table.row(
+                    change.get("at").text(""),
+                    Format.number(change.get("from").number(0)),
+                    Format.number(change.get("to").number(0)),
+                    reason(change)));
+            terminal().line("");
+            table.print(terminal());
+        }
+    }
+}
