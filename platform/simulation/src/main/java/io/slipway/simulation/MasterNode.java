@@ -1,6 +1,7 @@
 package io.slipway.simulation;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.http.HttpHandler;
 import io.slipway.json.Json;
 import io.slipway.json.JsonException;
 import io.slipway.marathonapi.AppUpdate;
@@ -10,6 +11,7 @@ import io.slipway.master.MasterConfig;
 import io.slipway.master.view.MasterView;
 import io.slipway.mesosapi.SchedulerGateway;
 import io.slipway.mesosapi.agent.AgentGateway;
+import io.slipway.replication.ReplicatedLog;
 import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.metrics.Metrics;
 import io.slipway.runtime.testing.ClockError;
@@ -41,6 +43,14 @@ public final class MasterNode implements MasterEndpoint {
     private final ClockError watch;
     private final Metrics metrics = new Metrics();
     private @Nullable Running process;
+    private Extension extension = (context, log, marathon, scheduler) -> {};
+
+    /** A further component, for the scenarios that are about it. */
+    @FunctionalInterface
+    public interface Extension {
+        /** Joins the log of a process that starts. */
+        void start(ComponentContext context, ReplicatedLog log, HttpHandler marathon, Scheduler scheduler);
+    }
 
     /** The parts of the process. */
     private record Running(
@@ -85,12 +95,20 @@ public final class MasterNode implements MasterEndpoint {
                 new ServerInfo("0.1.0", "master-" + number, 7070, false, "marathon", "slave_public", 0),
                 own,
                 loop.clock());
+        extension.start(new ComponentContext(loop, world.ids(), own), log, marathon, scheduler);
         return new PlanEngine(
                 new ComponentContext(loop, world.ids(), own),
                 log,
                 new SchedulerCalls(world.services().measured(marathon)),
                 new NodeCalls(world.services()::to),
                 scheduler.endpoints());
+    }
+
+    /** Starts the process again, from now on with a further component. */
+    public void restartWith(Extension component) {
+        crash();
+        extension = component;
+        start();
     }
 
     /** The process crashes. The data that was not flushed is lost, except possibly for the oldest writes. */
