@@ -10,6 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.IntegerSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -116,7 +123,7 @@ class ServicePlansSystemTest {
     }
 
     @Test
-    void controllersOfKafkaJoinAndAreReplaced() throws IOException {
+    void controllersOfKafkaJoinAndAreReplaced() throws Exception {
         run("package", "install", "kafka", "--wait", "--set", "node.heap=128", "--set", "node.mem=384");
         assertThat(voters()).isEqualTo("dynamic [0]");
 
@@ -125,7 +132,38 @@ class ServicePlansSystemTest {
 
         run("service", "kafka", "replace", "kafka-2", "--yes", "--wait");
         assertThat(voters()).isEqualTo("dynamic [0, 1, 2]");
+        consumersFollowTheirLag();
         run("package", "uninstall", "kafka", "--wipe");
+    }
+
+    /** 100 messages in one of two partitions, of which the group has read 30. */
+    private static void consumersFollowTheirLag() throws Exception {
+        String brokers = slipway.json("/service/kafka/v1/endpoints/broker")
+                .at("/address/0")
+                .asText();
+        Map<String, Object> config = Map.of("bootstrap.servers", brokers);
+        try (Admin admin = Admin.create(config);
+                KafkaProducer<Integer, Integer> producer =
+                        new KafkaProducer<>(config, new IntegerSerializer(), new IntegerSerializer())) {
+            admin.createTopics(List.of(new NewTopic("orders", 2, (short) 1)))
+                    .all()
+                    .get();
+            for (int i = 0; i < 100; i++) {
+                var unused = producer.send(new ProducerRecord<>("orders", 0, i, i));
+            }
+            producer.flush();
+            admin.alterConsumerGroupOffsets("bill", Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(30)))
+                    .all()
+                    .get();
+        }
+        String app = """
+            {"instances":0,"cpus":0.01,"mem":32,"cmd":"sleep 1000",
+             "autoscale":{"min":0,"max":9,"kafka":{"topic":"orders","group":"bill","lagPerInstance":10}}}""";
+        assertThat(slipway.send("PUT", "/v2/apps/bill", app).statusCode()).isEqualTo(201);
+        slipway.awaitRunning("bill", 2, SOON);
+        assertThat(slipway.get("/system/events?kind=autoscale-changed").body())
+                .contains("lag 70 in all", "only 2 partitions");
+        assertThat(slipway.send("DELETE", "/v2/apps/bill", "").statusCode()).isEqualTo(200);
     }
 
     private static Slipway.Outcome run(String... command) {
