@@ -190,6 +190,8 @@ public record ControlPlane(
         Autoscaling autoscaling = new Autoscaling(
                 process.component("autoscale", events), log, marathon, scheduler, services, config.prometheus());
         ClusterNames names = process.closers().add("names", new ClusterNames(shared, master, raft, leadership));
+        String hostname = config.master().hostname();
+        ClusterTraffic traffic = new ClusterTraffic(scheduler, shared.ids().hex(8), hostname);
         ControlPlane all = new ControlPlane(
                 config,
                 home,
@@ -209,19 +211,8 @@ public record ControlPlane(
                 auth,
                 secrets,
                 names,
-                new ClusterVips(
-                        shared,
-                        names,
-                        scheduler.endpoints(),
-                        events,
-                        config.master().hostname()),
-                process.closers()
-                        .add(
-                                "traffic",
-                                new ClusterTraffic(
-                                        scheduler,
-                                        shared.ids().hex(8),
-                                        config.master().hostname())));
+                new ClusterVips(shared, names, scheduler.endpoints(), events, hostname),
+                process.closers().add("traffic", traffic));
         all.closeInReverse(process.closers(), log);
         all.startLog(log, process.metrics());
         return all;
