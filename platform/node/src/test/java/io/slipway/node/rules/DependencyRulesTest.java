@@ -54,7 +54,7 @@ class DependencyRulesTest {
             may("access", "mesoswire replication http runtime resources " + API),
             may("routing", "endpoints http runtime " + API),
             may("dns", "http runtime json marathonapi"),
-            may("vips", "http runtime json marathonapi"),
+            may("vips", "endpoints http runtime json marathonapi"),
             may("services", "endpoints membership replication http runtime " + API),
             may("autoscale", "endpoints membership replication http runtime json marathonapi"),
             may("client", "http runtime resources " + API),
@@ -92,6 +92,9 @@ class DependencyRulesTest {
             "io.slipway.jobs.definition..",
             "io.slipway.access.permissions..",
             "io.slipway.installer.inventory..");
+
+    /** Classes in a pure package through which threads of several components meet. */
+    private static final String SHARED = "io\\.slipway\\.endpoints\\.(Proxies|Prometheus)";
 
     private static JavaClasses classes;
 
@@ -169,6 +172,8 @@ class DependencyRulesTest {
             noClasses()
                     .that()
                     .resideInAPackage(pure)
+                    .and()
+                    .haveNameNotMatching(SHARED)
                     .should()
                     .dependOnClassesThat()
                     .resideInAnyPackage(
