@@ -68,7 +68,10 @@ final class EntryJson {
                 .put("framework", task.framework())
                 .put("name", task.name())
                 .put("agentId", task.agentId());
-        task.hostPorts().forEach(json.putArray("hostPorts")::add);
+        if (task.listed() != Entry.Listed.ALWAYS) {
+json.put("listed", task.listed().name());
+}
+task.hostPorts().forEach(json.putArray("hostPorts")::add);
         List<Entry.Port> announced = task.announced();
         return announced == null ? json : json.set("announced", ports(announced));
     }
@@ -100,7 +103,7 @@ final class EntryJson {
                                 text.apply("name"),
                                 text.apply("agentId"),
                                 json.maybe("announced", ports -> ports.elements(EntryJson::port)),
-                                json.list("hostPorts", JsonPart::wholeInt));
+                                json.list("hostPorts", JsonPart::wholeInt)).with(Entry.Listed.valueOf(json.get("listed", JsonPart::text, "ALWAYS")));
                     case "backend" ->
                         new Entry.Backend(
                                 text.apply("frameworkId"),

@@ -166,7 +166,7 @@ public final class MesosDnsApi implements HttpHandler {
 
     private static JsonNode enumerate(Zone zone) {
         Map<String, ArrayNode> tasks = new TreeMap<>();
-        for (Entry.Task task : zone.tasks()) {
+        for (Entry.Task task : zone.tasks().stream().filter(zone::lists).toList()) {
             ArrayNode records = tasks.computeIfAbsent(task.framework(), name -> Json.array())
                     .addObject()
                     .put("name", task.name())

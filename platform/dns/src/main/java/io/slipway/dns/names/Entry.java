@@ -115,6 +115,16 @@ public sealed interface Entry {
         }
     }
 
+    /** Whether a task has records. */
+    enum Listed {
+        /** It has. */
+        ALWAYS,
+        /** Only while all tasks of its name are so, or have none. */
+        LAST_RESORT,
+        /** It has none. */
+        NEVER
+    }
+
     /** @param name may be empty */
     record Port(int number, String name, String protocol) {}
 
@@ -135,7 +145,8 @@ public sealed interface Entry {
             String agentId,
             @Nullable List<Port> announced,
             List<Integer> hostPorts,
-            String unique)
+            String unique,
+            Listed listed)
             implements OnAgent {
         static final String KEYS = "task/";
 
@@ -145,7 +156,7 @@ public sealed interface Entry {
             hostPorts = List.copyOf(hostPorts);
         }
 
-        /** Computes {@link #unique}. */
+        /** One that is always listed. Computes {@link #unique}. */
         public Task(
                 String frameworkId,
                 String id,
@@ -154,7 +165,12 @@ public sealed interface Entry {
                 String agentId,
                 @Nullable List<Port> announced,
                 List<Integer> hostPorts) {
-            this(frameworkId, id, framework, name, agentId, announced, hostPorts, Labels.unique(id, agentId));
+            this(frameworkId, id, framework, name, agentId, announced, hostPorts, Labels.unique(id, agentId), Listed.ALWAYS);
+        }
+
+        /** A copy. */
+        public Task with(Listed other) {
+            return other == listed ? this : new Task(frameworkId, id, framework, name, agentId, announced, hostPorts, unique, other);
         }
 
         /** The key of the task with these ids. */

@@ -1,7 +1,6 @@
 package io.slipway.dns.names;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -88,12 +87,15 @@ record Lookup(Zone zone) {
                     ? all
                     : Stream.concat(all, services(stem.substring(port + 2), stem.substring(0, port), service, onAgent));
         }
-        Collection<Entry.Task> tasks = zone.tasksOf(name);
-        return addresses((tasks.isEmpty() ? canonical(name) : tasks.stream()).flatMap(task -> agentOf(task).stream()));
-    }
+        return addresses(named(name).flatMap(task -> agentOf(task).stream()));
+}
+
+private Stream<Entry.Task> named(String name) {
+    return zone.tasksOf(name).findAny().isPresent() ? zone.tasksOf(name) : canonical(name);
+}
 
     private Stream<Answer> services(String stem, String port, Matcher name, boolean onAgent) {
-        return zone.tasksOf(stem + "." + name.group(3)).stream()
+        return zone.tasksOf(stem + "." + name.group(3))
                 .filter(task ->
                         task.framework().equals(name.group(3)) && agentOf(task).isPresent())
                 .flatMap(task -> TaskNames.services(stem, task, port, name.group(2), onAgent));
@@ -108,7 +110,7 @@ record Lookup(Zone zone) {
                 String unique = head.group(2);
                 found = Stream.concat(
                         found,
-                        zone.tasksOf(head.group(1) + name.substring(dot)).stream()
+                        zone.tasksOf(head.group(1) + name.substring(dot))
                                 .filter(task -> task.unique().equals(unique)));
             }
         }

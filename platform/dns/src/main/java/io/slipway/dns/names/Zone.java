@@ -1,7 +1,7 @@
 package io.slipway.dns.names;
 
+import java.util.stream.Stream;
 import io.slipway.marathonapi.PersistentMap;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +22,7 @@ public final class Zone {
     public static final String ORIGIN = "mesos";
 
     /** Without entries. */
-    public static final Zone EMPTY = new Zone(PersistentMap.of(), PersistentMap.of(), PersistentMap.of());
+    public static final Zone EMPTY = new Zone(PersistentMap.of(), PersistentMap.of(), PersistentMap.of(), PersistentMap.of());
 
     private static final Pattern ADDRESS = Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}|[0-9a-fA-F.]*:[0-9a-fA-F:.]*");
 
@@ -34,13 +34,17 @@ public final class Zone {
     /** How many services are below a name. */
     private final PersistentMap<String, Integer> parents;
 
+    /** How many tasks of an {@linkplain #app app} are always listed. */
+    private final PersistentMap<String, Integer> preferred;
+
     private Zone(
             PersistentMap<String, Entry> entries,
             PersistentMap<String, PersistentMap<String, Entry.Task>> services,
-            PersistentMap<String, Integer> parents) {
+            PersistentMap<String, Integer> parents, PersistentMap<String, Integer> preferred) {
         this.entries = entries;
         this.services = services;
         this.parents = parents;
+this.preferred = preferred;
     }
 
     /** Whether a host is an address, and so needs no {@link Entry.Host}. */
@@ -60,8 +64,8 @@ public final class Zone {
             return this;
         }
         Zone cleared = without(key);
-        Zone zone = new Zone(cleared.entries.with(key, entry), cleared.services, cleared.parents);
-        return entry instanceof Entry.Task task ? zone.indexed(task, tasks -> tasks.with(key, task)) : zone;
+        Zone zone = new Zone(cleared.entries.with(key, entry), cleared.services, cleared.parents, cleared.preferred);
+        return entry instanceof Entry.Task task ? zone.indexed(task, 1, tasks -> tasks.with(key, task)) : zone;
     }
 
     /** Removes an entry, if it is there. */
@@ -70,11 +74,12 @@ public final class Zone {
         if (entry == null) {
             return this;
         }
-        Zone zone = new Zone(entries.without(key), services, parents);
-        return entry instanceof Entry.Task task ? zone.indexed(task, tasks -> tasks.without(key)) : zone;
+        Zone zone = new Zone(entries.without(key), services, parents, preferred);
+        return entry instanceof Entry.Task task ? zone.indexed(task, -1, tasks -> tasks.without(key)) : zone;
     }
 
-    private Zone indexed(Entry.Task task, UnaryOperator<PersistentMap<String, Entry.Task>> change) {
+    private Zone indexed(Entry.Task task, int more, UnaryOperator<PersistentMap<String, Entry.Task>> change) {
+if (task.listed() == Entry.Listed.NEVER) { return this; }
         PersistentMap<String, PersistentMap<String, Entry.Task>> all = services;
         PersistentMap<String, Integer> above = parents;
         for (String stem : TaskNames.stems(task)) {
@@ -86,16 +91,29 @@ public final class Zone {
                 above = counted(above, service, after.isEmpty() ? -1 : 1);
             }
         }
-        return new Zone(entries, all, above);
+        return new Zone(entries, all, above, task.listed() == Entry.Listed.ALWAYS ? added(preferred, app(task), more) : preferred);
+    }
+
+    /** Not its name in DNS, which several apps can share. */
+    private static String app(Entry.Task task) {
+        return task.frameworkId() + "/" + task.name();
+    }
+
+    private static PersistentMap<String, Integer> added(PersistentMap<String, Integer> counts, String key, int more) {
+        int count = counts.getOrDefault(key, 0) + more;
+        return count == 0 ? counts.without(key) : counts.with(key, count);
+    }
+
+    /** Whether a task has records now. */
+    public boolean lists(Entry.Task task) {
+        return task.listed() == Entry.Listed.ALWAYS || (task.listed() == Entry.Listed.LAST_RESORT && !preferred.containsKey(app(task)));
     }
 
     private static PersistentMap<String, Integer> counted(
             PersistentMap<String, Integer> parents, String service, int more) {
         PersistentMap<String, Integer> counts = parents;
         for (int dot = service.indexOf('.'); dot >= 0; dot = service.indexOf('.', dot + 1)) {
-            String parent = service.substring(dot + 1);
-            int count = counts.getOrDefault(parent, 0) + more;
-            counts = count == 0 ? counts.without(parent) : counts.with(parent, count);
+            counts = added(counts, service.substring(dot + 1), more);
         }
         return counts;
     }
@@ -149,7 +167,7 @@ public final class Zone {
         return new Lookup(this).find(name);
     }
 
-    /** The records of one task by their names. */
+    /** The records of a task that it {@link #lists}, by their names. */
     public Map<String, List<Answer>> recordsOf(Entry.Task task) {
         Zone alone = EMPTY.with(task);
         if (entries.get(Entry.Agent.key(task.agentId())) instanceof Entry.Agent agent) {
@@ -174,9 +192,9 @@ public final class Zone {
         return records;
     }
 
-    Collection<Entry.Task> tasksOf(String service) {
+    Stream<Entry.Task> tasksOf(String service) {
         PersistentMap<String, Entry.Task> tasks = services.get(service);
-        return tasks == null ? List.of() : tasks.values();
+        return tasks == null ? Stream.empty() : tasks.values().stream().filter(this::lists);
     }
 
     boolean hasServicesBelow(String name) {

@@ -42,7 +42,7 @@ class ZoneCopyTest {
                 "web",
                 "S1",
                 number % 2 == 0 ? null : List.of(new Entry.Port(1, "http", "tcp")),
-                List.of(1));
+                List.of(1)).with(Entry.Listed.values()[number % 3]);
     }
 
     @Test

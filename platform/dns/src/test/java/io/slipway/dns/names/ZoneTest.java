@@ -96,6 +96,20 @@ class ZoneTest {
     }
 
     @Test
+    void aTaskOfLastResortIsListedWhileItsOwnAppHasNoOther() {
+        Entry.Task other = new Entry.Task("f1", "shop_cart.2", "marathon", "cart.shop", "m-S2", WEB, List.of());
+        Zone stopping = zone.with(CART.with(Entry.Listed.LAST_RESORT));
+
+        assertThat(found(stopping, "cart.shop.marathon")).isEqualTo("10.0.1.1");
+        assertThat(found(stopping.with(other), "cart.shop.marathon")).isEqualTo("10.0.1.2");
+        assertThat(stopping.with(other).records().toString()).doesNotContain(CART.unique());
+        assertThat(found(stopping.with(other).with(other.with(Entry.Listed.NEVER)), "cart.shop.marathon")).isEqualTo("10.0.1.1");
+        Entry.Task namesake = new Entry.Task("f1", "cart-shop.1", "marathon", "cart-shop", "m-S2", WEB, List.of());
+        assertThat(found(stopping.with(namesake), "cart-shop.marathon")).isEqualTo("10.0.1.1 10.0.1.2");
+        assertThat(found(zone.with(CART.with(Entry.Listed.NEVER)), "shop.marathon")).isEqualTo("none");
+    }
+
+    @Test
     void anyNamesGiveValidRecordsWhoseTargetsAndParentsExist() {
         Random random = new Random(1);
         Zone all = zone;

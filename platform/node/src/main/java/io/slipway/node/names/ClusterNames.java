@@ -1,5 +1,14 @@
 package io.slipway.node.names;
 
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.LoggerFactory;
+import io.slipway.endpoints.EndpointFeed;
 import io.slipway.dns.Directory;
 import io.slipway.dns.copy.ZoneChanges;
 import io.slipway.dns.copy.ZoneCopy;
@@ -33,6 +42,9 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterNames implements AutoCloseable {
     private static final Duration TICK = Duration.ofMillis(250);
     private static final Duration RESOLVE_AGAIN = Duration.ofSeconds(30);
+    /** Between two readings of the endpoints, so that a large app that changes all the time costs little. */
+    private static final Duration PAUSE = Duration.ofMillis(100);
+
     private static final long SILENT_MS = 10_000;
     private static final int THREADS = 2;
 
@@ -41,37 +53,51 @@ public final class ClusterNames implements AutoCloseable {
     /** Their own, because a resolver can hang for long. */
     private final ExecutorService resolving = threads("host-names");
 
+    /** Reads the endpoints. It refuses nothing after its end, because the scheduler's thread gives it work. */
+    private final ScheduledExecutorService reading = new ScheduledThreadPoolExecutor(1, daemons("listed-tasks"), new ThreadPoolExecutor.DiscardPolicy());
+
+    private final AtomicBoolean readingDue = new AtomicBoolean();
     private final Directory directory = new Directory(Directory.Resolver.SYSTEM, resolving);
     private final ZoneCopy copy = new ZoneCopy(directory, () -> !leads());
     private final ZoneChanges changes;
     private final Clock clock;
     private final MasterAccess master;
+    private final EndpointFeed feed;
     private final RaftLog log;
     private final Leadership leadership;
     private final List<EventLoop.Timer> timers;
     private volatile @Nullable HttpTransport leader;
     private volatile Optional<InetSocketAddress> server = Optional.empty();
 
-    /** Owned by the loop. */
-    private @Nullable MasterEntries entries;
+    private volatile long lastReadNanos;
+
+/** Written by the loop. */
+    private volatile @Nullable MasterEntries entries;
 
     /** Starts it. */
-    public ClusterNames(ComponentContext context, MasterAccess master, RaftLog log, Leadership leadership) {
+    public ClusterNames(ComponentContext context, MasterAccess master, EndpointFeed feed, RaftLog log, Leadership leadership) {
         EventLoop loop = context.loop();
         this.clock = context.clock();
         this.changes = new ZoneChanges(directory, context.ids().hex(4));
         this.master = master;
-        this.log = log;
+        this.feed = feed;
+this.lastReadNanos = clock.nanoTime();
+this.log = log;
         this.leadership = leadership;
         this.timers = List.of(loop.every(TICK, this::follow), loop.every(RESOLVE_AGAIN, directory::refresh));
+feed.subscribe((before, after) -> readEndpointsSoon());
     }
 
     private static ExecutorService threads(String name) {
-        return Executors.newFixedThreadPool(THREADS, work -> {
+        return Executors.newFixedThreadPool(THREADS, daemons(name));
+}
+
+private static ThreadFactory daemons(String name) {
+return work -> {
             Thread thread = new Thread(work, name);
             thread.setDaemon(true);
             return thread;
-        });
+};
     }
 
     /** The present zone. */
@@ -114,12 +140,36 @@ public final class ClusterNames implements AutoCloseable {
         }
     }
 
+    private void readEndpointsSoon() {
+        if (entries != null && readingDue.compareAndSet(false, true)) {
+            long wait = lastReadNanos + PAUSE.toNanos() - clock.nanoTime();
+            Future<?> unused = reading.schedule(this::readEndpoints, wait, TimeUnit.NANOSECONDS);
+        }
+    }
+
+    private void readEndpoints() {
+        readingDue.set(false);
+        lastReadNanos = clock.nanoTime();
+        MasterEntries present = entries;
+        try {
+            if (present != null && !present.isClosed()) {
+                present.readEndpoints();
+            }
+        } catch (RuntimeException e) {
+            LoggerFactory.getLogger(ClusterNames.class).error("cannot read which tasks belong into DNS", e);
+        }
+    }
+
     private void lead() {
         MasterEntries present = entries;
         if (present == null || present.isClosed()) {
-            present = new MasterEntries(directory, clock);
-            entries = present;
-            master.watch(present);
+            MasterEntries next = new MasterEntries(directory, feed, clock);
+            present = next;
+            entries = next;
+            reading.execute(() -> {
+                readEndpoints(); // first, or tasks that stand by would have names for a moment
+                master.watch(next);
+            });
         }
         present.tick();
         List<Entry.Master> masters = log.members().stream().map(this::entry).toList();
@@ -151,7 +201,8 @@ public final class ClusterNames implements AutoCloseable {
     @Override
     public void close() {
         timers.forEach(EventLoop.Timer::cancel);
-        blocking.shutdownNow();
+        reading.shutdownNow();
+blocking.shutdownNow();
         resolving.shutdownNow();
     }
 }

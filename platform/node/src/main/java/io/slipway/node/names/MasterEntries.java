@@ -1,5 +1,8 @@
 package io.slipway.node.names;
 
+import io.slipway.endpoints.EndpointFeed;
+import java.util.LinkedHashMap;
+import java.time.Duration;
 import io.slipway.dns.Directory;
 import io.slipway.dns.names.Entry;
 import io.slipway.dns.names.Labels;
@@ -31,15 +34,27 @@ final class MasterEntries implements Change.Listener {
     /** A task with a wide range of ports would get as many SRV records. */
     private static final int PORTS_MAX = 100;
 
+    /**
+     * The master knows that a task runs before the scheduler says whether it stands by. A task waits so long for that;
+     * some never become endpoints, such as paused ones.
+     */
+    static final Duration VERDICT = Duration.ofSeconds(3);
+
     private final Directory directory;
     private final Clock clock;
     private final Inherited inherited = new Inherited();
     private final Map<FrameworkId, String> frameworks = new HashMap<>();
 
+    private final Listings listings;
+
+    /** When the tasks that wait for the scheduler get their names anyway, by their keys; the earliest first. */
+    private final Map<String, Long> undecided = new LinkedHashMap<>();
+
     private boolean subscribed;
     private volatile boolean closed;
 
-    MasterEntries(Directory directory, Clock clock) {
+    MasterEntries(Directory directory, EndpointFeed feed, Clock clock) {
+this.listings = new Listings(feed);
         this.directory = directory;
         this.clock = clock;
     }
@@ -66,8 +81,44 @@ final class MasterEntries implements Change.Listener {
             if (subscribed && inherited.isEmpty()) {
                 directory.markComplete();
             }
-            return inherited.expire(zone, clock.nanoTime());
+            return listOverdue(inherited.expire(zone, clock.nanoTime()));
         });
+    }
+
+    /** Takes over what has changed in the scheduler's endpoints. By one thread at a time. */
+    void readEndpoints() {
+        List<String> changed = listings.update();
+        directory.change(zone -> closed ? zone : relisted(zone, changed));
+    }
+
+    private Zone relisted(Zone before, List<String> taskIds) {
+        Zone zone = before;
+        for (Map.Entry<FrameworkId, String> framework : frameworks.entrySet()) {
+            for (String id : framework.getValue().equals(TaskLabels.MARATHON) ? taskIds : List.<String>of()) {
+                String key = Entry.Task.key(framework.getKey().value(), id);
+                undecided.remove(key);
+                if (zone.entries().get(key) instanceof Entry.Task task) {
+                    zone = zone.with(task.with(listings.of(id).orElse(task.listed())));
+                }
+            }
+        }
+        return zone;
+    }
+
+    private Zone listOverdue(Zone before) {
+        Zone zone = before;
+        long now = clock.nanoTime();
+        for (var waiting = undecided.entrySet().iterator(); waiting.hasNext(); ) {
+            Map.Entry<String, Long> first = waiting.next();
+            if (now - first.getValue() < 0) {
+                break;
+            }
+            if (zone.entries().get(first.getKey()) instanceof Entry.Task task) {
+                zone = zone.with(task.with(listings.of(task.id()).orElse(Entry.Listed.ALWAYS)));
+            }
+            waiting.remove();
+        }
+        return zone;
     }
 
     private Zone changed(Zone zone, Change change) {
@@ -106,11 +157,12 @@ final class MasterEntries implements Change.Listener {
             }
         }
         subscribed = true;
-        return inherited.take(
+        zone = inherited.take(
                 zone,
                 before,
                 view.awaited().keySet().stream().map(AgentId::value).collect(Collectors.toSet()),
                 clock.nanoTime());
+        return relisted(zone, zone.tasks().stream().map(Entry.Task::id).toList());
     }
 
     private static Zone agent(Zone zone, AgentView agent) {
@@ -151,7 +203,20 @@ final class MasterEntries implements Change.Listener {
                 discovery == null || discovery.name().isEmpty() ? task.info().name() : discovery.name(),
                 task.agentId().value(),
                 discovery == null ? null : announced(discovery),
-                hostPorts(task)));
+                hostPorts(task)).with(framework.equals(TaskLabels.MARATHON) ? listed(zone, key, task) : Entry.Listed.ALWAYS));
+    }
+
+    private Entry.Listed listed(Zone zone, String key, Task task) {
+        Optional<Entry.Listed> decided = listings.of(task.id().value());
+        if (decided.isPresent()) {
+            return decided.get();
+        } else if (zone.entries().get(key) instanceof Entry.Task known) {
+            return known.listed();
+        } else if (subscribed && listings.expects(task.id())) {
+            undecided.putIfAbsent(key, clock.nanoTime() + VERDICT.toNanos());
+            return Entry.Listed.NEVER;
+        }
+        return Entry.Listed.ALWAYS;
     }
 
     private static @Nullable Boolean health(Task task) {
