@@ -33,7 +33,8 @@ final class EntryJson {
             return json.put("type", "framework")
                     .put("id", framework.id())
                     .put("name", framework.name())
-                    .put("host", framework.host());
+                    .put("host", framework.host())
+                    .put("port", framework.port());
         }
         return entry instanceof Entry.Backend backend ? backend(backend) : task((Entry.Task) entry);
     }
@@ -69,9 +70,9 @@ final class EntryJson {
                 .put("name", task.name())
                 .put("agentId", task.agentId());
         if (task.listed() != Entry.Listed.ALWAYS) {
-json.put("listed", task.listed().name());
-}
-task.hostPorts().forEach(json.putArray("hostPorts")::add);
+            json.put("listed", task.listed().name());
+        }
+        task.hostPorts().forEach(json.putArray("hostPorts")::add);
         List<Entry.Port> announced = task.announced();
         return announced == null ? json : json.set("announced", ports(announced));
     }
@@ -94,16 +95,22 @@ task.hostPorts().forEach(json.putArray("hostPorts")::add);
                                 text.apply("id"),
                                 text.apply("host"),
                                 json.get("port").wholeInt());
-                    case "framework" -> new Entry.Framework(text.apply("id"), text.apply("name"), text.apply("host"));
+                    case "framework" ->
+                        new Entry.Framework(
+                                text.apply("id"),
+                                text.apply("name"),
+                                text.apply("host"),
+                                json.get("port", JsonPart::wholeInt, 0));
                     case "task" ->
                         new Entry.Task(
-                                text.apply("frameworkId"),
-                                text.apply("id"),
-                                text.apply("framework"),
-                                text.apply("name"),
-                                text.apply("agentId"),
-                                json.maybe("announced", ports -> ports.elements(EntryJson::port)),
-                                json.list("hostPorts", JsonPart::wholeInt)).with(Entry.Listed.valueOf(json.get("listed", JsonPart::text, "ALWAYS")));
+                                        text.apply("frameworkId"),
+                                        text.apply("id"),
+                                        text.apply("framework"),
+                                        text.apply("name"),
+                                        text.apply("agentId"),
+                                        json.maybe("announced", ports -> ports.elements(EntryJson::port)),
+                                        json.list("hostPorts", JsonPart::wholeInt))
+                                .with(Entry.Listed.valueOf(json.get("listed", JsonPart::text, "ALWAYS")));
                     case "backend" ->
                         new Entry.Backend(
                                 text.apply("frameworkId"),

@@ -22,6 +22,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -85,7 +86,8 @@ public final class MesosDnsApi implements HttpHandler {
                                 () -> json(changes.since(
                                         request.query().first("since").orElse(""))),
                                 blocking))
-                .on("GET", "/v1/hosts/{name}", (request, path) -> done(hosts(zone.get(), relative(path.get("name")))))
+                .on("GET", "/v1/hosts/{name}", (request, path) -> done(hosts(zone.get(), path.get("name"))))
+                .on("GET", "/v1/hosts/{name}/ports", (request, path) -> done(ports(zone.get(), path.get("name"))))
                 .on("GET", "/v1/services/{name}", (request, path) -> done(services(zone.get(), path.get("name"))))
                 .on("GET", "/v1/enumerate", (request, path) -> whole(zone.get(), MesosDnsApi::enumerate, blocking))
                 .on("GET", "/v1/axfr", (request, path) -> whole(zone.get(), MesosDnsApi::transfer, blocking));
@@ -114,10 +116,19 @@ public final class MesosDnsApi implements HttpHandler {
         return CompletableFuture.supplyAsync(() -> json(page.apply(zone)), blocking);
     }
 
-    /** For a name outside the zone, one that does not exist. */
+    private static String absolute(String name) {
+        return name.toLowerCase(Locale.ROOT) + (name.endsWith(".") ? "" : ".");
+    }
+
+    /** For a name outside the zones, one that does not exist. */
     private static String relative(String name) {
-        String absolute = name.toLowerCase(Locale.ROOT) + (name.endsWith(".") ? "" : ".");
-        return absolute.endsWith(SUFFIX) ? absolute.substring(0, absolute.length() - SUFFIX.length()) : "";
+        String absolute = absolute(name);
+        return Zone.ORIGINS.stream()
+                .map(origin -> "." + origin + ".")
+                .filter(absolute::endsWith)
+                .findFirst()
+                .map(suffix -> absolute.substring(0, absolute.length() - suffix.length()))
+                .orElse("");
     }
 
     private static <T extends Answer> List<T> found(Zone zone, String name, Class<T> type) {
@@ -139,14 +150,34 @@ public final class MesosDnsApi implements HttpHandler {
         return config.set("IPSources", Json.texts(List.of("host")));
     }
 
-    private static JsonNode hosts(Zone zone, String name) {
+    static JsonNode hosts(Zone zone, String name) {
         ArrayNode hosts = Json.array(
-                found(zone, name, Answer.Address.class),
-                address -> Json.object().put("host", name + SUFFIX).put("ip", address.ip()));
+                found(zone, relative(name), Answer.Address.class),
+                address -> Json.object().put("host", absolute(name)).put("ip", address.ip()));
         return hosts.isEmpty() ? hosts.add(Json.object().put("host", "").put("ip", "")) : hosts;
     }
 
-    private static JsonNode services(Zone zone, String name) {
+    private static JsonNode ports(Zone zone, String name) {
+        ArrayNode ports = Json.array();
+        for (Entry.Task task : zone.tasksAt(relative(name))) {
+            List<Entry.Port> own = Objects.requireNonNullElseGet(
+                    task.announced(),
+                    () -> task.hostPorts().stream()
+                            .map(number -> new Entry.Port(number, "", ""))
+                            .toList());
+            for (String ip : zone.addresses(task)) {
+                own.forEach(port -> ports.addObject()
+                        .put("host", absolute(name))
+                        .put("ip", ip)
+                        .put("port", String.valueOf(port.number()))
+                        .put("name", port.name())
+                        .put("protocol", port.protocol()));
+            }
+        }
+        return ports;
+    }
+
+    static JsonNode services(Zone zone, String name) {
         ArrayNode services = Json.array();
         for (Answer.Service service : found(zone, relative(name), Answer.Service.class)) {
             for (Answer.Address address : found(zone, service.target(), Answer.Address.class)) {

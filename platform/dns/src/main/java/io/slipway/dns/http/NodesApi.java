@@ -13,26 +13,42 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The lists of nodes that DC/OS has beside those of Mesos: for {@code dcos node}, and for scripts. Thread-safe. */
+/** The nodes and names that DC/OS lists beside Mesos: for {@code dcos node}, and for scripts. Thread-safe. */
 public record NodesApi(Supplier<Zone> zone) implements HttpHandler {
     /** What it serves. */
-    public static final Component COMPONENT = Component.of("nodes", "/net/v1/nodes", "/exhibitor")
+    public static final Component COMPONENT = Component.of(
+                    "nodes", "/net/v1/nodes", "/net/v1/hosts", "/net/v1/services", "/exhibitor")
             .serves("GET", "/net/v1/nodes", Need.VIEW, "addresses of nodes")
+            .serves("GET", "/net/v1/hosts/**", Need.VIEW, "addresses of a name")
+            .serves("GET", "/net/v1/services/**", Need.VIEW, "SRV records of a name")
             .serves("GET", "/exhibitor/exhibitor/v1/cluster/status", Need.VIEW, "the masters, as Exhibitor lists them");
 
+    private static final Pattern NAME = Pattern.compile("/net/v1/(hosts|services)/([^/]+)");
     private static final int SERVING = 3;
 
     @Override
     public CompletionStage<HttpResponse> handle(HttpRequest request) {
+        Matcher name = NAME.matcher(request.path());
+        if (name.matches()) {
+            JsonNode found = name.group(1).equals("hosts")
+                    ? MesosDnsApi.hosts(zone.get(), name.group(2))
+                    : MesosDnsApi.services(zone.get(), name.group(2));
+            return CompletableFuture.completedStage(HttpResponse.json(200, Json.bytes(found)));
+        }
         return CompletableFuture.completedStage(
                 switch (request.path()) {
                     case "/net/v1/nodes" -> HttpResponse.json(200, Json.bytes(nodes(zone.get())));
                     case "/exhibitor/exhibitor/v1/cluster/status" ->
                         HttpResponse.json(200, Json.bytes(masters(zone.get())));
                     default ->
-                        HttpResponse.message(404, "expected /net/v1/nodes or /exhibitor/exhibitor/v1/cluster/status");
+                        HttpResponse.message(
+                                404,
+                                "expected /net/v1/nodes, /net/v1/hosts/NAME, /net/v1/services/NAME or"
+                                        + " /exhibitor/exhibitor/v1/cluster/status");
                 });
     }
 

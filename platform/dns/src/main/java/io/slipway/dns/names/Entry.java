@@ -57,8 +57,11 @@ public sealed interface Entry {
         }
     }
 
-    /** @param name as in DNS; see {@link Labels#framework} */
-    record Framework(String id, String name, String host) implements Located {
+    /**
+     * @param name as in DNS; see {@link Labels#framework}
+     * @param port where its scheduler listens; 0 if that is not known
+     */
+    record Framework(String id, String name, String host, int port) implements Located {
         static final String KEYS = "framework/";
 
         /** The key of the framework with this id. */
@@ -165,12 +168,23 @@ public sealed interface Entry {
                 String agentId,
                 @Nullable List<Port> announced,
                 List<Integer> hostPorts) {
-            this(frameworkId, id, framework, name, agentId, announced, hostPorts, Labels.unique(id, agentId), Listed.ALWAYS);
+            this(
+                    frameworkId,
+                    id,
+                    framework,
+                    name,
+                    agentId,
+                    announced,
+                    hostPorts,
+                    Labels.unique(id, agentId),
+                    Listed.ALWAYS);
         }
 
         /** A copy. */
         public Task with(Listed other) {
-            return other == listed ? this : new Task(frameworkId, id, framework, name, agentId, announced, hostPorts, unique, other);
+            return other == listed
+                    ? this
+                    : new Task(frameworkId, id, framework, name, agentId, announced, hostPorts, unique, other);
         }
 
         /** The key of the task with these ids. */

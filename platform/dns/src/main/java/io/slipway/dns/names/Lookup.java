@@ -15,6 +15,7 @@ record Lookup(Zone zone) {
     private static final Pattern CANONICAL = Pattern.compile("(.+)-([a-z0-9]{5}-[a-z0-9]+)");
     private static final Pattern UNIQUE = Pattern.compile("-[a-z0-9]{5}-[a-z0-9]+(?=\\.)");
     private static final Pattern NUMBERED = Pattern.compile("master(0|[1-9][0-9]?)");
+    private static final String FRAMEWORK = "_framework._tcp.";
     private static final List<String> FIXED =
             List.of("leader", "master", "ns1", "slave", "_leader._tcp", "_leader._udp", "_slave._tcp");
 
@@ -25,13 +26,15 @@ record Lookup(Zone zone) {
         zone.frameworks().stream()
                 .map(Entry.Framework::name)
                 .filter(name -> !name.isEmpty())
-                .forEach(names::add);
+                .forEach(name -> names.addAll(List.of(name, FRAMEWORK + name)));
         return names;
     }
 
     Optional<List<Answer>> find(String name) {
-        List<Answer> found =
-                ofNodes(name).orElseGet(() -> ofTasks(name)).distinct().toList();
+        List<Answer> found = ofNodes(name)
+                .orElseGet(() -> Stream.concat(ofTasks(name), ofSchedulers(name)))
+                .distinct()
+                .toList();
         if (found.isEmpty()) {
             found = addresses(zone.frameworks().stream()
                             .filter(framework -> framework.name().equals(name)))
@@ -58,6 +61,23 @@ record Lookup(Zone zone) {
                         zone.agents().stream().map(agent -> new Answer.Service("slave", agent.port()));
                     default -> null;
                 });
+    }
+
+    private Stream<Answer> ofSchedulers(String name) {
+        return name.startsWith(FRAMEWORK)
+                ? schedulers(name.substring(FRAMEWORK.length()))
+                        .map(framework -> new Answer.Service(framework.name(), framework.port()))
+                : Stream.empty();
+    }
+
+    private Stream<Entry.Framework> schedulers(String name) {
+        return zone.frameworks().stream()
+                .filter(framework -> framework.port() > 0 && framework.name().equals(name));
+    }
+
+    /** The tasks whose addresses a name has. */
+    Stream<Entry.Task> tasksAt(String name) {
+        return name.endsWith(TaskNames.ON_AGENT) ? Stream.concat(named(name), named(withoutAgent(name))) : named(name);
     }
 
     private Stream<Entry.Master> leader() {
@@ -88,11 +108,11 @@ record Lookup(Zone zone) {
                     : Stream.concat(all, services(stem.substring(port + 2), stem.substring(0, port), service, onAgent));
         }
         return addresses(named(name).flatMap(task -> agentOf(task).stream()));
-}
+    }
 
-private Stream<Entry.Task> named(String name) {
-    return zone.tasksOf(name).findAny().isPresent() ? zone.tasksOf(name) : canonical(name);
-}
+    private Stream<Entry.Task> named(String name) {
+        return zone.tasksOf(name).findAny().isPresent() ? zone.tasksOf(name) : canonical(name);
+    }
 
     private Stream<Answer> services(String stem, String port, Matcher name, boolean onAgent) {
         return zone.tasksOf(stem + "." + name.group(3))
@@ -139,7 +159,9 @@ private Stream<Entry.Task> named(String name) {
                                     name.substring(0, part.start()) + name.substring(part.end())));
         }
         if (below.group(1) == null) {
-            return zone.hasServicesBelow(below.group(2));
+            return zone.hasServicesBelow(below.group(2))
+                    || (name.startsWith("_tcp.")
+                            && schedulers(below.group(2)).findAny().isPresent());
         }
         String above = below.group(1) + "." + below.group(2); // a part of a task's name can begin with _ too
         return zone.hasServicesBelow(above) || (name.startsWith("_") && zone.hasServicesBelow("_" + above));

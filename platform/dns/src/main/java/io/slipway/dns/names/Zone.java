@@ -1,6 +1,5 @@
 package io.slipway.dns.names;
 
-import java.util.stream.Stream;
 import io.slipway.marathonapi.PersistentMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Everything that has names. Records are computed when they are asked for, because a task has about twenty. Names are
@@ -21,8 +21,19 @@ public final class Zone {
     /** The name of the zone. */
     public static final String ORIGIN = "mesos";
 
+    /** With the zones in which dcos-net has the same names. A zone stands before the one that it is in. */
+    public static final List<String> ORIGINS = List.of(
+            ORIGIN,
+            "agentip.dcos.thisdcos.directory",
+            "autoip.dcos.thisdcos.directory",
+            "dcos.thisdcos.directory",
+            "agentip.dcos.thisdcos.global",
+            "autoip.dcos.thisdcos.global",
+            "dcos.thisdcos.global");
+
     /** Without entries. */
-    public static final Zone EMPTY = new Zone(PersistentMap.of(), PersistentMap.of(), PersistentMap.of(), PersistentMap.of());
+    public static final Zone EMPTY =
+            new Zone(PersistentMap.of(), PersistentMap.of(), PersistentMap.of(), PersistentMap.of());
 
     private static final Pattern ADDRESS = Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}|[0-9a-fA-F.]*:[0-9a-fA-F:.]*");
 
@@ -40,11 +51,12 @@ public final class Zone {
     private Zone(
             PersistentMap<String, Entry> entries,
             PersistentMap<String, PersistentMap<String, Entry.Task>> services,
-            PersistentMap<String, Integer> parents, PersistentMap<String, Integer> preferred) {
+            PersistentMap<String, Integer> parents,
+            PersistentMap<String, Integer> preferred) {
         this.entries = entries;
         this.services = services;
         this.parents = parents;
-this.preferred = preferred;
+        this.preferred = preferred;
     }
 
     /** Whether a host is an address, and so needs no {@link Entry.Host}. */
@@ -79,7 +91,9 @@ this.preferred = preferred;
     }
 
     private Zone indexed(Entry.Task task, int more, UnaryOperator<PersistentMap<String, Entry.Task>> change) {
-if (task.listed() == Entry.Listed.NEVER) { return this; }
+        if (task.listed() == Entry.Listed.NEVER) {
+            return this;
+        }
         PersistentMap<String, PersistentMap<String, Entry.Task>> all = services;
         PersistentMap<String, Integer> above = parents;
         for (String stem : TaskNames.stems(task)) {
@@ -91,7 +105,11 @@ if (task.listed() == Entry.Listed.NEVER) { return this; }
                 above = counted(above, service, after.isEmpty() ? -1 : 1);
             }
         }
-        return new Zone(entries, all, above, task.listed() == Entry.Listed.ALWAYS ? added(preferred, app(task), more) : preferred);
+        return new Zone(
+                entries,
+                all,
+                above,
+                task.listed() == Entry.Listed.ALWAYS ? added(preferred, app(task), more) : preferred);
     }
 
     /** Not its name in DNS, which several apps can share. */
@@ -106,7 +124,8 @@ if (task.listed() == Entry.Listed.NEVER) { return this; }
 
     /** Whether a task has records now. */
     public boolean lists(Entry.Task task) {
-        return task.listed() == Entry.Listed.ALWAYS || (task.listed() == Entry.Listed.LAST_RESORT && !preferred.containsKey(app(task)));
+        return task.listed() == Entry.Listed.ALWAYS
+                || (task.listed() == Entry.Listed.LAST_RESORT && !preferred.containsKey(app(task)));
     }
 
     private static PersistentMap<String, Integer> counted(
@@ -162,9 +181,21 @@ if (task.listed() == Entry.Listed.NEVER) { return this; }
         return entries.get(Entry.Host.KEYS + host) instanceof Entry.Host known ? known.addresses() : List.of();
     }
 
+    /** The addresses of a task's agent. */
+    public List<String> addresses(Entry.Task task) {
+        return entries.get(Entry.Agent.key(task.agentId())) instanceof Entry.Agent agent
+                ? addresses(agent.host())
+                : List.of();
+    }
+
     /** The records of a name, each once. Empty if the name does not exist; an empty list if only names below it do. */
     public Optional<List<Answer>> find(String name) {
         return new Lookup(this).find(name);
+    }
+
+    /** The tasks whose addresses a name has. */
+    public List<Entry.Task> tasksAt(String name) {
+        return new Lookup(this).tasksAt(name).toList();
     }
 
     /** The records of a task that it {@link #lists}, by their names. */

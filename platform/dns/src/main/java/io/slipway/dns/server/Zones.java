@@ -1,10 +1,14 @@
 package io.slipway.dns.server;
 
+import io.slipway.dns.names.Answer;
 import io.slipway.dns.names.Zone;
+import io.slipway.dns.source.Found;
 import io.slipway.dns.source.Names;
 import io.slipway.dns.source.VipNames;
 import io.slipway.runtime.time.Clock;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.xbill.DNS.Name;
@@ -14,12 +18,15 @@ final class Zones {
     private static final List<Name> VIPS =
             names("l4lb.thisdcos.directory", "dclb.thisdcos.directory", "l4lb.thisdcos.global", "dclb.thisdcos.global");
 
-    /** dcos-net has the names of Mesos-DNS again. A zone stands before the one that it is in. */
-    private static final List<Name> TASKS = names(
-            Zone.ORIGIN,
-            "agentip.dcos.thisdcos.directory",
-            "autoip.dcos.thisdcos.directory",
-            "dcos.thisdcos.directory");
+    private static final List<Name> TASKS = names(Zone.ORIGINS.toArray(String[]::new));
+
+    /** Scripts for DC/OS wait for {@code ready.spartan} to know that the resolver works. */
+    private static final Name PROBE = Name.fromConstantString("spartan.");
+
+    private static final Names READY = name -> CompletableFuture.completedFuture(new Found(
+            name.equals("ready"),
+            name.equals("ready") ? List.of(new Answer.Address("127.0.0.1")) : List.of(),
+            Map.of()));
 
     private final Names tasks;
     private final VipNames vips;
@@ -36,7 +43,7 @@ final class Zones {
     }
 
     static boolean contain(Name name) {
-        return originIn(TASKS, name) != null || originIn(VIPS, name) != null;
+        return originIn(TASKS, name) != null || originIn(VIPS, name) != null || name.subdomain(PROBE);
     }
 
     /** Null for a name outside. */
@@ -45,6 +52,8 @@ final class Zones {
         Name origin = originIn(TASKS, name);
         if (origin != null) {
             return new Authority(origin, tasks, clock);
+        } else if (name.subdomain(PROBE)) {
+            return new Authority(PROBE, READY, clock);
         }
         origin = originIn(VIPS, name);
         return origin == null ? null : new Authority(origin, localClient ? vips.local() : vips.remote(), clock);

@@ -36,13 +36,14 @@ class ZoneCopyTest {
 
     private static Entry task(int number) {
         return new Entry.Task(
-                "f",
-                "t" + number,
-                "marathon",
-                "web",
-                "S1",
-                number % 2 == 0 ? null : List.of(new Entry.Port(1, "http", "tcp")),
-                List.of(1)).with(Entry.Listed.values()[number % 3]);
+                        "f",
+                        "t" + number,
+                        "marathon",
+                        "web",
+                        "S1",
+                        number % 2 == 0 ? null : List.of(new Entry.Port(1, "http", "tcp")),
+                        List.of(1))
+                .with(Entry.Listed.values()[number % 3]);
     }
 
     @Test
@@ -58,7 +59,7 @@ class ZoneCopyTest {
                         "/web",
                         "READY",
                         List.of(new Entry.Port(1, "/web:80", "tcp"))))
-                .with(new Entry.Framework("f", "marathon", "")));
+                .with(new Entry.Framework("f", "marathon", "", 7070)));
         IntStream.range(0, ZoneChanges.PAGE).forEach(number -> leader.change(zone -> zone.with(task(number))));
         leader.markComplete();
 

@@ -11,6 +11,8 @@ import io.slipway.http.HttpResponse;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class MesosDnsApiTest {
     private static final Entry.Task TASK = new Entry.Task(
@@ -37,6 +39,33 @@ class MesosDnsApiTest {
         assertThat(get("/v1/services/_web._tcp.marathon.mesos."))
                 .isEqualTo("[{'service':'_web._tcp.marathon.mesos.','host':'" + CANONICAL
                         + "','ip':'10.0.1.1','port':'31000'}]");
+    }
+
+    @Test
+    void listsThePortsBehindAName() {
+        zone = zone.with(new Entry.Task("f", "web.2", "marathon", "web", "m-S1", null, List.of(31001)));
+
+        assertThat(get("/v1/hosts/web.marathon.slave.mesos/ports"))
+                .isEqualTo(
+                        "[{'host':'web.marathon.slave.mesos.','ip':'10.0.1.1','port':'31000','name':'','protocol':'tcp'},"
+                                + "{'host':'web.marathon.slave.mesos.','ip':'10.0.1.1','port':'31001','name':'','protocol':''}]");
+        assertThat(get("/v1/hosts/" + CANONICAL + "/ports")).contains("31000").doesNotContain("31001");
+        assertThat(get("/v1/hosts/db.marathon.mesos/ports")).isEqualTo("[]");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "hosts/web.marathon.autoip.dcos.thisdcos.directory, 10.0.1.1",
+        "services/_web._tcp.marathon.mesos, 31000",
+        "hosts/, expected /net"
+    })
+    void hasThePathsAndZonesOfDcosNet(String path, String expected) {
+        HttpResponse response = new NodesApi(() -> zone)
+                .handle(HttpRequest.get("/net/v1/" + path))
+                .toCompletableFuture()
+                .join();
+
+        assertThat(((HttpResponse.Full) response).text()).contains(expected);
     }
 
     @Test

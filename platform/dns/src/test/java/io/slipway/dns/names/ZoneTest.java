@@ -23,7 +23,8 @@ class ZoneTest {
             .with(new Entry.Host("second", List.of("10.0.0.2", "fd00::2")))
             .with(new Entry.Agent("m-S1", "10.0.1.1", 7072))
             .with(new Entry.Agent("m-S2", "10.0.1.2", 7072))
-            .with(new Entry.Framework("f1", "marathon", "second"))
+            .with(new Entry.Framework("f1", "marathon", "second", 7070))
+            .with(new Entry.Framework("f3", "idle", "second", 9000))
             .with(CART);
 
     private static String found(Zone zone, String name) {
@@ -47,6 +48,9 @@ class ZoneTest {
             marathon | 10.0.0.2 fd00::2
             _leader._udp | leader:7070
             _slave._tcp | slave:7072
+            _framework._tcp.marathon | marathon:7070
+            _framework._udp.marathon | none
+            _tcp.idle | ''
             cart.shop.marathon | 10.0.1.1
             cart-shop.marathon.slave | 10.0.1.1
             CANONICAL | 10.0.1.1
@@ -103,10 +107,12 @@ class ZoneTest {
         assertThat(found(stopping, "cart.shop.marathon")).isEqualTo("10.0.1.1");
         assertThat(found(stopping.with(other), "cart.shop.marathon")).isEqualTo("10.0.1.2");
         assertThat(stopping.with(other).records().toString()).doesNotContain(CART.unique());
-        assertThat(found(stopping.with(other).with(other.with(Entry.Listed.NEVER)), "cart.shop.marathon")).isEqualTo("10.0.1.1");
+        assertThat(found(stopping.with(other).with(other.with(Entry.Listed.NEVER)), "cart.shop.marathon"))
+                .isEqualTo("10.0.1.1");
         Entry.Task namesake = new Entry.Task("f1", "cart-shop.1", "marathon", "cart-shop", "m-S2", WEB, List.of());
         assertThat(found(stopping.with(namesake), "cart-shop.marathon")).isEqualTo("10.0.1.1 10.0.1.2");
-        assertThat(found(zone.with(CART.with(Entry.Listed.NEVER)), "shop.marathon")).isEqualTo("none");
+        assertThat(found(zone.with(CART.with(Entry.Listed.NEVER)), "shop.marathon"))
+                .isEqualTo("none");
     }
 
     @Test

@@ -297,6 +297,9 @@ class DnsServerTest {
                 .containsExactly("127.1.2.3");
         assertThat(data(udp("few.marathon.autoip.dcos.thisdcos.directory", Type.A), Section.ANSWER))
                 .hasSize(3);
+        assertThat(data(udp("few.marathon.agentip.dcos.thisdcos.global", Type.A), Section.ANSWER))
+                .isNotEmpty();
+        assertThat(data(udp("ready.spartan", Type.A), Section.ANSWER)).containsExactly("127.0.0.1");
         Message unknown = udp("few.marathon.l4lb.thisdcos.directory", Type.A);
         assertThat(unknown.getRcode()).isEqualTo(Rcode.NXDOMAIN);
         assertThat(unknown.getSection(Section.AUTHORITY).get(0).getName()).hasToString("l4lb.thisdcos.directory.");

@@ -189,7 +189,7 @@ public record ControlPlane(
         Services services = services(shared, events, log, marathon, scheduler);
         Autoscaling autoscaling = new Autoscaling(
                 process.component("autoscale", events), log, marathon, scheduler, services, config.prometheus());
-        ClusterNames names = process.closers().add("names", new ClusterNames(shared, master, scheduler.endpoints(), raft, leadership));
+        ClusterNames names = ClusterNames.start(process, shared, master, scheduler.endpoints(), raft, leadership);
         String hostname = config.master().hostname();
         ClusterTraffic traffic = new ClusterTraffic(scheduler, shared.ids().hex(8), hostname);
         ControlPlane all = new ControlPlane(

@@ -1,14 +1,5 @@
 package io.slipway.node.names;
 
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicBoolean;
-import org.slf4j.LoggerFactory;
-import io.slipway.endpoints.EndpointFeed;
 import io.slipway.dns.Directory;
 import io.slipway.dns.copy.ZoneChanges;
 import io.slipway.dns.copy.ZoneCopy;
@@ -18,6 +9,7 @@ import io.slipway.dns.names.Zone;
 import io.slipway.dns.server.DnsConfig;
 import io.slipway.dns.source.Names;
 import io.slipway.dns.source.VipNames;
+import io.slipway.endpoints.EndpointFeed;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpTransport;
 import io.slipway.master.http.MasterAccess;
@@ -36,7 +28,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /** The directory of a master, which follows the cluster while this master leads, and else the leader's. Thread-safe. */
 public final class ClusterNames implements AutoCloseable {
@@ -54,7 +54,8 @@ public final class ClusterNames implements AutoCloseable {
     private final ExecutorService resolving = threads("host-names");
 
     /** Reads the endpoints. It refuses nothing after its end, because the scheduler's thread gives it work. */
-    private final ScheduledExecutorService reading = new ScheduledThreadPoolExecutor(1, daemons("listed-tasks"), new ThreadPoolExecutor.DiscardPolicy());
+    private final ScheduledExecutorService reading =
+            new ScheduledThreadPoolExecutor(1, daemons("listed-tasks"), new ThreadPoolExecutor.DiscardPolicy());
 
     private final AtomicBoolean readingDue = new AtomicBoolean();
     private final Directory directory = new Directory(Directory.Resolver.SYSTEM, resolving);
@@ -71,33 +72,44 @@ public final class ClusterNames implements AutoCloseable {
 
     private volatile long lastReadNanos;
 
-/** Written by the loop. */
+    /** Written by the loop. */
     private volatile @Nullable MasterEntries entries;
 
-    /** Starts it. */
-    public ClusterNames(ComponentContext context, MasterAccess master, EndpointFeed feed, RaftLog log, Leadership leadership) {
+    private ClusterNames(
+            ComponentContext context, MasterAccess master, EndpointFeed feed, RaftLog log, Leadership leadership) {
         EventLoop loop = context.loop();
         this.clock = context.clock();
         this.changes = new ZoneChanges(directory, context.ids().hex(4));
         this.master = master;
         this.feed = feed;
-this.lastReadNanos = clock.nanoTime();
-this.log = log;
+        this.lastReadNanos = clock.nanoTime();
+        this.log = log;
         this.leadership = leadership;
         this.timers = List.of(loop.every(TICK, this::follow), loop.every(RESOLVE_AGAIN, directory::refresh));
-feed.subscribe((before, after) -> readEndpointsSoon());
+        feed.subscribe((before, after) -> readEndpointsSoon());
+    }
+
+    /** Starts it; it ends with the process. */
+    public static ClusterNames start(
+            ProcessContext process,
+            ComponentContext context,
+            MasterAccess master,
+            EndpointFeed feed,
+            RaftLog log,
+            Leadership leadership) {
+        return process.closers().add("names", new ClusterNames(context, master, feed, log, leadership));
     }
 
     private static ExecutorService threads(String name) {
         return Executors.newFixedThreadPool(THREADS, daemons(name));
-}
+    }
 
-private static ThreadFactory daemons(String name) {
-return work -> {
+    private static ThreadFactory daemons(String name) {
+        return work -> {
             Thread thread = new Thread(work, name);
             thread.setDaemon(true);
             return thread;
-};
+        };
     }
 
     /** The present zone. */
@@ -202,7 +214,7 @@ return work -> {
     public void close() {
         timers.forEach(EventLoop.Timer::cancel);
         reading.shutdownNow();
-blocking.shutdownNow();
+        blocking.shutdownNow();
         resolving.shutdownNow();
     }
 }

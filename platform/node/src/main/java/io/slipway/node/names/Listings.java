@@ -1,21 +1,22 @@
 package io.slipway.node.names;
 
-import io.slipway.scheduler.instance.InstanceId;
+import io.slipway.dns.names.Entry;
+import io.slipway.endpoints.AppEndpoints;
+import io.slipway.endpoints.Endpoint;
+import io.slipway.endpoints.EndpointFeed;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.PersistentMap;
-import java.util.Set;
-import java.util.Optional;
+import io.slipway.mesosapi.TaskId;
+import io.slipway.scheduler.instance.InstanceId;
+import java.util.ArrayList;
 import java.util.HashSet;
-import io.slipway.endpoints.Endpoint;
+import java.util.List;
 import java.util.Map;
-import io.slipway.endpoints.AppEndpoints;
-import io.slipway.dns.names.Entry;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
-import io.slipway.endpoints.EndpointFeed;
-import java.util.List;
-import io.slipway.mesosapi.TaskId;
-import java.util.ArrayList;
+
 /**
  * Which tasks of apps belong into DNS, by the scheduler's endpoints. Thread-safe, if one thread at a time calls
  * {@link #update}.
@@ -44,7 +45,10 @@ final class Listings {
                     changed.add(endpoint.taskId());
                 }
             }
-            endpoints(before).stream().map(Endpoint::taskId).filter(task -> !remaining.contains(task)).forEach(byTask::remove);
+            endpoints(before).stream()
+                    .map(Endpoint::taskId)
+                    .filter(task -> !remaining.contains(task))
+                    .forEach(byTask::remove);
         });
         seen = present;
         return changed;
@@ -70,6 +74,8 @@ final class Listings {
 
     /** Whether the task belongs to an app, and so should become an endpoint when it runs. */
     boolean expects(TaskId task) {
-        return InstanceId.ofTask(task).filter(ref -> feed.apps().containsKey(ref.instance().app())).isPresent();
+        return InstanceId.ofTask(task)
+                .filter(ref -> feed.apps().containsKey(ref.instance().app()))
+                .isPresent();
     }
 }

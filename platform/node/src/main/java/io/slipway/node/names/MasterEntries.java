@@ -1,12 +1,10 @@
 package io.slipway.node.names;
 
-import io.slipway.endpoints.EndpointFeed;
-import java.util.LinkedHashMap;
-import java.time.Duration;
 import io.slipway.dns.Directory;
 import io.slipway.dns.names.Entry;
 import io.slipway.dns.names.Labels;
 import io.slipway.dns.names.Zone;
+import io.slipway.endpoints.EndpointFeed;
 import io.slipway.master.tasks.Task;
 import io.slipway.master.view.AgentView;
 import io.slipway.master.view.Change;
@@ -15,11 +13,18 @@ import io.slipway.master.view.MasterView;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.DiscoveryInfo;
 import io.slipway.mesosapi.FrameworkId;
+import io.slipway.mesosapi.FrameworkInfo;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.TaskStatus;
 import io.slipway.resources.Resources;
 import io.slipway.runtime.time.Clock;
+import java.net.MalformedURLException;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -54,7 +59,7 @@ final class MasterEntries implements Change.Listener {
     private volatile boolean closed;
 
     MasterEntries(Directory directory, EndpointFeed feed, Clock clock) {
-this.listings = new Listings(feed);
+        this.listings = new Listings(feed);
         this.directory = directory;
         this.clock = clock;
     }
@@ -174,7 +179,19 @@ this.listings = new Listings(feed);
         String name = Labels.framework(framework.info().name());
         frameworks.put(framework.id(), name);
         return zone.with(new Entry.Framework(
-                framework.id().value(), name, framework.info().hostname()));
+                framework.id().value(), name, framework.info().hostname(), port(framework.info())));
+    }
+
+    /** Schedulers have no address of their own in the v1 API, but most name their web page. 0 if it is elsewhere. */
+    private static int port(FrameworkInfo info) {
+        try {
+            URL page = new URI(info.webuiUrl()).toURL();
+            int port = page.getPort() < 0 ? page.getDefaultPort() : page.getPort();
+            boolean own = page.getHost().replaceAll("[\\[\\]]", "").equalsIgnoreCase(info.hostname());
+            return own && port > 0 && port <= Character.MAX_VALUE ? port : 0;
+        } catch (URISyntaxException | MalformedURLException | IllegalArgumentException e) {
+            return 0;
+        }
     }
 
     private Zone backend(Zone zone, Task task) {
@@ -197,13 +214,16 @@ this.listings = new Listings(feed);
         }
         DiscoveryInfo discovery = task.info().discovery();
         return zone.with(new Entry.Task(
-                task.frameworkId().value(),
-                task.id().value(),
-                framework,
-                discovery == null || discovery.name().isEmpty() ? task.info().name() : discovery.name(),
-                task.agentId().value(),
-                discovery == null ? null : announced(discovery),
-                hostPorts(task)).with(framework.equals(TaskLabels.MARATHON) ? listed(zone, key, task) : Entry.Listed.ALWAYS));
+                        task.frameworkId().value(),
+                        task.id().value(),
+                        framework,
+                        discovery == null || discovery.name().isEmpty()
+                                ? task.info().name()
+                                : discovery.name(),
+                        task.agentId().value(),
+                        discovery == null ? null : announced(discovery),
+                        hostPorts(task))
+                .with(framework.equals(TaskLabels.MARATHON) ? listed(zone, key, task) : Entry.Listed.ALWAYS));
     }
 
     private Entry.Listed listed(Zone zone, String key, Task task) {

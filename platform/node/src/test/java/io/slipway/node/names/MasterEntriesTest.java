@@ -1,54 +1,63 @@
 package io.slipway.node.names;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import io.slipway.marathonapi.PathId;
-import io.slipway.master.view.FrameworkView;
-import java.util.stream.IntStream;
-import io.slipway.resources.Resources;
-import io.slipway.mesosapi.AgentId;
-import java.util.List;
-import io.slipway.mesosapi.FrameworkId;
-import org.junit.jupiter.api.Test;
-import io.slipway.master.journal.Maintenance;
-import io.slipway.mesosapi.DiscoveryInfo;
-import io.slipway.endpoints.EndpointPublisher;
-import java.time.Instant;
-import java.time.Duration;
-import io.slipway.marathonapi.AppDefinition;
-import java.util.Map;
-import io.slipway.mesosapi.FrameworkInfo;
-import io.slipway.endpoints.AppEndpoints;
-import java.util.Set;
-import io.slipway.dns.Directory;
-import io.slipway.mesosapi.TaskState;
-import io.slipway.mesosapi.CommandInfo;
-import io.slipway.endpoints.Endpoint;
-import io.slipway.mesosapi.TaskInfo;
-import io.slipway.master.view.MasterView;
-import io.slipway.mesosapi.TaskId;
-import io.slipway.dns.names.Entry;
-import io.slipway.runtime.time.Clock;
-import io.slipway.master.view.Change;
-import io.slipway.master.tasks.Task;
-import io.slipway.dns.names.Answer;
-import static io.slipway.endpoints.Endpoint.State.UNCHECKED;
-import static io.slipway.endpoints.Endpoint.State.STOPPING;
-import static io.slipway.endpoints.Endpoint.State.STANDBY;
 import static io.slipway.endpoints.Endpoint.State.READY;
+import static io.slipway.endpoints.Endpoint.State.STANDBY;
+import static io.slipway.endpoints.Endpoint.State.STOPPING;
+import static io.slipway.endpoints.Endpoint.State.UNCHECKED;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slipway.dns.Directory;
+import io.slipway.dns.names.Answer;
+import io.slipway.dns.names.Entry;
+import io.slipway.endpoints.AppEndpoints;
+import io.slipway.endpoints.Endpoint;
+import io.slipway.endpoints.EndpointPublisher;
+import io.slipway.marathonapi.AppDefinition;
+import io.slipway.marathonapi.PathId;
+import io.slipway.master.journal.Maintenance;
+import io.slipway.master.tasks.Task;
+import io.slipway.master.view.Change;
+import io.slipway.master.view.FrameworkView;
+import io.slipway.master.view.MasterView;
+import io.slipway.mesosapi.AgentId;
+import io.slipway.mesosapi.CommandInfo;
+import io.slipway.mesosapi.DiscoveryInfo;
+import io.slipway.mesosapi.FrameworkId;
+import io.slipway.mesosapi.FrameworkInfo;
+import io.slipway.mesosapi.TaskId;
+import io.slipway.mesosapi.TaskInfo;
+import io.slipway.mesosapi.TaskState;
+import io.slipway.resources.Resources;
+import io.slipway.runtime.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 /** The master's tasks and the scheduler's endpoints meet in the zone. Task N has the port N. */
 class MasterEntriesTest {
     private static final FrameworkId FRAMEWORK = new FrameworkId("f");
-    private static final AppDefinition APP = AppDefinition.of(PathId.absolute("/web")).build();
+    private static final AppDefinition APP =
+            AppDefinition.of(PathId.absolute("/web")).build();
 
     private final Directory directory = new Directory(name -> List.of(), Runnable::run);
     private final EndpointPublisher feed = new EndpointPublisher();
     private long nanos;
     private final MasterEntries entries = new MasterEntries(directory, feed, new Clock() {
         @Override
-        public Instant now() { return Instant.EPOCH; }
+        public Instant now() {
+            return Instant.EPOCH;
+        }
 
         @Override
-        public long nanoTime() { return nanos; }
+        public long nanoTime() {
+            return nanos;
+        }
     });
 
     private static String id(int number) {
@@ -57,28 +66,69 @@ class MasterEntriesTest {
 
     private static Task task(int number) {
         DiscoveryInfo.Port port = new DiscoveryInfo.Port(number, "", "tcp", Map.of("VIP_0", "/web:80"));
-        TaskInfo info = new TaskInfo("web", new TaskId(id(number)), new AgentId("S1"), Resources.EMPTY, CommandInfo.NONE, List.of(), null, null,
-                new DiscoveryInfo("FRAMEWORK", "web", List.of(port)), Map.of(), "*");
+        TaskInfo info = new TaskInfo(
+                "web",
+                new TaskId(id(number)),
+                new AgentId("S1"),
+                Resources.EMPTY,
+                CommandInfo.NONE,
+                List.of(),
+                null,
+                null,
+                new DiscoveryInfo("FRAMEWORK", "web", List.of(port)),
+                Map.of(),
+                "*");
         return new Task(FRAMEWORK, info, TaskState.TASK_RUNNING, null, List.of(), null);
     }
 
     private void lead(int tasks, String page) {
-        FrameworkInfo info = new FrameworkInfo(FRAMEWORK, "marathon", "", List.of("*"), Duration.ZERO, true, "10.0.0.9", "", page, Set.of(), Map.of());
-        FrameworkView framework = new FrameworkView(FRAMEWORK, info, true, false, Instant.EPOCH, null, null, Set.of(),
-                IntStream.rangeClosed(1, tasks).mapToObj(MasterEntriesTest::task).toList(), List.of(), List.of(), List.of(), List.of());
-        entries.onChange(new Change.Subscribed(new MasterView("m", Instant.EPOCH, Instant.EPOCH, List.of(), Map.of(), List.of(), List.of(framework),
-                List.of(), Map.of(), Map.of(), Map.of(), Maintenance.NONE, List.of())));
+        FrameworkInfo info = new FrameworkInfo(
+                FRAMEWORK, "marathon", "", List.of("*"), Duration.ZERO, true, "10.0.0.9", "", page, Set.of(), Map.of());
+        FrameworkView framework = new FrameworkView(
+                FRAMEWORK,
+                info,
+                true,
+                false,
+                Instant.EPOCH,
+                null,
+                null,
+                Set.of(),
+                IntStream.rangeClosed(1, tasks)
+                        .mapToObj(MasterEntriesTest::task)
+                        .toList(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of());
+        entries.onChange(new Change.Subscribed(new MasterView(
+                "m",
+                Instant.EPOCH,
+                Instant.EPOCH,
+                List.of(),
+                Map.of(),
+                List.of(),
+                List.of(framework),
+                List.of(),
+                Map.of(),
+                Map.of(),
+                Map.of(),
+                Maintenance.NONE,
+                List.of())));
         directory.change(zone -> zone.with(new Entry.Agent("S1", "10.0.0.1", 1)));
     }
 
     private void endpoints(Endpoint.State... states) {
-        List<Endpoint> all = IntStream.range(0, states.length).mapToObj(at -> new Endpoint(id(at + 1), "10.0.0.1", List.of(at + 1), states[at])).toList();
+        List<Endpoint> all = IntStream.range(0, states.length)
+                .mapToObj(at -> new Endpoint(id(at + 1), "10.0.0.1", List.of(at + 1), states[at]))
+                .toList();
         feed.publish(feed.apps().with(APP.id(), new AppEndpoints(APP, () -> all)));
         entries.readEndpoints();
     }
 
     private List<Integer> ports(String name) {
-        return directory.zone().find(name).orElse(List.of()).stream().map(answer -> ((Answer.Service) answer).port()).toList();
+        return directory.zone().find(name).orElse(List.of()).stream()
+                .map(answer -> ((Answer.Service) answer).port())
+                .toList();
     }
 
     private List<Integer> listed() {
@@ -127,7 +177,8 @@ class MasterEntriesTest {
     @Test
     void onlyChangedTasksReachTheZone() {
         AppDefinition large = AppDefinition.of(PathId.absolute("/large")).build();
-        feed.publish(feed.apps().with(large.id(), new AppEndpoints(large, () -> List.of(new Endpoint("l", "h", List.of(), READY)))));
+        feed.publish(feed.apps()
+                .with(large.id(), new AppEndpoints(large, () -> List.of(new Endpoint("l", "h", List.of(), READY)))));
         Listings listings = new Listings(feed);
         endpoints(READY, READY);
         assertThat(listings.update()).containsExactly("l", id(1), id(2));
@@ -137,5 +188,19 @@ class MasterEntriesTest {
         endpoints(READY);
         assertThat(listings.update()).isEmpty();
         assertThat(listings.of(id(2))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "http://10.0.0.9:7070/ui, [7070]",
+        "https://10.0.0.9, [443]",
+        "https://proxy:8443, []",
+        "http://10.0.0.9:70000, []",
+        "no address, []",
+        "'', []"
+    })
+    void aSchedulerHasThePortOfItsOwnPage(String page, String expected) {
+        lead(0, page);
+        assertThat(ports("_framework._tcp.marathon")).hasToString(expected);
     }
 }
