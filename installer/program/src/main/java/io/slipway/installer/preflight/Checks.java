@@ -279,7 +279,9 @@ final class Checks {
     }
 
     private void ports() {
-        if (isInThisCluster() && !facts.all("own-unit").isEmpty()) {
+        boolean installed = isInThisCluster() && !facts.all("own-unit").isEmpty();
+        findings.addAll(DnsPortCheck.of(host, facts, inventory, installed));
+        if (installed) {
             add(Severity.OK, "ports", "in use by this cluster", "free", "");
             return;
         }

@@ -89,6 +89,16 @@ for file in /proc/net/tcp /proc/net/tcp6; do
     [ "$state" = 0A ] && say listen "$(printf '%d' "0x${local##*:}")"
   done <"$file"
 done
+for table in tcp tcp6 udp udp6; do # the sockets at port 53: address as in /proc, process, its unit and its name
+  [ -r "/proc/net/$table" ] || continue
+  while read -r _ local _ state _ _ _ _ _ inode _; do
+    case $table:${local##*:}:$state in tcp*:0035:0A | udp*:0035:*) ;; *) continue ;; esac
+    # The last one, because systemd also holds the sockets that it opens for a service.
+    pid=$(within 10 find /proc/[0-9]*/fd -lname "socket:\[$inode\]" 2>/dev/null | cut -d/ -f3 | sort -n | sed -n '$p')
+    unit=$(sed -n 's|.*/\([^/ ]*\.service\).*|\1|p' "/proc/${pid:-none}/cgroup" 2>/dev/null | sed -n 1p)
+    say dns-socket "${local%:*} ${pid:--} ${unit:--} $(cat "/proc/${pid:-none}/comm" 2>/dev/null || echo -)"
+  done <"/proc/net/$table"
+done
 for card in /sys/class/net/*; do
   name=${card##*/}
   [ "$name" = lo ] || say mtu "$name $(cat "$card/mtu" 2>/dev/null)"

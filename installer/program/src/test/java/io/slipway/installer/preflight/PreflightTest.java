@@ -159,6 +159,42 @@ class PreflightTest {
     }
 
     @Test
+    void namesTheProgramThatHasPort53WhereTheClusterNeedsIt() {
+        machine(1).facts +=
+                "dns-socket=3500007F 7 systemd-resolved.service systemd-resolve\ndns-socket=017AA8C0 8 - dnsmasq\n";
+        machine(2).facts += "dns-socket=" + "0".repeat(32)
+                + " 9 dnsmasq.service dnsmasq\ndns-socket=00000000 9 dnsmasq.service dnsmasq\n";
+        machine(3).facts += "dns-socket=0000000000000000FFFF00000300000A - - -\n";
+        machine(4).facts += "dns-socket=" + "0".repeat(32) + " 11 - my server\n";
+        machine(5).facts += "resolved=10.0.0.5 10.0.1.5\ndns-socket=0501000A 12 named.service named\n";
+
+        Preflight.Report report = check(5, "dns: true\n");
+
+        assertThat(bad(report))
+                .containsExactlyInAnyOrder(
+                        "error 10.0.0.2 port 53: taken by dnsmasq (pid 9, dnsmasq.service) at 0.0.0.0",
+                        "error 10.0.0.3 port 53: taken by an unknown program at 10.0.0.3",
+                        "warning 10.0.0.4 port 53: taken by my server (pid 11) at ::",
+                        "error 10.0.0.5 port 53: taken by named (pid 12, named.service) at 10.0.1.5");
+        assertThat(report.findings())
+                .anySatisfy(one -> assertThat(one.remedy())
+                        .contains("bind-interfaces", "systemctl disable --now dnsmasq.service", "dns: false"));
+        assertThat(bad(check(5))).isEmpty();
+        assertThat(bad(check(5, "dns: true\nagent-settings: {dns-port: 5353}\n")))
+                .isEmpty();
+    }
+
+    @Test
+    void anInstalledClusterMayHavePort53ButNoOtherProgramBesideIt() {
+        machine(1).facts +=
+                "installed=c1\nown-unit=slipway-master\ndns-socket=0000000000000000FFFF00000100000A 7 slipway-master.service java\n";
+        machine(2).facts += "installed=c1\nown-unit=slipway-agent\ndns-socket=0200000A 8 - unbound\n";
+
+        assertThat(bad(check(2, "dns: true\n", "c1")))
+                .containsExactly("error 10.0.0.2 port 53: taken by unbound (pid 8) at 10.0.0.2");
+    }
+
+    @Test
     void queriesEveryResolverFromEveryHost() {
         machine(1).reach = "dns:10.0.0.53 ok\ndns:10.0.0.54 ok\n";
         machine(2).reach = "10.0.0.1:7070 ok\ndns:10.0.0.53 ok\ndns:10.0.0.54 failed no response\n";
