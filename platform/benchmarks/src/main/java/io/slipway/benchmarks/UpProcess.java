@@ -9,9 +9,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A {@code slipway up} of the checkout that {@code SLIPWAY_ROOT} names, on a free port. Closing it also ends its tasks.
+ * A {@code slipway up} or a master of the checkout that {@code SLIPWAY_ROOT} names, on a free port. Closing it
+ * also ends the tasks of {@code up}.
  */
-final class UpProcess implements AutoCloseable {
+public final class UpProcess implements AutoCloseable {
     /** The checkout's launcher. */
     static final String LAUNCHER =
             Path.of(System.getenv("SLIPWAY_ROOT")).resolve("slipway").toString();
@@ -32,9 +33,13 @@ final class UpProcess implements AutoCloseable {
      * @throws IllegalStateException if it ends instead; with its output
      */
     static UpProcess start(Path home) throws IOException {
+        return start(
+                home, new ProcessBuilder(LAUNCHER, "up", "--port", "0", "--home", home.toString(), "--stop-tasks"));
+    }
+
+    private static UpProcess start(Path home, ProcessBuilder command) throws IOException {
         Path output = home.resolveSibling(home.getFileName() + ".out");
-        Process process = new ProcessBuilder(LAUNCHER, "up", "--port", "0", "--home", home.toString(), "--stop-tasks")
-                .redirectErrorStream(true)
+        Process process = command.redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start();
         Path note = home.resolve("up.json");
@@ -52,7 +57,16 @@ final class UpProcess implements AutoCloseable {
         }
     }
 
-    String url() {
+    /** Starts a master that leaves the machine's port 53 and its firewall alone, and waits until it is ready. */
+    public static UpProcess master(Path home, String joinToken) throws IOException {
+        ProcessBuilder command = new ProcessBuilder(
+                LAUNCHER, "master", "--port", "0", "--home", home.toString(), "--dns-port", "0", "--vips", "off");
+        command.environment().put("SLIPWAY_JOIN_TOKEN", joinToken);
+        return start(home, command);
+    }
+
+    /** Its front door. */
+    public String url() {
         return url;
     }
 

@@ -3,6 +3,7 @@ package io.slipway.benchmarks.cluster;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.FrameworkInfo;
+import io.slipway.mesosapi.HealthReport;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.TaskStatus;
 import io.slipway.mesosapi.agent.AgentGateway;
@@ -24,6 +25,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +48,9 @@ final class Fleet implements AutoCloseable {
     private final AtomicInteger started = new AtomicInteger();
     private final AtomicInteger ended = new AtomicInteger();
 
+    /** On the loop. */
+    private final List<Agent> all = new ArrayList<>();
+
     /** Events from masters that are not processed yet. Guarded by itself. */
     private final List<Runnable> events = new ArrayList<>();
 
@@ -60,12 +65,12 @@ final class Fleet implements AutoCloseable {
     }
 
     private void takeIn() {
-        List<Runnable> all;
+        List<Runnable> batch;
         synchronized (events) {
-            all = List.copyOf(events);
+            batch = List.copyOf(events);
             events.clear();
         }
-        all.forEach(Runnable::run);
+        batch.forEach(Runnable::run);
     }
 
     /** The masters that agents try in turn. More can be added later. */
@@ -79,8 +84,14 @@ final class Fleet implements AutoCloseable {
         for (int i = 0; i < agents; i++) {
             Agent agent = new Agent(
                     new AgentInfo(null, "10.0." + i / 250 + "." + i % 250, 5051, each, Attributes.NONE, "0.1.0"));
+            loop.execute(() -> all.add(agent));
             loop.execute(agent::open);
         }
+    }
+
+    /** Reports a result of the health check of the tasks with matching ids. */
+    void health(Predicate<String> tasks, boolean healthy) {
+        loop.execute(() -> all.forEach(agent -> agent.health(tasks, healthy)));
     }
 
     /** The number of sessions started so far. */
@@ -216,6 +227,28 @@ final class Fleet implements AutoCloseable {
             tasks.add(new FromAgent.RunningTask(framework, run.task(), status));
             started.incrementAndGet();
             waiting.add(new FromAgent.Update(framework, status, TaskState.TASK_RUNNING));
+            report();
+        }
+
+        void health(Predicate<String> which, boolean healthy) {
+            for (FromAgent.RunningTask task : tasks) {
+                if (which.test(task.task().taskId().value())) {
+                    TaskStatus status = new TaskStatus(
+                            task.task().taskId(),
+                            TaskState.TASK_RUNNING,
+                            TaskStatus.Source.SOURCE_EXECUTOR,
+                            TaskStatus.Reason.REASON_TASK_HEALTH_CHECK_STATUS_UPDATED,
+                            "",
+                            info.id(),
+                            loop.clock().now(),
+                            ids.uuid(),
+                            healthy,
+                            new HealthReport(healthy, healthy ? 0 : 1, null, null, null, null),
+                            null,
+                            null);
+                    waiting.add(new FromAgent.Update(task.frameworkId(), status, TaskState.TASK_RUNNING));
+                }
+            }
             report();
         }
 
