@@ -89,7 +89,7 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
     private final EventLoop loop;
     private final Ids ids;
     private final Metrics metrics;
-    private final Consumer<ApiEvent> events;
+    private final HeldEvents events;
     private final SchedulerGateway gateway;
     private final SchedulerCore core = new SchedulerCore();
     private final Shell<SchedulerCore, Entry, Effect> shell;
@@ -119,13 +119,14 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
             ComponentContext context,
             ReplicatedLog log,
             SchedulerGateway gateway,
-            Consumer<ApiEvent> events) {
+            Consumer<ApiEvent> listeners) {
         this.gateway = gateway;
         this.config = config;
         this.loop = context.loop();
         this.ids = context.ids();
         this.metrics = context.metrics();
-        this.events = events;
+        this.publishing = new Throttle(loop, this::publish);
+        this.events = new HeldEvents(listeners, publishing::soon);
         this.proxies = new Proxies(loop.clock()::nanoTime);
         this.snapshot = SchedulerSnapshot.of(core, Map.of(), Map.of(), gateway, loop.clock());
         this.masterConnection = new MasterConnection(loop, gateway, ids, this);
@@ -133,7 +134,6 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
         this.masterResync = new MasterResync(
                 loop, core, this::decide, () -> leading && masterConnection.isSubscribed(), taskKiller::isLater);
         this.offerProcessor = new OfferProcessor(loop, this::plan, this::launch);
-        this.publishing = new Throttle(loop, this::publish);
         this.observer = new ReleaseObserver(core, endpoints, proxies);
         this.releaseLoop = new ReleaseLoop(core, ids, observer, decider -> decideNow(decider, false));
         this.releases = new Throttle(loop, this::advanceReleases);
@@ -321,6 +321,7 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
     @Override
     public void following() {
         leading = false;
+        events.release();
         masterConnection.close();
         masterResync.end();
         taskKiller.forget();
@@ -356,6 +357,7 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
         SchedulerSnapshot before = snapshot;
         snapshot = next;
         endpoints.publish(EndpointViews.next(endpoints.apps(), before, next));
+        events.release();
     }
 
     private MasterConnection.Registration registration() {

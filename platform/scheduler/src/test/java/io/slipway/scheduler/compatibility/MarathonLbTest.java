@@ -99,10 +99,7 @@ class MarathonLbTest {
                                 .asText();
                         eventTypes.add(type);
                         if (EVENTS.contains(type)) {
-                            time.after(
-                                    Duration.ofMillis(100),
-                                    () -> listed = api.send(
-                                            HttpRequest.of("GET", "/v2/apps?embed=apps.tasks", JSON, new byte[0])));
+                            listed = api.send(HttpRequest.of("GET", "/v2/apps?embed=apps.tasks", JSON, new byte[0]));
                         }
                     });
         }
