@@ -1,5 +1,6 @@
 package io.slipway.scheduler.group;
 
+import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.PersistentMap;
 import io.slipway.marathonapi.RunSpec;
@@ -58,12 +59,29 @@ final class AppVersions {
         }
         newer.add(0, app);
         if (newer.size() > MAX) {
-            forget(newer.remove(newer.size() - 1));
+            forget(newer.remove(leastUseful(newer)));
         }
         lists = lists.with(app.id(), List.copyOf(newer));
         while (size > SIZE_MAX) {
             dropOldest();
         }
+    }
+
+    /**
+     * The oldest version that an autoscaled app left by scaling, else the oldest of all. Otherwise the autoscaler would
+     * push out the versions that a rollback needs.
+     */
+    private static int leastUseful(List<RunSpec> newestFirst) {
+        for (int i = newestFirst.size() - 1; i > 0; i--) {
+            if (newestFirst.get(i) instanceof AppDefinition old
+                    && old.autoscale() != null
+                    && newestFirst.get(i - 1) instanceof AppDefinition next
+                    && old.autoscale().equals(next.autoscale())
+                    && old.hasSameConfigAs(next)) {
+                return i;
+            }
+        }
+        return newestFirst.size() - 1;
     }
 
     private void forget(RunSpec version) {

@@ -3,6 +3,8 @@ package io.slipway.scheduler.group;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.marathonapi.AppDefinition;
+import io.slipway.marathonapi.Autoscale;
+import io.slipway.marathonapi.Autoscale.Pace;
 import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.GroupChanges;
 import io.slipway.marathonapi.PathId;
@@ -94,6 +96,18 @@ class TreeHistoryTest {
     private static void same(TreeHistory one, TreeHistory other) {
         assertThat(one.trees()).isEqualTo(other.trees());
         assertThat(one.versions()).isEqualTo(other.versions());
+    }
+
+    @Test
+    void autoscalingDoesNotPushOutEarlierDefinitions() {
+        Autoscale policy = new Autoscale(1, 99, 70.0, null, null, null, null, List.of(), 0, null, Pace.UP, Pace.DOWN);
+        define(app("sleep 0").with().autoscale(policy).build(), 1);
+        for (int i = 2; i <= 60; i++) {
+            define(app("sleep 1").with().autoscale(policy).instances(i).build(), i);
+        }
+        assertThat(history.versions(APP)).hasSize(50);
+        assertThat(((AppDefinition) history.versions(APP).get(49)).cmd()).isEqualTo("sleep 0");
+        same(restored(), history);
     }
 
     @Test
