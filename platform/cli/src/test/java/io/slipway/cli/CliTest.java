@@ -502,7 +502,7 @@ class CliTest {
     @Test
     void helpFitsTheTerminal() {
         assertThat(CommandRun.of(door, "deploy", "--help").out())
-                .contains("4 failed and\nrolled back.\n")
+                .contains("4 failed and\nrolled back; 5 waits for a person (--until-hold).\n")
                 .contains("written as ${name}.", "$${name} for a literal ${name}.")
                 .contains("  slipway deploy -f app.json\n  slipway deploy -f app.json --var version");
     }

@@ -1,6 +1,5 @@
 package io.slipway.scheduler;
 
-import io.slipway.endpoints.Prometheus;
 import static io.slipway.scheduler.TestCluster.FORCE;
 import static io.slipway.scheduler.TestCluster.PLAIN;
 import static io.slipway.scheduler.TestCluster.id;
@@ -9,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import io.slipway.endpoints.Prometheus;
 import io.slipway.json.Json;
 import io.slipway.marathonapi.ReleasePolicy;
 import io.slipway.marathonapi.ReleaseRequest;
@@ -164,7 +164,8 @@ class StagedReleaseTest {
         reach(Phase.HOLDING);
         cluster.advance(Duration.ofMinutes(2));
         assertThat(tasks("new")).hasSize(1);
-assertThat(cluster.snapshot().deployments().toString()).contains("is holding, the new version has 25 % of the requests: it waits for approval");
+        assertThat(cluster.snapshot().deployments().toString())
+                .contains("is holding, the new version has 25 % of the requests: it waits for approval");
         assertThat(proxy.share("new")).isCloseTo(25, within(0.5));
         assertThatThrownBy(() -> cluster.await(
                         cluster.api().steerRelease(last().id(), Steering.PROMOTE, OptionalInt.of(2), PLAIN)))
@@ -328,23 +329,44 @@ assertThat(cluster.snapshot().deployments().toString()).contains("is holding, th
     }
 
     @Test
-void blueGreenWaitsForASlowCommandBeforeTheSwitch() {
-CompletableFuture<Probes.Exit> exit = new CompletableFuture<>();
-cluster.scheduler().checkWith(new Probes(Prometheus.NONE, (agent, task, command) -> exit));
-begin(BLUE_GREEN + ",'checks':[{'type':'command','command':'./smoke'}]");
-reach(Phase.MEASURING);
+    void blueGreenWaitsForASlowCommandBeforeTheSwitch() {
+        CompletableFuture<Probes.Exit> exit = new CompletableFuture<>();
+        cluster.scheduler().checkWith(new Probes(Prometheus.NONE, (agent, task, command) -> exit));
+        begin(BLUE_GREEN + ",'checks':[{'type':'command','command':'./smoke'}]");
+        reach(Phase.MEASURING);
 
-cluster.advance(Duration.ofSeconds(25));
-assertThat(last().status().stage().phase()).isEqualTo(Phase.MEASURING);
-assertThat(proxy.share("old")).isEqualTo(100);
-exit.complete(new Probes.Exit(1, "the cart is empty"));
+        cluster.advance(Duration.ofSeconds(25));
+        assertThat(last().status().stage().phase()).isEqualTo(Phase.MEASURING);
+        assertThat(proxy.share("old")).isEqualTo(100);
+        exit.complete(new Probes.Exit(1, "the cart is empty"));
 
-assertEnds(State.ROLLED_BACK, "old", 4);
-assertThat(last().status().problem().message()).isEqualTo("a check failed at 0 %: command: exit code 1: the cart is empty");
-}
+        assertEnds(State.ROLLED_BACK, "old", 4);
+        assertThat(last().status().problem().message())
+                .isEqualTo("a check failed at 0 %: command: exit code 1: the cart is empty");
+    }
 
-@Test
-void theFirstVersionHasNoStages() {
+    @Test
+    void itReplacesTheDeploymentOfAnAutoscalerOnly() {
+        cluster.master.tasks.behaviour =
+                task -> task.command().value().equals("old") ? Behaviour.SILENT : Behaviour.RUN;
+        cluster.put("/web", "{'instances':5}");
+        assertThatThrownBy(() -> begin(CANARY)).hasMessageContaining("there is no version to go back to");
+
+        cluster.await(cluster.api()
+                .updateApps(
+                        List.of(update("/web", "{'autoscale':{'max':9,'cpu':70}}")),
+                        SchedulerApi.AppMode.PATCH,
+                        FORCE));
+        cluster.await(cluster.api()
+                .updateApps(List.of(update("/web", "{'instances':6}")), SchedulerApi.AppMode.PATCH, FORCE));
+        assertThat(cluster.snapshot().deployments()).hasSize(1);
+        begin(CANARY);
+
+        assertEnds(State.LIVE, "new", 4);
+    }
+
+    @Test
+    void theFirstVersionHasNoStages() {
         cluster.await(cluster.api().deleteApp(id("/web"), false, PLAIN));
         cluster.untilDone();
         begin(MANUAL);

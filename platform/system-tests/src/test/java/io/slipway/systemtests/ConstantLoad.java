@@ -14,7 +14,9 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
-/** Requests through several proxies, each on a new connection: for each proxy a quick client and one with slow requests. */
+/**
+ * Requests through several proxies, each on a new connection: for each proxy a quick client and one with slow requests.
+ */
 final class ConstantLoad implements AutoCloseable {
     private final Map<String, LongAdder> answers = new ConcurrentHashMap<>();
     private final List<Thread> clients = new ArrayList<>();

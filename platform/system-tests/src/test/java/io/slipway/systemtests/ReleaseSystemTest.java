@@ -124,7 +124,8 @@ class ReleaseSystemTest {
                     "--check=error-rate",
                     "--check=command: test -n \"$SLIPWAY_OLD\" && echo $VERSION");
             assertThat(held.exitCode()).isEqualTo(5);
-            Slipway.await("requests", SOON, () -> cli("release", "show", "/web").contains("error-rate: good") ? true : null);
+            Slipway.await(
+                    "requests", SOON, () -> cli("release", "show", "/web").contains("error-rate: good") ? true : null);
             assertThat(cli("release", "show", "/web"))
                     .contains(
                             "new [#####---------------] old",

@@ -128,7 +128,9 @@ final class ReleaseRunner {
         ClusterRelease release = new ClusterRelease(client);
         ShutdownAction interruption = new ShutdownAction(() -> log.line(interrupted(release)));
         try {
-            if (request.force) {
+            if (request.force
+                    && before.values().stream()
+                            .anyMatch(app -> !app.deployments().isEmpty())) {
                 abortOthers();
             }
             Release started = release.start(desired, request.policy, request.force, outageRetry::hasTimeLeft);

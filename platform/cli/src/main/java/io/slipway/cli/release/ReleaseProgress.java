@@ -1,11 +1,11 @@
 package io.slipway.cli.release;
 
-import java.util.HashMap;
-import java.util.Map;
 import io.slipway.cli.command.CommandException;
 import io.slipway.client.Release;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Turns the polls of one release into lines, and its end into an exit code. Not thread-safe. */
 public final class ReleaseProgress {
@@ -35,14 +35,14 @@ public final class ReleaseProgress {
         List<String> lines = new ArrayList<>();
         boolean moved = !place.equals(stage.phase() + stage.since());
         boolean measured = !List.of("starting", "checking").contains(stage.phase());
-for (int i = 0; measured && i < stage.results().size(); i++) {
-Release.CheckResult result = stage.results().get(i);
-String verdict = stage.step() + result.verdict();
-if (!verdict.equals(verdicts.put(i, verdict)) && !result.verdict().equals("pending")) {
-lines.add("check " + check(result));
-}
-}
-if (moved) {
+        for (int i = 0; measured && i < stage.results().size(); i++) {
+            Release.CheckResult result = stage.results().get(i);
+            String verdict = stage.step() + result.verdict();
+            if (!verdict.equals(verdicts.put(i, verdict)) && !result.verdict().equals("pending")) {
+                lines.add("check " + check(result));
+            }
+        }
+        if (moved) {
             lines.add(stage(stage) + (stage.note().isEmpty() ? "" : ": " + stage.note()));
         }
         if (moved && release.isHeld()) {

@@ -1,5 +1,6 @@
 package io.slipway.scheduler.deployment;
 
+import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.Dependencies;
 import io.slipway.marathonapi.DeploymentInfo.ActionType;
 import io.slipway.marathonapi.Group;
@@ -89,6 +90,17 @@ public final class Planner {
             }
         }
         return withoutGroups(deployment, reverted, now);
+    }
+
+    /** Whether a deployment only scales autoscaled apps. Another change may replace it: it can start at any time. */
+    public static boolean onlyAutoscales(Deployment deployment) {
+        return deployment.affected().stream()
+                .allMatch(id -> deployment.before().get(id) instanceof AppDefinition before
+                        && deployment.after().get(id) instanceof AppDefinition after
+                        && after.autoscale() != null
+                        && after.versionInfo()
+                                .lastConfigChangeAt()
+                                .equals(before.versionInfo().lastConfigChangeAt()));
     }
 
     /** Whether an app can have this id: by now another app may have an id above or below it. */

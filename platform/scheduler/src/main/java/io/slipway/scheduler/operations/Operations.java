@@ -437,7 +437,8 @@ public final class Operations {
             return builder.decide(view(release.get(), Set.of(), remarks));
         }
         Set<Deployment> conflicts = core.deploymentsOf(plan.affected());
-        if (!conflicts.isEmpty() && !options.force()) {
+        boolean yields = !Planner.onlyAutoscales(plan) && conflicts.stream().allMatch(Planner::onlyAutoscales);
+        if (!conflicts.isEmpty() && !options.force() && !yields) {
             throw ApiError.locked(conflicts.stream().map(Deployment::id).toList());
         }
         if (!options.force() && core.deployments().size() >= DEPLOYMENTS_MAX) {

@@ -11,6 +11,7 @@ import io.slipway.marathonapi.ReleaseRequest;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.Staging;
 import io.slipway.scheduler.deployment.Deployment;
+import io.slipway.scheduler.deployment.Planner;
 import io.slipway.scheduler.state.SchedulerCore;
 import java.util.List;
 import java.util.Optional;
@@ -38,12 +39,14 @@ final class StagedRequests {
                 throw ApiError.unprocessable(app.id() + " cannot run in two versions, because it has persistent volumes"
                         + " or is a single instance. Use the strategy rolling.");
             }
-            core.deploymentOf(app.id()).ifPresent(other -> {
-                throw new ApiError(
-                        409,
-                        "Deployment " + other.id() + " is changing " + app.id()
-                                + ", so there is no version to go back to. Wait for it, or cancel it.");
-            });
+            core.deploymentOf(app.id())
+                    .filter(other -> !Planner.onlyAutoscales(other))
+                    .ifPresent(other -> {
+                        throw new ApiError(
+                                409,
+                                "Deployment " + other.id() + " is changing " + app.id()
+                                        + ", so there is no version to go back to. Wait for it, or cancel it.");
+                    });
         }
         if (present.stream().flatMap(app -> ProxyKind.of(app).stream()).anyMatch(ProxyKind::counts)) {
             return request.policy();

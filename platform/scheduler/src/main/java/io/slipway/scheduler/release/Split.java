@@ -49,7 +49,7 @@ public record Split(RunSpec old, Instant configuredAt, int weight, int size, boo
         return splits;
     }
 
-    /** Empty unless the release has stages, is active, and changes the configuration of this app, which had instances. */
+    /** Empty unless the release has stages, is active, and gives the instances of this app a new configuration. */
     static Optional<Split> of(Release release, PathId app) {
         Stage stage = release.status().stage();
         Staging staging = release.plan().policy().staging();

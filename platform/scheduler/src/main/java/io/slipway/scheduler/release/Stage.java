@@ -53,8 +53,8 @@ public record Stage(
         /** Within its limits, or not applicable to this step. */
         GOOD,
         /** A query or a command has not answered for the first time. */
-PENDING,
-/** Too few requests, or it cannot be evaluated. */
+        PENDING,
+        /** Too few requests, or it cannot be evaluated. */
         NO_DATA,
         /** Beyond a limit. */
         BAD;

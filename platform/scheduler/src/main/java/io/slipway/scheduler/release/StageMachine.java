@@ -24,9 +24,9 @@ public final class StageMachine {
     private static final Duration ACKNOWLEDGEMENT = Duration.ofSeconds(10);
 
     /** A step that lacks data is this much longer before it asks a person: reports of proxies take seconds. */
-private static final Duration LATE_DATA = Duration.ofSeconds(10);
+    private static final Duration LATE_DATA = Duration.ofSeconds(10);
 
-private final ReleasePolicy policy;
+    private final ReleasePolicy policy;
     private final Staging staging;
     private final ReleaseStatus status;
     private final Stage stage;
@@ -115,20 +115,20 @@ private final ReleasePolicy policy;
         } else if (stage.phase() != Phase.UNDECIDED && !isOver(step().hold())) {
             return known.withNote("");
         }
-Optional<String> pending = seen.first(Stage.Verdict.PENDING);
-if (pending.isPresent()) {
-return known.withNote(pending.get());
-} else if (step().approval()) {
-return known.in(Phase.HOLDING, now).withNote("it waits for approval");
-}
+        Optional<String> pending = seen.first(Stage.Verdict.PENDING);
+        if (pending.isPresent()) {
+            return known.withNote(pending.get());
+        } else if (step().approval()) {
+            return known.in(Phase.HOLDING, now).withNote("it waits for approval");
+        }
         Optional<String> missing = seen.first(Stage.Verdict.NO_DATA)
                 .filter(any ->
                         !stage.forced() && !(isLast() && staging.keepOld().isZero()));
         if (missing.isEmpty()) {
-return after(known);
-}
-boolean asks = stage.phase() != Phase.UNDECIDED && isOver(step().hold().plus(LATE_DATA));
-return (asks ? known.in(Phase.UNDECIDED, now) : known).withNote(missing.get());
+            return after(known);
+        }
+        boolean asks = stage.phase() != Phase.UNDECIDED && isOver(step().hold().plus(LATE_DATA));
+        return (asks ? known.in(Phase.UNDECIDED, now) : known).withNote(missing.get());
     }
 
     private Stage after(Stage known) {

@@ -1,6 +1,5 @@
 package io.slipway.scheduler.snapshot;
 
-import io.slipway.scheduler.release.Stage;
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.DeploymentInfo;
 import io.slipway.marathonapi.Group;
@@ -26,6 +25,7 @@ import io.slipway.scheduler.instance.InstanceId;
 import io.slipway.scheduler.offers.OfferStats;
 import io.slipway.scheduler.offers.WithheldOffers;
 import io.slipway.scheduler.release.Release;
+import io.slipway.scheduler.release.Stage;
 import io.slipway.scheduler.state.SchedulerCore;
 import java.time.Duration;
 import java.time.Instant;
@@ -167,18 +167,20 @@ public record SchedulerSnapshot(
                 .toList();
     }
 
-/** The deployment of a blue-green or canary release lasts as long as the release. */
-private List<String> waitReasons(Deployment deployment, Map<PathId, List<String>> waiting) {
-List<String> reasons = new ArrayList<>();
-for (Release release : releases) {
-Stage stage = release.status().stage();
-if (stage != null && release.status().isStaged() && release.status().deployments().contains(deployment.id())) {
-reasons.add("release " + release.id() + " is " + stage.describe());
-}
-}
-reasons.addAll(WaitReasons.deployment(deployment, instances, waiting));
-return reasons;
-}
+    /** The deployment of a blue-green or canary release lasts as long as the release. */
+    private List<String> waitReasons(Deployment deployment, Map<PathId, List<String>> waiting) {
+        List<String> reasons = new ArrayList<>();
+        for (Release release : releases) {
+            Stage stage = release.status().stage();
+            if (stage != null
+                    && release.status().isStaged()
+                    && release.status().deployments().contains(deployment.id())) {
+                reasons.add("release " + release.id() + " is " + stage.describe());
+            }
+        }
+        reasons.addAll(WaitReasons.deployment(deployment, instances, waiting));
+        return reasons;
+    }
 
     @Override
     public List<QueueItem> queue() {

@@ -321,7 +321,7 @@ public final class SchedulerCore implements Core<Entry> {
                         .isPresent());
     }
 
-    /** The definition for the next task of an instance: the current one, unless a release keeps the previous version. */
+    /** The definition for an instance's next task: the current one, unless a release keeps the previous one. */
     public Optional<RunSpec> definition(Instance instance) {
         return split(instance.app())
                 .filter(split -> !split.isNew(instance))

@@ -62,9 +62,9 @@ final class TrafficReports {
     /** For the status page. Any thread. */
     List<String> problems() {
         return refused
-                ? List.of(
-                        "stops and releases do not wait for this load balancer, because it may not report its traffic;"
-                                + " name it edge or edge/NAME, or set service.account-token to a token of a developer of /edge")
+                ? List.of("stops and releases do not wait for this load balancer: it may not report its traffic;"
+                        + " name it edge or edge/NAME, or set service.account-token to a token of a developer"
+                        + " of /edge")
                 : List.of();
     }
 }

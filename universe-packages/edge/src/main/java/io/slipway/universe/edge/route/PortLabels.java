@@ -40,7 +40,7 @@ record PortLabels(App app, int index) {
     static void checkNames(App app) {
         for (String name : app.labels().keySet()) {
             Matcher parts = OF_PORT.matcher(name);
-            if (name.equals("HAPROXY_GROUP") || name.startsWith("HAPROXY_DEPLOYMENT_")) {
+            if (Set.of("HAPROXY_GROUP", "HAPROXY_APP_ID").contains(name) || name.startsWith("HAPROXY_DEPLOYMENT_")) {
                 continue;
             }
             if (!parts.matches() || !KNOWN.contains(parts.group(2))) {

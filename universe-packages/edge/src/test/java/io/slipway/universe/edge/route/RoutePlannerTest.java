@@ -98,7 +98,7 @@ class RoutePlannerTest {
 
     @Test
     void aDeploymentGroupSharesItsRouteWithinItsFolder() {
-        String labels = "DEPLOYMENT_GROUP=web;0_PORT=9000";
+        String labels = "DEPLOYMENT_GROUP=web;APP_ID=/web;0_PORT=9000";
         Routes routes = plan(
                 NONE,
                 app("/a/blue", 1000, labels, "READY"),
