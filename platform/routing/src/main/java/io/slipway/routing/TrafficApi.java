@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -91,7 +92,9 @@ public final class TrafficApi implements HttpHandler, AutoCloseable {
         Duration least = PER_PROXY.multipliedBy(proxies.size());
         Duration limit = Collections.max(List.of(least, proxies.wanted(kind).equals(tasks.keySet()) ? pause : least));
         proxies.answers(id, limit);
-        return waiting(kind).await(limit).thenApplyAsync(any -> {
+        CompletableFuture<Boolean> spaced =
+                new CompletableFuture<Boolean>().completeOnTimeout(true, least.toMillis(), TimeUnit.MILLISECONDS);
+        return waiting(kind).await(limit).thenCombineAsync(spaced, (woken, waited) -> {
             proxies.answers(id, Duration.ZERO);
             return HttpResponse.json(200, Json.bytes(Json.object().set("tasks", Json.texts(proxies.wanted(kind)))));
         });

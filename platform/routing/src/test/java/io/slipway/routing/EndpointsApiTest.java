@@ -49,7 +49,7 @@ class EndpointsApiTest {
         assertThat(apps).hasSize(1);
         assertThat(apps.at("/0/labels")).hasToString("{\"HAPROXY_GROUP\":\"x\"}");
         assertThat(apps.at("/0/endpoints"))
-                .hasToString("[{\"task\":\"t\",\"host\":\"h\",\"state\":\"READY\",\"ports\":[1]}]");
+                .hasToString("[{\"task\":\"t\",\"host\":\"h\",\"state\":\"READY\",\"weight\":100,\"ports\":[1]}]");
         api.close();
         assertThat(since(first).join().status()).isEqualTo(503);
     }

@@ -171,7 +171,7 @@ class ReleaseSystemTest {
                             .exitCode())
                     .isEqualTo(waits ? 5 : 0);
             rows.add("| " + strategy + " | gets no requests | 0 | 0 | 0 | "
-                    + (waits ? detected() + " | waits for a person |" : "| live |"));
+                    + (waits ? detected() + " | waits for a person |" : "- | live |"));
             if (waits) {
                 cli("release", "promote", "/web", "--full");
                 cli("release", "wait", "/web");
@@ -195,7 +195,7 @@ class ReleaseSystemTest {
                         load.count(".*"),
                         load.lost(),
                         load.count(".* 500 .*"),
-                        state.equals("live") ? "| live" : detected() + " | previous version restored");
+                        state.equals("live") ? "- | live" : detected() + " | previous version restored");
     }
 
     /** From the start of the last release to its last phase, or to the rollback of a rolling one. */
@@ -204,8 +204,8 @@ class ReleaseSystemTest {
         String at = release.has("stage")
                 ? release.at("/stage/since").asText()
                 : cluster.json("/v2/apps/web").at("/app/version").asText();
-        return Duration.between(Instant.parse(release.get("startedAt").asText()), Instant.parse(at))
-                        .toSeconds() + " s";
+        Duration time = Duration.between(Instant.parse(release.get("startedAt").asText()), Instant.parse(at));
+        return time.toSeconds() + "." + time.toMillisPart() / 100 + " s";
     }
 
     @Test
@@ -217,7 +217,7 @@ class ReleaseSystemTest {
                 cli("app", "scale", "/web", instances, "--wait");
             }
             String node = cluster.running("/web").get(0).get("slaveId").asText();
-            cli("node", "drain", node, "--wait");
+            cli("node", "drain", node, "--wait=5m");
             cli("node", "activate", node);
         }
         System.out.println("scaling and draining: " + load);

@@ -10,6 +10,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -116,5 +117,15 @@ class VerdictTest {
         assertThat(operate.why()).startsWith("ann ").contains(Need.OPERATE.who());
         assertThat(change.why()).contains("/b", "/shop").doesNotContain("/shop/a", "/b, /b");
         assertThat(unreadable.status()).as("no JSON").isEqualTo(400);
+    }
+
+    @Test
+    void onlyLoadBalancersReportTraffic() {
+        HttpRequest report = HttpRequest.json("POST", "/net/v1/traffic/balancer", "{}");
+
+        assertThat(Stream.of("edge", "edge_inner", "edgeless", "shop_edge")
+                        .filter(app -> Verdict.of(Identity.task(app + ".instance-1._app.1"), Need.BALANCER, report)
+                                .allows()))
+                .containsExactly("edge", "edge_inner");
     }
 }
