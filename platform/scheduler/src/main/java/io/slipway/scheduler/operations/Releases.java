@@ -177,6 +177,7 @@ public final class Releases {
      */
     public Decision<Entry, Effect, StartedRelease> retry(String id, Options options) {
         Release release = core.releases().get(id).orElseThrow(() -> ApiError.unknownRelease(id));
+        options.review().checkEnding(release.plan().apps().keySet());
         State state = release.status().state();
         if (!state.isEnd() || state == State.LIVE) {
             throw new ApiError(
