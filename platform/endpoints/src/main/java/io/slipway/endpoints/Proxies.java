@@ -169,6 +169,14 @@ public final class Proxies {
         return proxies.size();
     }
 
+    /** The tasks that proxies of this kind are to take out, because they will be stopped. */
+    public synchronized Set<String> draining(ProxyKind kind) {
+        return Set.copyOf(watches(kind).stream()
+                .filter(watch -> watch.purpose() == Watch.Purpose.DRAIN)
+                .map(Watch::task)
+                .toList());
+    }
+
     /** The proxies that have not confirmed that a task gets no new requests. */
     public synchronized List<String> sending(Watch drained) {
         return names(drained.kinds(), proxy -> !proxy.agrees(drained));

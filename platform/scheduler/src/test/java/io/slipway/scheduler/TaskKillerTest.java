@@ -4,6 +4,7 @@ import static io.slipway.scheduler.TestCluster.PLAIN;
 import static io.slipway.scheduler.TestCluster.id;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.endpoints.ProxyKind;
 import io.slipway.marathonapi.ApiEvent;
 import io.slipway.marathonapi.Task;
 import io.slipway.mesosapi.Call;
@@ -11,6 +12,7 @@ import io.slipway.scheduler.http.SchedulerApi.KillMode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
@@ -185,5 +187,25 @@ class TaskKillerTest {
         proxy.follows = false;
         tasks().forEach(task -> proxy.open.put(task.id(), 1L));
         return proxy;
+    }
+
+    @Test
+    void warnsOfALabelThatCannotBeRead() {
+        assertThat(cluster.put("/web", "{'labels':{'SLIPWAY_DRAIN_TIMEOUT':'2m'}}")
+                        .remarks())
+                .singleElement()
+                .asString()
+                .startsWith("the label SLIPWAY_DRAIN_TIMEOUT of /web is '2m', and is ignored");
+    }
+
+    @Test
+    void doesNotWaitForVirtualIpsThatKeepTheTasksOfARemovedApp() {
+        cluster.put("/vip", "{" + SLEEP + ",'portDefinitions':[{'port':0,'labels':{'VIP_0':'/vip:80'}}]}");
+        cluster.untilDone();
+        cluster.scheduler().proxies().report("node", "node", ProxyKind.VIP, Map.of());
+
+        cluster.await(cluster.api().deleteApp(id("/vip"), false, PLAIN));
+
+        assertEndsAfterNotice(1);
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -56,10 +57,7 @@ class ReleaseSystemTest {
                 "--set",
                 "listen.https-port=" + RoleProcess.freePort(LOOPBACK));
         assertThat(deploy("good", "rolling").exitCode()).isZero();
-        String address = cluster.json("/net/v1/vips/table")
-                .at("/vips/0/address")
-                .asText()
-                .replaceFirst("11", "127");
+        String address = vip("web");
         URLS.putAll(Map.of(
                 "edge",
                 "http://" + LOOPBACK + ":" + SERVICE_PORT,
@@ -83,15 +81,13 @@ class ReleaseSystemTest {
     }
 
     private static Slipway.Outcome deploy(String kind, String strategy, String... options) throws IOException {
-        List<String> program = new ArrayList<>(VipSystemTest.program());
-        program.set(program.size() - 1, ReleaseBackend.class.getName());
         Path file = Files.writeString(folder.resolve("web.json"), """
                 {'id':'/web','instances':4,'cpus':0.1,'mem':128,'args':['%s'],'env':{'VERSION':'%s'},'backoffFactor':1,
                  'labels':{'DCOS_SERVICE_NAME':'web','DCOS_SERVICE_PORT_INDEX':'0','DCOS_SERVICE_SCHEME':'http','HAPROXY_GROUP':'external','HAPROXY_0_MODE':'http'},
                  'portDefinitions':[{'port':%d,'labels':{'VIP_0':'/web:%d'}}],
                  'healthChecks':[{'protocol':'MESOS_HTTP','path':'/health','intervalSeconds':1,'delaySeconds':0,'gracePeriodSeconds':%d,'timeoutSeconds':20}]}
                 """.formatted(
-                        String.join("','", program),
+                        String.join("','", program()),
                         kind + VERSIONS.incrementAndGet(),
                         SERVICE_PORT,
                         VIP,
@@ -246,5 +242,58 @@ class ReleaseSystemTest {
         }
         System.out.println("kill -9: " + killed);
         assertThat(killed.lost()).as("at most one for each client: %s", killed).isLessThanOrEqualTo(2L * URLS.size());
+    }
+
+    @Test
+    void aPodBehindAVirtualIpLosesNoRequestWhenItIsReplaced() {
+        int port = RoleProcess.freePort(LOOPBACK);
+        String pod = """
+{'id':'/pod','scaling':{'kind':'fixed','instances':2},'networks':[{'mode':'host'}],'environment':{'VERSION':'VALUE'},'containers':[
+ {'name':'side','resources':{'cpus':0.1,'mem':32},'exec':{'command':{'shell':'sleep 1000'}}},
+ {'name':'web','resources':{'cpus':0.1,'mem':128},'exec':{'command':{'shell':'PORT0=$ENDPOINT_HTTP exec %s'}},
+  'endpoints':[{'name':'http','hostPort':0,'labels':{'VIP_0':'/pod:%d'}}],
+  'healthCheck':{'http':{'endpoint':'http','path':'/health'},'intervalSeconds':1,'delaySeconds':0,'gracePeriodSeconds':120}}]}
+""".formatted(String.join(" ", program()), port).replace('\'', '"');
+        HttpResponse<String> created = cluster.send("POST", "/v2/pods", pod.replace("VALUE", "first"));
+        assertThat(created.statusCode()).as(created.body()).isEqualTo(201);
+        awaitDeployments();
+        String url = "http://" + vip("pod") + ":" + port;
+        Slipway.await("an answer", SOON, () -> ConstantLoad.get(url + "/").startsWith("200") ? true : null);
+
+        ConstantLoad load = new ConstantLoad(Map.of("vip", url));
+        try (load) {
+            cluster.send("PUT", "/v2/pods/pod", pod.replace("VALUE", "second"));
+            awaitDeployments();
+        }
+        cluster.send("DELETE", "/v2/pods/pod", "");
+
+        assertThat(load.count(".* second")).isPositive();
+        assertThat(load.lost()).as("%s", load).isZero();
+        awaitDeployments();
+    }
+
+    private static void awaitDeployments() {
+        Slipway.await(
+                "the end of deployments",
+                SOON,
+                () -> cluster.json("/v2/deployments").isEmpty() ? true : null);
+    }
+
+    /** Its address on loopback. */
+    private static String vip(String name) {
+        return Slipway.await(
+                "the virtual IP " + name,
+                SOON,
+                () -> cluster.json("/net/v1/vips/table").findParents("address").stream()
+                        .filter(vip -> vip.get("name").asText().equals(name + ".marathon"))
+                        .map(vip -> vip.get("address").asText().replaceFirst("11", "127"))
+                        .findFirst()
+                        .orElse(null));
+    }
+
+    private static List<String> program() {
+        List<String> program = new ArrayList<>(VipSystemTest.program());
+        program.set(program.size() - 1, ReleaseBackend.class.getName());
+        return program;
     }
 }

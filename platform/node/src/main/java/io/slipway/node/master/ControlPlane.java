@@ -211,7 +211,7 @@ public record ControlPlane(
                 auth,
                 secrets,
                 names,
-                new ClusterVips(shared, names, scheduler.endpoints(), events, hostname),
+                new ClusterVips(shared, names, scheduler, events, hostname),
                 process.closers().add("traffic", traffic));
         all.closeInReverse(process.closers(), log);
         all.startLog(log, process.metrics());

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -26,7 +27,8 @@ import java.util.stream.Collectors;
 final class Claims {
     private Claims() {}
 
-    static List<Claim> of(Zone zone, PersistentMap<PathId, AppEndpoints> apps) {
+    /** @param stopping tasks that are about to be stopped; for pods, which have no endpoints */
+    static List<Claim> of(Zone zone, PersistentMap<PathId, AppEndpoints> apps, Set<String> stopping) {
         List<Claim> claims = new ArrayList<>();
         apps.values().forEach(app -> addDefinition(app.app(), claims));
         Map<String, Optional<Map<String, Endpoint>>> endpoints = new HashMap<>();
@@ -44,7 +46,7 @@ final class Claims {
             Optional<Map<String, Endpoint>> ofApp = endpoints.computeIfAbsent(task.app(), app -> byTask(app, apps));
             Optional<Endpoint> endpoint = ofApp.map(known -> known.get(task.id()));
             Backend.State state = ofApp.isEmpty()
-                    ? own
+                    ? combined(own, stopping.contains(task.id()) ? Endpoint.State.STOPPING : Endpoint.State.READY)
                     : combined(own, endpoint.map(Endpoint::state).orElse(Endpoint.State.UNCHECKED));
             int weight = endpoint.map(Endpoint::weight).orElse(Endpoint.WEIGHT);
             for (Entry.Port label : task.labels()) {

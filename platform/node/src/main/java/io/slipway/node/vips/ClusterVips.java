@@ -6,6 +6,8 @@ import io.slipway.dns.names.Zone;
 import io.slipway.dns.source.VipNames;
 import io.slipway.endpoints.AppEndpoints;
 import io.slipway.endpoints.EndpointFeed;
+import io.slipway.endpoints.Proxies;
+import io.slipway.endpoints.ProxyKind;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpTransport;
 import io.slipway.http.LoopbackTransport;
@@ -17,9 +19,11 @@ import io.slipway.node.process.ProcessContext;
 import io.slipway.node.settings.VipSettings;
 import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.events.EventLog;
+import io.slipway.scheduler.Scheduler;
 import io.slipway.vips.NodeVips;
 import io.slipway.vips.VipsApi;
 import io.slipway.vips.copy.VipChanges;
+import io.slipway.vips.table.Backend;
 import io.slipway.vips.table.VipPlanner;
 import io.slipway.vips.table.VipTable;
 import java.time.Duration;
@@ -37,6 +41,7 @@ public final class ClusterVips {
 
     private final ClusterNames names;
     private final EndpointFeed feed;
+    private final Proxies proxies;
     private final EventLog events;
     private final String host;
     private final VipChanges changes;
@@ -48,13 +53,20 @@ public final class ClusterVips {
     private Optional<Input> planned = Optional.empty();
 
     /** @param heard the agents that were known a tick earlier: the master reports an agent before its tasks */
-    private record Input(Zone zone, PersistentMap<PathId, AppEndpoints> apps, boolean complete, Set<String> heard) {}
+    private record Input(
+            Zone zone,
+            PersistentMap<PathId, AppEndpoints> apps,
+            Set<String> draining,
+            boolean complete,
+            Set<String> heard) {}
 
     /** Does nothing before {@link #serve}. */
-    public ClusterVips(ComponentContext context, ClusterNames names, EndpointFeed feed, EventLog events, String host) {
+    public ClusterVips(
+            ComponentContext context, ClusterNames names, Scheduler scheduler, EventLog events, String host) {
         this.host = host;
         this.names = names;
-        this.feed = feed;
+        this.feed = scheduler.endpoints();
+        this.proxies = scheduler.proxies();
         this.events = events;
         this.changes = new VipChanges(context.ids().hex(4));
         this.api = new VipsApi(changes, () -> Optional.ofNullable(node));
@@ -96,12 +108,16 @@ public final class ClusterVips {
         Input input = new Input(
                 names.zone(),
                 feed.apps(),
+                proxies.draining(ProxyKind.VIP),
                 complete,
                 complete
                         ? Set.of()
                         : planned.map(last -> addresses(last.zone(), last.zone().agents()))
                                 .orElse(Set.of()));
-        if (planned.filter(last -> last.complete() && last.zone() == input.zone() && last.apps() == input.apps())
+        if (planned.filter(last -> last.complete()
+                        && last.zone() == input.zone()
+                        && last.apps() == input.apps()
+                        && last.draining().equals(input.draining()))
                 .isPresent()) {
             return;
         }
@@ -111,7 +127,7 @@ public final class ClusterVips {
         nodes.addAll(addresses(input.zone(), input.zone().masters()));
         VipTable next = planner.plan(
                 before,
-                Claims.of(input.zone(), input.apps()),
+                Claims.of(input.zone(), input.apps(), stopping(before, input.draining())),
                 nodes,
                 backend -> !complete && !input.heard().contains(backend.ip()));
         changes.publish(next);
@@ -125,6 +141,17 @@ public final class ClusterVips {
                         problem.label(),
                         "reason",
                         problem.reason()));
+    }
+
+    /** A task stays so between its kill and the master's report of that. */
+    private static Set<String> stopping(VipTable before, Set<String> draining) {
+        Set<String> tasks = new HashSet<>(draining);
+        before.vips()
+                .values()
+                .forEach(vip -> vip.backends().stream()
+                        .filter(backend -> backend.state() == Backend.State.STOPPING)
+                        .forEach(backend -> tasks.add(backend.task())));
+        return tasks;
     }
 
     private static Set<String> addresses(Zone zone, List<? extends Entry.Located> nodes) {

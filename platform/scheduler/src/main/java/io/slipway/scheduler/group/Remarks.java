@@ -1,6 +1,7 @@
 package io.slipway.scheduler.group;
 
 import io.slipway.marathonapi.AppDefinition;
+import io.slipway.marathonapi.DrainLabels;
 import io.slipway.marathonapi.PathId;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -13,7 +14,7 @@ public final class Remarks {
     private Remarks() {}
 
     /**
-     * Returns a warning for each missing dependency, and for each service port that another app has too.
+     * Returns a warning for each missing dependency, unreadable label, and service port that another app has too.
      *
      * @param most the maximum number of warnings
      */
@@ -29,6 +30,9 @@ public final class Remarks {
                             id + " depends on " + dependency + ", which does not exist; the dependency is ignored"));
             Optional<AppDefinition> app =
                     id.isRoot() ? Optional.empty() : index.root().app(id);
+            if (!id.isRoot()) {
+                index.root().runSpec(id).map(DrainLabels::warnings).ifPresent(remarks::addAll);
+            }
             app.ifPresent(present -> ports(present, index, most, remarks));
         }
         return List.copyOf(remarks.subList(0, Math.min(most, remarks.size())));

@@ -2,12 +2,13 @@ package io.slipway.scheduler.tasks;
 
 import io.slipway.endpoints.ProxyKind;
 import io.slipway.endpoints.Watch;
-import io.slipway.marathonapi.AppDefinition;
+import io.slipway.marathonapi.DrainLabels;
 import io.slipway.marathonapi.RunSpec;
+import io.slipway.mesosapi.TaskId;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * What a task waits for between the decision to stop it and its SIGTERM. Pure.
@@ -23,37 +24,27 @@ record Drain(Duration notice, Set<ProxyKind> kinds, Duration limit) {
     /** How long proxies may take to acknowledge. */
     static final Duration ACKNOWLEDGEMENT = Duration.ofSeconds(10);
 
-    static final String DELAY_LABEL = "SLIPWAY_DRAIN_DELAY";
-    static final String TIMEOUT_LABEL = "SLIPWAY_DRAIN_TIMEOUT";
-
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
     /**
      * Empty if nobody needs time. Tasks with volumes do not wait for connections, unless their label says so: their
      * clients stay connected, and their replacements wait for them.
      *
-     * @param last whether proxies will keep using it, because no other task serves
+     * @param following the proxies that would take the task out of rotation; only asked if any lead to it
      */
-    static Optional<Drain> of(RunSpec app, BooleanSupplier last) {
+    static Optional<Drain> of(RunSpec app, Supplier<Set<ProxyKind>> following) {
         Set<ProxyKind> kinds = ProxyKind.of(app);
-        Optional<Duration> delay = seconds(app, DELAY_LABEL);
+        Optional<Duration> delay = DrainLabels.seconds(app, DrainLabels.DELAY);
         if (kinds.isEmpty() && delay.isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(new Drain(
                 delay.orElse(NOTICE),
-                !(app instanceof AppDefinition) || last.getAsBoolean() ? Set.of() : kinds,
-                seconds(app, TIMEOUT_LABEL).orElse(app.isResident() ? Duration.ZERO : LIMIT)));
+                Set.copyOf(kinds.stream().filter(following.get()::contains).toList()),
+                DrainLabels.seconds(app, DrainLabels.TIMEOUT).orElse(app.isResident() ? Duration.ZERO : LIMIT)));
     }
 
-    private static Optional<Duration> seconds(RunSpec app, String label) {
-        return Optional.ofNullable(app.labels().get(label))
-                .map(String::strip)
-                .filter(text -> text.matches("\\d{1,5}"))
-                .map(text -> Duration.ofSeconds(Long.parseLong(text)));
-    }
-
-    Watch watch(String task) {
-        return new Watch(task, kinds, 0, Watch.Purpose.DRAIN);
+    Watch watch(TaskId task) {
+        return new Watch(task.value(), kinds, 0, Watch.Purpose.DRAIN);
     }
 }

@@ -1,8 +1,10 @@
 package io.slipway.scheduler.tasks;
 
 import io.slipway.endpoints.Proxies;
+import io.slipway.endpoints.ProxyKind;
 import io.slipway.endpoints.Watch;
 import io.slipway.marathonapi.ApiEvent;
+import io.slipway.marathonapi.DrainLabels;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.mesosapi.Call;
 import io.slipway.mesosapi.TaskId;
@@ -23,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -50,15 +53,18 @@ public final class TaskKiller {
     private static final class Waiting {
         private final Call.Kill kill;
         private final Drain drain;
-        private final Watch watch;
+
+        /** All tasks of its instance: the first kill ends a whole pod. */
+        private final List<Watch> watches;
+
         private final long earliest;
         private long limit;
         private boolean acknowledged;
 
-        Waiting(Call.Kill kill, Drain drain, long begin, Duration least) {
+        Waiting(Call.Kill kill, Instance instance, Drain drain, long begin, Duration least) {
             this.kill = kill;
             this.drain = drain;
-            this.watch = drain.watch(kill.taskId().value());
+            this.watches = instance.taskIds().stream().map(drain::watch).toList();
             this.earliest = begin + Math.max(least.toNanos(), drain.notice().toNanos());
             this.limit = begin + Drain.ACKNOWLEDGEMENT.toNanos();
         }
@@ -116,27 +122,35 @@ public final class TaskKiller {
         if (stopping || instance.condition() != Condition.RUNNING) {
             return false;
         }
-        Optional<Drain> drain = definition(instance)
-                .flatMap(app -> Drain.of(app, () -> Serving.isUnhealthy(instance) || isLast(instance)));
+        Optional<Drain> drain = definition(instance).flatMap(app -> Drain.of(app, () -> following(instance)));
         drain.ifPresent(rule -> waiting.computeIfAbsent(
                 kill.taskId(),
                 task -> new Waiting(
-                        kill, rule, loop.clock().nanoTime(), rule.kinds().isEmpty() ? Duration.ZERO : least)));
+                        kill,
+                        instance,
+                        rule,
+                        loop.clock().nanoTime(),
+                        rule.kinds().isEmpty() ? Duration.ZERO : least)));
         if (drain.isPresent() && timer == null) {
             timer = loop.schedule(Duration.ZERO, this::look);
         }
         return drain.isPresent();
     }
 
-    /** Proxies drop all tasks of a removed app. */
-    private boolean isLast(Instance instance) {
-        return core.runSpec(instance.app())
-                .filter(app -> app.instances() == 0
-                        || core.instances(app.id()).stream()
-                                .noneMatch(other -> other.condition() == Condition.RUNNING
-                                        && !other.isToBeKilled()
-                                        && !Serving.isUnhealthy(other)))
-                .isPresent();
+    /** Proxies keep the last tasks of an app. Those of a removed app stay only behind its virtual IPs. */
+    private Set<ProxyKind> following(Instance instance) {
+        RunSpec app = core.runSpec(instance.app()).orElse(null);
+        if (Serving.isUnhealthy(instance)) {
+            return Set.of();
+        } else if (app == null) {
+            return Set.of(ProxyKind.FRONT_DOOR, ProxyKind.EDGE);
+        }
+        boolean others = app.instances() > 0
+                && core.instances(app.id()).stream()
+                        .anyMatch(other -> other.condition() == Condition.RUNNING
+                                && !other.isToBeKilled()
+                                && !Serving.isUnhealthy(other));
+        return others ? Set.of(ProxyKind.values()) : Set.of();
     }
 
     /** Whether the kill of this task is delayed. */
@@ -162,7 +176,12 @@ public final class TaskKiller {
     }
 
     private void watch() {
-        proxies.watch("stops", waiting.values().stream().map(each -> each.watch).toList());
+        proxies.watch(
+                "stops",
+                waiting.values().stream()
+                        .flatMap(each -> each.watches.stream())
+                        .distinct()
+                        .toList());
     }
 
     private void look() {
@@ -182,7 +201,10 @@ public final class TaskKiller {
             return false;
         }
         if (!task.acknowledged) {
-            List<String> sending = proxies.sending(task.watch);
+            List<String> sending = task.watches.stream()
+                    .flatMap(watch -> proxies.sending(watch).stream())
+                    .distinct()
+                    .toList();
             if (!sending.isEmpty() && now - task.limit < 0) {
                 return false;
             } else if (!sending.isEmpty()) {
@@ -194,12 +216,14 @@ public final class TaskKiller {
             task.acknowledged = true;
             task.limit = now + task.drain.limit().toNanos();
         }
-        long open = task.drain.limit().isZero() ? 0 : proxies.open(task.watch);
+        long open = task.drain.limit().isZero()
+                ? 0
+                : task.watches.stream().mapToLong(proxies::open).sum();
         if (open > 0 && now - task.limit >= 0) {
             log(
                     task,
                     open + " requests or connections were still open after "
-                            + task.drain.limit().toSeconds() + " s; the label " + Drain.TIMEOUT_LABEL
+                            + task.drain.limit().toSeconds() + " s; the label " + DrainLabels.TIMEOUT
                             + " sets this limit");
         }
         return open == 0 || now - task.limit >= 0;
@@ -224,7 +248,7 @@ public final class TaskKiller {
                 .filter(app -> app.version().equals(instance.version()))
                 .findFirst()
                 .or(() -> core.trees().trees().stream()
-                        .flatMap(tree -> tree.app(instance.app()).stream())
+                        .flatMap(tree -> tree.runSpec(instance.app()).stream())
                         .findFirst());
     }
 }
