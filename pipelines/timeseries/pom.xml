@@ -154,6 +154,14 @@
                     <include>crimes-1000.csv</include>
                 </includes>
             </resource>
+            <resource>
+                <!-- The one file that all pages of Slipway share. -->
+                <directory>../../platform/http/src/main/resources/io/slipway/http</directory>
+                <targetPath>io/slipway/pipeline/timeseries/query</targetPath>
+                <includes>
+                    <include>theme.css</include>
+                </includes>
+            </resource>
         </resources>
     </build>
 </project>

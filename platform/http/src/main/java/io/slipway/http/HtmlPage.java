@@ -43,7 +43,7 @@ public final class HtmlPage {
      */
     public static HtmlPage load(Class<?> owner, String name) {
         String html = read(owner, name)
-                .replace("{{style}}", read(HtmlPage.class, "page.css").strip())
+                .replace("{{style}}", theme() + read(HtmlPage.class, "page.css").strip())
                 .replace("{{script}}", read(HtmlPage.class, "page.js").strip());
         return new HtmlPage(
                 html,
@@ -67,6 +67,11 @@ public final class HtmlPage {
             return Matcher.quoteReplacement(escaped(value));
         });
         return new HttpResponse.Full(status, headers, filled.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** The colours and fonts of all pages of Slipway, as CSS. */
+    public static String theme() {
+        return read(HtmlPage.class, "theme.css");
     }
 
     /** The text for use in HTML, also in quoted attributes. */

@@ -1,6 +1,7 @@
 package io.slipway.installer.web;
 
 import io.slipway.http.Headers;
+import io.slipway.http.HtmlPage;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
@@ -8,6 +9,7 @@ import io.slipway.http.Router;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -25,6 +27,13 @@ final class Pages {
         return router.on("GET", "/", (request, parameters) -> file("index.html", "text/html; charset=utf-8"))
                 .on("GET", "/page.js", (request, parameters) -> file("page.js", "text/javascript; charset=utf-8"))
                 .on("GET", "/page.css", (request, parameters) -> file("page.css", "text/css; charset=utf-8"))
+                .on(
+                        "GET",
+                        "/theme.css",
+                        (request, parameters) -> CompletableFuture.completedStage(new HttpResponse.Full(
+                                200,
+                                Headers.of("Content-Type", "text/css; charset=utf-8"),
+                                HtmlPage.theme().getBytes(StandardCharsets.UTF_8))))
                 .on("GET", "/favicon.svg", (request, parameters) -> file("favicon.svg", "image/svg+xml"));
     }
 

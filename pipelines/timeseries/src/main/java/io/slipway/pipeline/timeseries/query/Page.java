@@ -11,13 +11,22 @@ final class Page {
     private record File(String resource, String contentType) {}
 
     private static final Map<String, File> FILES = Map.of(
-            "/", new File("index.html", "text/html; charset=UTF-8"),
-            "/index.html", new File("index.html", "text/html; charset=UTF-8"),
-            "/page.js", new File("page.js", "text/javascript; charset=UTF-8"),
-            "/reading.js", new File("reading.js", "text/javascript; charset=UTF-8"),
-            "/rollups.js", new File("rollups.js", "text/javascript; charset=UTF-8"),
-            "/charts.js", new File("charts.js", "text/javascript; charset=UTF-8"),
-            "/page.css", new File("page.css", "text/css; charset=UTF-8"));
+            "/",
+            new File("index.html", "text/html; charset=UTF-8"),
+            "/index.html",
+            new File("index.html", "text/html; charset=UTF-8"),
+            "/page.js",
+            new File("page.js", "text/javascript; charset=UTF-8"),
+            "/reading.js",
+            new File("reading.js", "text/javascript; charset=UTF-8"),
+            "/rollups.js",
+            new File("rollups.js", "text/javascript; charset=UTF-8"),
+            "/charts.js",
+            new File("charts.js", "text/javascript; charset=UTF-8"),
+            "/theme.css",
+            new File("theme.css", "text/css; charset=UTF-8"),
+            "/page.css",
+            new File("page.css", "text/css; charset=UTF-8"));
 
     Response respond(String path) {
         File file = FILES.get(path);
