@@ -202,11 +202,16 @@ final class AppRoutes {
         AppUpdate update = requests.app(requests.read(route.request().body()), app, kind);
         Warnings warnings =
                 Warnings.of(requests, List.of(update), scheduler.snapshot().root(), kind);
-        return scheduler.updateApps(List.of(update), mode, route.options()).thenApply(deployment -> {
-            boolean created = deployment.created().contains(app);
-            HttpResponse.Full response = changed(route, warnings, List.of(app), deployment, created ? 201 : 200);
-            return created && deployment.id() != null ? Answers.with(response, "Location", app.toString()) : response;
-        });
+        return scheduler
+                .updateApps(List.of(update), mode, ExpectedVersion.options(route, app))
+                .thenApply(deployment -> {
+                    boolean created = deployment.created().contains(app);
+                    HttpResponse.Full response =
+                            changed(route, warnings, List.of(app), deployment, created ? 201 : 200);
+                    return created && deployment.id() != null
+                            ? Answers.with(response, "Location", app.toString())
+                            : response;
+                });
     }
 
     private HttpResponse.Full changed(

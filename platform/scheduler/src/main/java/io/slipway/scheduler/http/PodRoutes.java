@@ -112,7 +112,7 @@ final class PodRoutes {
     private CompletableFuture<HttpResponse> update(Route route, PathId id) {
         PodSpecs.Parsed parsed = parse(route, id);
         return scheduler
-                .updatePod(parsed.pod(), false, route.options())
+                .updatePod(parsed.pod(), false, ExpectedVersion.options(route, id))
                 .thenApply(deployment -> changed(parsed, deployment, 200));
     }
 

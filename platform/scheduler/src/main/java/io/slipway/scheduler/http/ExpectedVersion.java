@@ -1,0 +1,58 @@
+package io.slipway.scheduler.http;
+
+import io.slipway.marathonapi.ApiError;
+import io.slipway.marathonapi.ChangeReview;
+import io.slipway.marathonapi.Group;
+import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.Timestamps;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The header {@code If-Match} of a change of one app or pod: the change is refused unless that is still its version. So
+ * a client that has read a definition does not overwrite what somebody else has changed since.
+ *
+ * @param versions the accepted versions; {@code *} accepts any
+ * @param next the review that the request has otherwise
+ * @see <a href="https://www.rfc-editor.org/rfc/rfc9110#name-if-match">RFC 9110: If-Match</a>
+ */
+record ExpectedVersion(PathId id, List<String> versions, ChangeReview next) implements ChangeReview {
+    /** The options of a change of {@code id}, with the check if the request has the header. */
+    static SchedulerApi.Options options(Route route, PathId id) {
+        SchedulerApi.Options options = route.options();
+        List<String> versions = route.request().headers().all("If-Match").stream()
+                .flatMap(field -> Stream.of(field.split(",")))
+                .map(tag -> tag.strip().replace("\"", ""))
+                .toList();
+        return versions.isEmpty()
+                ? options
+                : new SchedulerApi.Options(
+                        options.force(),
+                        options.dryRun(),
+                        options.request(),
+                        new ExpectedVersion(id, versions, options.review()));
+    }
+
+    @Override
+    public void check(Group before, Group after) {
+        next.check(before, after);
+        String present = before.runSpec(id)
+                .map(spec -> Timestamps.format(spec.version()))
+                .orElse(null);
+        if (present == null) {
+            throw new ApiError(412, id + " has been deleted in the meantime. Nothing was changed.");
+        }
+        if (!versions.contains(present) && !versions.contains("*")) {
+            throw new ApiError(
+                    412,
+                    id + " has been changed in the meantime: its version is " + present + ", not "
+                            + String.join(", ", versions) + ". Nothing was changed; read it again.");
+        }
+    }
+
+    @Override
+    public void checkEnding(Set<PathId> apps) {
+        next.checkEnding(apps);
+    }
+}
