@@ -45,6 +45,8 @@
         <module>platform/vips</module>
         <module>platform/services</module>
         <module>platform/autoscale</module>
+        <module>platform/overview</module>
+        <module>platform/ui</module>
         <module>platform/client</module>
         <module>platform/cli</module>
         <module>platform/node</module>
@@ -209,6 +211,16 @@
             <dependency>
                 <groupId>io.slipway</groupId>
                 <artifactId>slipway-autoscale</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.slipway</groupId>
+                <artifactId>slipway-overview</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.slipway</groupId>
+                <artifactId>slipway-ui</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

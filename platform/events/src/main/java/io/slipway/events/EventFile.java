@@ -59,6 +59,8 @@ public final class EventFile implements EventLog, AutoCloseable {
     private final ArrayDeque<JsonNode> recent = new ArrayDeque<>();
     private final ThreadPoolExecutor thread;
     private long lastId;
+    /** Written after the event is in {@link #recent}. */
+    private volatile long readableId;
 
     /** @param permissions of new files; empty for the default of the process */
     private EventFile(Path file, Set<PosixFilePermission> permissions, long bytesMax, Clock clock, Metrics metrics) {
@@ -122,6 +124,11 @@ public final class EventFile implements EventLog, AutoCloseable {
                 () -> since < 0 ? last(limit, wanted) : after(since, limit, wanted), thread);
     }
 
+    /** The id of the newest event; 0 if there is none. */
+    public long lastId() {
+        return readableId;
+    }
+
     private List<JsonNode> after(long since, int limit, Predicate<JsonNode> wanted) {
         JsonNode oldest = recent.peekFirst();
         boolean inMemory = oldest == null || oldest.path("id").asLong() <= since + 1;
@@ -179,6 +186,7 @@ public final class EventFile implements EventLog, AutoCloseable {
     private void write(String kind, ObjectNode event) {
         event.put("id", ++lastId);
         push(recent, event, RECENT_MAX);
+        readableId = lastId;
         try {
             byte[] line = (event + "\n").getBytes(StandardCharsets.UTF_8);
             if (Files.exists(file) && Files.size(file) + line.length > bytesMax) {
@@ -222,6 +230,7 @@ public final class EventFile implements EventLog, AutoCloseable {
                 return true;
             });
         }
+        readableId = lastId;
     }
 
     /** Completes a line that was truncated by a crash, so that the next event starts on a new one. */

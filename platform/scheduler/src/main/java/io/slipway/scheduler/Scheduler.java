@@ -23,6 +23,7 @@ import io.slipway.scheduler.http.Snapshot;
 import io.slipway.scheduler.journal.Entry;
 import io.slipway.scheduler.operations.Operations;
 import io.slipway.scheduler.operations.Releases;
+import io.slipway.scheduler.snapshot.SchedulerSnapshot;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
@@ -69,6 +70,11 @@ public final class Scheduler implements AutoCloseable {
     /** The operations behind the HTTP API. */
     public SchedulerApi api() {
         return api;
+    }
+
+    /** The published state, on the leader and on followers. */
+    public SchedulerSnapshot snapshot() {
+        return engine.snapshot();
     }
 
     /** All apps with their endpoints, on the leader and on followers. */

@@ -118,7 +118,7 @@ class AuthSystemTest {
                 .exitCode();
     }
 
-    private static String passwordIn(Slipway slipway) {
+    static String passwordIn(Slipway slipway) {
         Pattern line = Pattern.compile("user\\s+admin, password (\\S+)");
         return Slipway.await("the first password", SOON, () -> {
             Matcher matcher = line.matcher(slipway.output());

@@ -3,12 +3,16 @@ package io.slipway.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.net.URLConnection;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -143,6 +147,28 @@ class MastersSystemTest {
         assertThat(list.exitCode()).as(list.err()).isZero();
         assertThat(list.json()).hasSize(3);
         assertThat(list.json().findValuesAsText("role")).containsOnlyOnce("leader");
+    }
+
+    @Test
+    @Order(1)
+    void aFollowerServesTheWebUiAndItsStream() throws Exception {
+        int follower = fleet.other(fleet.awaitLeader());
+        assertThat(fleet.frontDoor(follower).get("/ui/nodes").body()).contains("importmap");
+        assertThat(fleet.frontDoor(follower).json("/slipway/v1/overview/nodes").path("items"))
+                .isNotEmpty();
+
+        URLConnection stream = URI.create(fleet.url(follower) + "/slipway/v1/overview/stream")
+                .toURL()
+                .openConnection();
+        stream.setReadTimeout((int) SOON.toMillis());
+        try (BufferedReader events =
+                new BufferedReader(new InputStreamReader(stream.getInputStream(), StandardCharsets.UTF_8))) {
+            assertThat(events.readLine()).isEqualTo("event: changed");
+            fleet.frontDoor(follower).send("POST", "/v2/apps", "{\"id\":\"/seen\",\"cmd\":\"true\",\"instances\":0}");
+            assertThat(events.lines().limit(40).anyMatch(line -> line.contains("\"/seen\"")))
+                    .isTrue();
+            assertThat(stream.getURL()).asString().as("it is not redirected").startsWith(fleet.url(follower));
+        }
     }
 
     @Test

@@ -46,6 +46,7 @@ final class Slipway implements AutoCloseable {
     private Process process;
     private String url;
     private String token = "";
+    private String port = "0";
 
     private Slipway(Path home, List<String> options) {
         this.home = home;
@@ -66,9 +67,15 @@ final class Slipway implements AutoCloseable {
         return slipway;
     }
 
+    /** Starts the process again at the address that it had. */
+    void startAtTheSameAddress() {
+        port = String.valueOf(URI.create(url).getPort());
+        start();
+    }
+
     /** Starts the process (again) and waits until it is ready. */
     void start() {
-        List<String> command = new ArrayList<>(List.of("up", "--home", home.toString(), "--port", "0"));
+        List<String> command = new ArrayList<>(List.of("up", "--home", home.toString(), "--port", port));
         command.addAll(options);
         process = launch(home.resolveSibling(home.getFileName() + ".out"), command);
         url = await("up to be ready", Duration.ofSeconds(60), () -> {

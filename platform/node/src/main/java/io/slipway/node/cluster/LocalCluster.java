@@ -195,6 +195,7 @@ public final class LocalCluster implements Node {
         List<String> lines = new ArrayList<>();
         lines.add("Slipway " + Distribution.VERSION + " is ready: " + url);
         lines.add("");
+        lines.add("  web UI    " + url + "/ui/");
         lines.add("  apps      " + url + "/v2/apps       Marathon v2, also below /service/marathon");
         lines.add("  cluster   " + url + "/mesos/state   Mesos v1");
         lines.add("  packages  " + url + "/package       Cosmos");

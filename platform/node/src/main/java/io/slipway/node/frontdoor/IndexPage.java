@@ -8,11 +8,12 @@ import io.slipway.http.HttpResponse;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.Need;
+import io.slipway.ui.UiPages;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** The page of the front door in a browser: apps, agents, packages, and links to the APIs. */
+/** The root of the front door: sends browsers to the web UI. Programs get a page with links to the APIs. */
 public final class IndexPage implements HttpHandler {
     /** What it serves: this path only. */
     public static final Component COMPONENT = Component.of("page", "/")
@@ -30,6 +31,8 @@ public final class IndexPage implements HttpHandler {
             return CompletableFuture.completedFuture(new HttpResponse.Full(
                     405, Headers.of("Allow", "GET, HEAD", "Content-Type", "application/json"), new byte[0]));
         }
-        return CompletableFuture.completedFuture(page);
+        boolean browser = request.method().equals("GET")
+                && request.headers().first("Accept").orElse("").startsWith("text/html,application/xhtml+xml");
+        return CompletableFuture.completedFuture(browser ? UiPages.redirect() : page);
     }
 }

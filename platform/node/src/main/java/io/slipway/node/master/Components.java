@@ -28,12 +28,15 @@ import io.slipway.node.output.DiagnosticsApi;
 import io.slipway.node.output.LogsApi;
 import io.slipway.node.output.NestedContainers;
 import io.slipway.node.process.Distribution;
+import io.slipway.overview.OverviewApi;
+import io.slipway.overview.Sources;
 import io.slipway.packages.http.CosmosHandler;
 import io.slipway.routing.EndpointsApi;
 import io.slipway.routing.ServiceProxy;
 import io.slipway.routing.TrafficApi;
 import io.slipway.scheduler.http.MarathonApi;
 import io.slipway.services.http.ServicesApi;
+import io.slipway.ui.UiPages;
 import io.slipway.vips.VipsApi;
 import java.util.List;
 
@@ -115,6 +118,8 @@ public final class Components {
             Wiring.fullPath(
                     TrafficApi.COMPONENT,
                     context -> context.controlPlane().traffic().reports()),
+            Wiring.fullPath(OverviewApi.COMPONENT, Components::overview),
+            Wiring.fullPath(UiPages.COMPONENT, context -> new UiPages()),
             Wiring.fullPath(IndexPage.COMPONENT, context -> new IndexPage()));
 
     /** For all their paths: who may use them, what a follower does, and their names in the metrics. */
@@ -157,6 +162,17 @@ public final class Components {
                 context.agents()::find,
                 context.log().files(),
                 controlPlane.shared().clock());
+    }
+
+    private static HttpHandler overview(Wiring.Context context) {
+        ControlPlane controlPlane = context.controlPlane();
+        Sources sources = new Sources(
+                controlPlane.scheduler()::snapshot,
+                controlPlane.master()::view,
+                controlPlane.jobs()::read,
+                controlPlane.events(),
+                context.door());
+        return new OverviewApi(controlPlane.shared(), sources, context.leader());
     }
 
     private static HttpHandler about(Wiring.Context context) {

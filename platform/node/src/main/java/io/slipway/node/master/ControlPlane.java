@@ -253,13 +253,17 @@ public record ControlPlane(
     public void open(FrontDoor door, AgentRoutes agents, Optional<SSLContext> tls, Optional<JoinApi> joinApi) {
         autoscaling.measureAt(agents);
         CompletableFuture<HttpHandler> guarded = new CompletableFuture<>();
+        CompletableFuture<HttpHandler> forwarding = new CompletableFuture<>();
+        HttpTransport leader =
+                asNode(new LoopbackTransport(request -> forwarding.join().handle(request)));
         HttpHandler local = Components.router(new Wiring.Context(
                 this,
                 agents,
                 tls.isPresent(),
                 joinApi,
                 new MasterLog(home.resolve("")),
-                request -> guarded.join().handle(request)));
+                request -> guarded.join().handle(request),
+                leader));
         guarded.complete(auth.gate(local));
         HttpHandler forwarder = new LeaderForwarder(
                 Components.PATHS,
@@ -269,10 +273,11 @@ public record ControlPlane(
                 master -> new NetworkTransport(master, CONNECT_LIMIT, ANSWER_LIMIT, tls),
                 config.frontDoor().getRawAuthority(),
                 shared.ids());
-        packages.copyBundlesFrom(asNode(new LoopbackTransport(forwarder)));
-        names.copyFrom(asNode(new LoopbackTransport(forwarder)));
-        vips.copyFrom(asNode(new LoopbackTransport(forwarder)));
-        traffic.reportTo(asNode(new LoopbackTransport(forwarder)));
+        forwarding.complete(forwarder);
+        packages.copyBundlesFrom(leader);
+        names.copyFrom(leader);
+        vips.copyFrom(leader);
+        traffic.reportTo(leader);
         scheduler.checkWith(new Probes(config.prometheus(), new TaskCommands(agents)));
         Revocation revocation = (peer, certificate) -> peer.role() == Peer.Role.AGENT
                 ? admission.refusal(peer.name(), () -> Pem.keyFingerprint(certificate))

@@ -2,6 +2,7 @@ package io.slipway.node.master;
 
 import io.slipway.admission.JoinApi;
 import io.slipway.http.HttpHandler;
+import io.slipway.http.HttpTransport;
 import io.slipway.http.paths.Component;
 import io.slipway.node.frontdoor.AgentRoutes;
 import io.slipway.node.output.MasterLog;
@@ -34,6 +35,7 @@ record Wiring(
      * @param joinApi issues the certificates of agents; only with TLS
      * @param log the log of this process
      * @param door all components of this master, behind the check of permissions
+     * @param leader the components of the leader, as a node of the cluster
      */
     record Context(
             ControlPlane controlPlane,
@@ -41,7 +43,8 @@ record Wiring(
             boolean tls,
             Optional<JoinApi> joinApi,
             MasterLog log,
-            HttpHandler door) {}
+            HttpHandler door,
+            HttpTransport leader) {}
 
     /** A component whose handler gets whole paths. */
     static Wiring fullPath(Component component, Function<Context, HttpHandler> handler) {

@@ -57,13 +57,15 @@ class DependencyRulesTest {
             may("vips", "endpoints http runtime json marathonapi"),
             may("services", "endpoints membership replication http runtime " + API),
             may("autoscale", "endpoints membership replication http runtime json marathonapi"),
+            may("overview", "master scheduler jobs events replication http runtime resources " + API),
+            may("ui", "http"),
             may("client", "http runtime resources " + API),
             may("installer", "cli client certificates settings http runtime"),
             may("cli", "client packages artifacts http runtime resources " + API),
             may(
                     "node",
                     "cli client master scheduler jobs agent packages access routing dns vips services admission"
-                            + " autoscale membership events mesoswire"
+                            + " autoscale overview ui membership events mesoswire"
                             + " endpoints placement allocator artifacts replication certificates settings http runtime"
                             + " resources "
                             + API)));
@@ -88,6 +90,7 @@ class DependencyRulesTest {
             "io.slipway.services.plan..",
             "io.slipway.autoscale.rule..",
             "io.slipway.scheduler.health..",
+            "io.slipway.overview.list..",
             "io.slipway.jobs.schedule..",
             "io.slipway.jobs.definition..",
             "io.slipway.access.permissions..",

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
  *
  * @see <a href="https://mesosphere.github.io/marathon/docs/rest-api.html">Marathon label selectors</a>
  */
-final class LabelSelector {
+public final class LabelSelector {
     private final String text;
     private int at;
 
@@ -23,7 +23,7 @@ final class LabelSelector {
     }
 
     /** @throws ApiError 422 with the position of a syntax error */
-    static Predicate<Map<String, String>> parse(String text) {
+    public static Predicate<Map<String, String>> parse(String text) {
         LabelSelector parser = new LabelSelector(text);
         List<Predicate<Map<String, String>>> all = new ArrayList<>();
         do {

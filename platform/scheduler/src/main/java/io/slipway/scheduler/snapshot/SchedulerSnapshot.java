@@ -197,6 +197,15 @@ public record SchedulerSnapshot(
         return queue;
     }
 
+    /** The entry of one app or pod in the {@link #queue}. */
+    public Optional<QueueItem> queued(PathId id) {
+        List<Instance> present = instances.getOrDefault(id, List.of());
+        List<Instance> waiting = present.stream().filter(Instance::isWaiting).toList();
+        return root().runSpec(id)
+                .filter(spec -> !waiting.isEmpty())
+                .map(spec -> item(spec, present, waiting, WithheldOffers.of(master, framework)));
+    }
+
     private QueueItem item(RunSpec app, List<Instance> present, List<Instance> waiting, WithheldOffers withheld) {
         Instant since =
                 waiting.stream().map(Instance::since).min(Instant::compareTo).orElse(takenAt);

@@ -1,0 +1,5 @@
+/** Filters, sorts and pages rows of any kind. */
+@NullMarked
+package io.slipway.overview.list;
+
+import org.jspecify.annotations.NullMarked;

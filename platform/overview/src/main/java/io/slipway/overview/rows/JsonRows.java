@@ -1,0 +1,118 @@
+package io.slipway.overview.rows;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.json.Json;
+import io.slipway.mesosapi.TaskId;
+import io.slipway.overview.list.Row;
+import io.slipway.scheduler.instance.InstanceId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Rows from the JSON of other APIs. A row has all fields of its object; texts and numbers can be sorted by. */
+public final class JsonRows {
+    private static final int USERS_MAX = 10;
+
+    private JsonRows() {}
+
+    /** @param id the fields that together identify an object; none for its place in the array */
+    public static List<Row> of(Iterable<JsonNode> objects, String... id) {
+        List<Row> rows = new ArrayList<>();
+        for (JsonNode object : objects) {
+            String key = id.length == 0
+                    ? String.format(Locale.ROOT, "%06d", rows.size())
+                    : Stream.of(id).map(field -> object.path(field).asText()).collect(Collectors.joining("/"));
+            rows.add(row(key, "", object));
+        }
+        return rows;
+    }
+
+    private static Row row(String id, String status, JsonNode object) {
+        Map<String, Object> columns = new HashMap<>();
+        object.properties().forEach(field -> {
+            if (field.getValue().isNumber()) {
+                columns.put(field.getKey(), field.getValue().numberValue());
+            } else if (field.getValue().isTextual()) {
+                columns.put(field.getKey(), field.getValue().textValue());
+            }
+        });
+        StringBuilder text = new StringBuilder();
+        appendValues(object, text);
+        return new Row(id, status, text.toString(), columns, json -> json.setAll((ObjectNode) object));
+    }
+
+    private static void appendValues(JsonNode json, StringBuilder text) {
+        text.append(json.asText()).append(' ');
+        json.forEach(part -> appendValues(part, text));
+    }
+
+    /** Events, whose status is their kind. Events of a task also name its service. */
+    public static List<Row> events(List<JsonNode> events) {
+        return events.stream()
+                .map(event -> {
+                    ObjectNode copy = event.deepCopy();
+                    copy.put("number", event.path("id").asLong());
+                    serviceOfTask(event).ifPresent(service -> copy.put("app", service));
+                    return row(event.path("id").asText(), event.path("kind").asText(), copy);
+                })
+                .toList();
+    }
+
+    private static Optional<String> serviceOfTask(JsonNode event) {
+        String task = event.path("task").asText();
+        return task.isEmpty()
+                ? Optional.empty()
+                : InstanceId.ofTask(new TaskId(task))
+                        .map(found -> found.instance().app().toString());
+    }
+
+    /** Whether an event is about the service, job or agent with this id. */
+    public static boolean isAbout(JsonNode event, String id) {
+        return Stream.of("app", "service", "job", "agent")
+                        .anyMatch(field -> event.path(field).asText().equals(id))
+                || List.of(event.path("apps").asText().split("[, ]+")).contains(id)
+                || serviceOfTask(event).filter(id::equals).isPresent();
+    }
+
+    /** Each unit on each node, from the report of the health API. */
+    public static List<Row> health(JsonNode report) {
+        List<Row> rows = new ArrayList<>();
+        for (JsonNode unit : report.path("Units")) {
+            String name = unit.path("UnitName").asText();
+            for (JsonNode node : unit.path("Nodes")) {
+                boolean healthy = node.path("Health").asInt() == 0;
+                ObjectNode json = Json.object()
+                        .put("name", unit.path("PrettyName").asText())
+                        .put("host", node.path("Host").asText())
+                        .put("agent", node.path("MesosID").asText())
+                        .put("rank", healthy ? 0 : 1)
+                        .put("output", node.path("Output").path(name).asText());
+                rows.add(row(node.path("Host").asText() + "/" + name, healthy ? "healthy" : "unhealthy", json));
+            }
+        }
+        return rows;
+    }
+
+    /** The names of secrets, each with the first services that use it. */
+    public static List<Row> secrets(JsonNode names, Map<String, List<String>> users) {
+        List<Row> rows = new ArrayList<>();
+        for (JsonNode name : names) {
+            List<String> services = users.getOrDefault(name.asText(), List.of());
+            rows.add(new Row(
+                    name.asText(),
+                    services.isEmpty() ? "unused" : "used",
+                    String.join(" ", services),
+                    Map.of("serviceCount", services.size()),
+                    json -> json.set(
+                            "services",
+                            Json.texts(services.stream().limit(USERS_MAX).toList()))));
+        }
+        return rows;
+    }
+}

@@ -1,0 +1,208 @@
+package io.slipway.overview.rows;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.json.Json;
+import io.slipway.master.journal.Deactivation;
+import io.slipway.master.tasks.Task;
+import io.slipway.master.view.AgentView;
+import io.slipway.master.view.FrameworkView;
+import io.slipway.master.view.MasterView;
+import io.slipway.mesosapi.AgentId;
+import io.slipway.mesosapi.agent.AgentInfo;
+import io.slipway.overview.list.Row;
+import io.slipway.resources.Resources;
+import io.slipway.scheduler.instance.InstanceId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
+
+/** Agents and their tasks, as of one snapshot of the master. */
+public final class NodeRows {
+    /** Worst first. */
+    private static final List<String> STATUSES =
+            List.of("unreachable", "disconnected", "awaited", "draining", "drained", "deactivated", "active");
+
+    private static final List<String> RESOURCES =
+            List.of(Resources.CPUS, Resources.MEM, Resources.DISK, Resources.GPUS);
+
+    private final MasterView view;
+
+    /** The rows of this snapshot. */
+    public NodeRows(MasterView view) {
+        this.view = view;
+    }
+
+    /** The states in which somebody should look at a node. */
+    public static Set<String> problems() {
+        return Set.of("unreachable", "disconnected", "awaited", "draining");
+    }
+
+    /** All agents, also those that are away. */
+    public List<Row> all() {
+        List<Row> rows = registered(agent -> true);
+        view.awaited()
+                .forEach((id, info) ->
+                        rows.add(absent(info.withId(id), "awaited", "has not registered with the new leader yet")));
+        view.unreachable().forEach(agent -> rows.add(absent(agent.info(), "unreachable", "does not respond")));
+        return rows;
+    }
+
+    /** The active agents that have this much free, whatever its role. */
+    public List<Row> withFree(Map<String, Double> amounts) {
+        return registered(agent -> agent.active()
+                && amounts.entrySet().stream()
+                        .allMatch(wanted -> free(agent, wanted.getKey()) >= Math.round(wanted.getValue() * 1000)));
+    }
+
+    /** In thousandths. Offered resources count as free. */
+    private static long free(AgentView agent, String resource) {
+        return Math.max(
+                0, agent.info().resources().milli(resource) - agent.used().milli(resource));
+    }
+
+    private List<Row> registered(Predicate<AgentView> wanted) {
+        Map<AgentId, Integer> tasks = new HashMap<>();
+        for (FrameworkView framework : view.frameworks()) {
+            for (Task task : framework.tasks()) {
+                tasks.merge(task.agentId(), task.state().terminal() ? 0 : 1, Integer::sum);
+            }
+        }
+        List<Row> rows = new ArrayList<>();
+        for (AgentView agent : view.agents()) {
+            if (wanted.test(agent)) {
+                String reason = agent.drainWaits().isEmpty()
+                        ? Objects.requireNonNullElse(agent.notOffered(), "")
+                        : String.join("; ", agent.drainWaits());
+                rows.add(row(
+                        agent.id().value(),
+                        agent.info(),
+                        status(agent),
+                        agent.used(),
+                        tasks.getOrDefault(agent.id(), 0),
+                        reason));
+            }
+        }
+        return rows;
+    }
+
+    private static String status(AgentView agent) {
+        Deactivation state = agent.deactivation();
+        if (!agent.connected()) {
+            return "disconnected";
+        }
+        if (state == null) {
+            return "active";
+        }
+        return state.drain() == null ? "deactivated" : state.drained() ? "drained" : "draining";
+    }
+
+    private static Row absent(AgentInfo info, String status, String reason) {
+        return row(String.valueOf(info.id()), info, status, Resources.EMPTY, 0, reason);
+    }
+
+    private static Row row(String id, AgentInfo info, String status, Resources used, int tasks, String reason) {
+        Resources total = info.resources();
+        Map<String, Object> columns = Map.of(
+                "host", info.hostname(),
+                "rank", STATUSES.size() - 1 - STATUSES.indexOf(status),
+                "tasks", tasks,
+                "cpusUsed", share(used, total, Resources.CPUS),
+                "memUsed", share(used, total, Resources.MEM),
+                "diskUsed", share(used, total, Resources.DISK));
+        StringBuilder text = new StringBuilder(info.hostname());
+        info.attributes()
+                .values()
+                .forEach((name, value) ->
+                        text.append(' ').append(name).append(':').append(value));
+        return new Row(id, status, text.toString(), columns, json -> {
+            json.put("reason", reason).put("version", info.version());
+            ObjectNode attributes = json.putObject("attributes");
+            info.attributes().values().forEach((name, value) -> attributes.put(name, value.toString()));
+            json.set("total", amounts(total::amount));
+            json.set("used", amounts(used::amount));
+            json.set("reserved", amounts(reserved(total)::amount));
+            json.set("roles", Json.array(total.roles(), role -> {
+                ObjectNode each = Json.object().put("role", role);
+                each.set("total", amounts(total.ofRole(role)::amount));
+                return each.set("used", amounts(used.ofRole(role)::amount));
+            }));
+        });
+    }
+
+    private static Resources reserved(Resources all) {
+        return all.filter(resource -> !resource.role().equals(Resources.UNRESERVED));
+    }
+
+    private static double share(Resources used, Resources total, String name) {
+        long all = total.milli(name);
+        return all == 0 ? 0 : (double) used.milli(name) / all;
+    }
+
+    private static ObjectNode amounts(ToDoubleFunction<String> amount) {
+        ObjectNode json = Json.object();
+        RESOURCES.forEach(name -> json.put(name, amount.applyAsDouble(name)));
+        return json;
+    }
+
+    /** The resources of all registered agents, and the most that one active agent has free. */
+    public ObjectNode capacity() {
+        ObjectNode json = Json.object();
+        json.set("total", sum(agent -> agent.info().resources()));
+        json.set("used", sum(AgentView::used));
+        json.set("reserved", sum(agent -> reserved(agent.info().resources())));
+        return json.set(
+                "largestFree",
+                amounts(name -> view.agents().stream()
+                                .filter(AgentView::active)
+                                .mapToLong(agent -> free(agent, name))
+                                .max()
+                                .orElse(0)
+                        / 1000.0));
+    }
+
+    private ObjectNode sum(Function<AgentView, Resources> part) {
+        List<Resources> parts = view.agents().stream().map(part).toList();
+        return amounts(name -> parts.stream().mapToLong(one -> one.milli(name)).sum() / 1000.0);
+    }
+
+    /** The tasks of all frameworks on one agent. */
+    public List<Row> tasks(String agent) {
+        List<Row> rows = new ArrayList<>();
+        for (FrameworkView framework : view.frameworks()) {
+            Stream.concat(framework.tasks().stream(), framework.unreachable().stream())
+                    .filter(task -> task.agentId().value().equals(agent))
+                    .forEach(task -> rows.add(task(framework, task)));
+        }
+        return rows;
+    }
+
+    private static Row task(FrameworkView framework, Task task) {
+        Resources resources = task.info().resources();
+        Map<String, Object> columns = Map.of(
+                "name", task.info().name(),
+                "framework", framework.info().name(),
+                "role", task.info().role(),
+                "cpus", resources.amount(Resources.CPUS),
+                "mem", resources.amount(Resources.MEM));
+        String status = task.state().name().substring("TASK_".length()).toLowerCase(Locale.ROOT);
+        return new Row(
+                task.id().value(),
+                status,
+                task.info().name() + " " + framework.info().name(),
+                columns,
+                json -> {
+                    json.put("frameworkId", framework.id().value());
+                    InstanceId.ofTask(task.id())
+                            .ifPresent(found ->
+                                    json.put("service", found.instance().app().toString()));
+                });
+    }
+}

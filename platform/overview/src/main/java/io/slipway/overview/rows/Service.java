@@ -1,0 +1,80 @@
+package io.slipway.overview.rows;
+
+import io.slipway.marathonapi.RunSpec;
+import io.slipway.scheduler.instance.Failure;
+import io.slipway.scheduler.instance.Instance;
+import io.slipway.scheduler.snapshot.SchedulerSnapshot;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An app or pod with what its instances do.
+ *
+ * @param ready the number of instances that serve
+ * @param broken the number of instances that are unhealthy or unreachable
+ */
+record Service(RunSpec spec, ServiceStatus status, int ready, int waiting, int broken) {
+    /** Two failures in this time mean that a service is failing. */
+    private static final Duration RECENT = Duration.ofMinutes(2);
+    /** It has recovered when all its instances have been ready for this time. */
+    private static final Duration STABLE = Duration.ofSeconds(10);
+
+    /** @param change what is under way: {@code RELEASING}, {@code DEPLOYING}, or null */
+    static Service of(SchedulerSnapshot snapshot, RunSpec spec, @Nullable ServiceStatus change, Instant now) {
+        int ready = 0;
+        int stable = 0;
+        int waiting = 0;
+        int broken = 0;
+        Instant stableSince = now.minus(STABLE);
+        for (Instance instance : snapshot.instances().getOrDefault(spec.id(), List.of())) {
+            InstanceRows.State state = InstanceRows.State.of(spec, instance);
+            if (state == InstanceRows.State.READY) {
+                ready++;
+                stable += instance.since().isBefore(stableSince) ? 1 : 0;
+            }
+            waiting += state == InstanceRows.State.WAITING ? 1 : 0;
+            broken += state == InstanceRows.State.UNHEALTHY || state == InstanceRows.State.UNREACHABLE ? 1 : 0;
+        }
+        boolean missing = ready < spec.instances();
+        ServiceStatus status;
+        if (missing && ready == 0 && broken > 0) {
+            status = ServiceStatus.UNAVAILABLE;
+        } else if (spec.instances() > 0
+                && (stable < spec.instances() || change != null)
+                && fails(snapshot, spec, waiting, now)) {
+            status = ServiceStatus.FAILING;
+        } else if (waiting > 0) {
+            status = ServiceStatus.WAITING;
+        } else if (missing && broken > 0) {
+            status = ServiceStatus.DEGRADED;
+        } else if (change != null) {
+            status = change;
+        } else if (missing) {
+            status = ServiceStatus.STARTING;
+        } else {
+            status = spec.instances() == 0 ? ServiceStatus.STOPPED : ServiceStatus.RUNNING;
+        }
+        return new Service(spec, status, ready, waiting, broken);
+    }
+
+    /** Failures of earlier configurations do not count: the change may have been the fix. */
+    private static boolean fails(SchedulerSnapshot snapshot, RunSpec spec, int waiting, Instant now) {
+        if (waiting > 0
+                && snapshot.delays().getOrDefault(spec.id(), Instant.MIN).isAfter(now)) {
+            return true;
+        }
+        int recent = 0;
+        for (Failure failure : snapshot.failures().getOrDefault(spec.id(), List.of())) {
+            boolean current = !failure.version().isBefore(spec.versionInfo().lastConfigChangeAt());
+            recent += current && failure.timestamp().isAfter(now.minus(RECENT)) ? 1 : 0;
+        }
+        return recent >= 2;
+    }
+
+    /** The amount of a resource that all wanted instances need. */
+    double needs(String resource) {
+        return spec.resources().milli(resource) * (double) spec.instances() / 1000;
+    }
+}

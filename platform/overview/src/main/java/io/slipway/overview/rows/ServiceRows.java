@@ -1,0 +1,296 @@
+package io.slipway.overview.rows;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.json.Json;
+import io.slipway.marathonapi.ApiError;
+import io.slipway.marathonapi.DeploymentInfo;
+import io.slipway.marathonapi.Group;
+import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.PodDefinition;
+import io.slipway.marathonapi.QueueItem;
+import io.slipway.marathonapi.QueueJson;
+import io.slipway.marathonapi.RunSpec;
+import io.slipway.marathonapi.ServiceLabels;
+import io.slipway.marathonapi.Timestamps;
+import io.slipway.mesosapi.HealthReport;
+import io.slipway.overview.list.Row;
+import io.slipway.resources.Resources;
+import io.slipway.scheduler.instance.Failure;
+import io.slipway.scheduler.instance.Instance;
+import io.slipway.scheduler.release.Release;
+import io.slipway.scheduler.snapshot.SchedulerSnapshot;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/** Apps, pods and groups, as of one snapshot of the scheduler. */
+public final class ServiceRows {
+    /** The most agents whose offers are explained. */
+    private static final int OFFERS_MAX = 100;
+
+    private final SchedulerSnapshot snapshot;
+    private final Instant now;
+    private final Map<PathId, ServiceStatus> changes = new HashMap<>();
+    private final Map<PathId, String> releases = new HashMap<>();
+
+    /** The rows of this snapshot. */
+    public ServiceRows(SchedulerSnapshot snapshot) {
+        this.snapshot = snapshot;
+        this.now = snapshot.clock().now();
+        snapshot.active()
+                .forEach(deployment -> deployment.affected().forEach(id -> changes.put(id, ServiceStatus.DEPLOYING)));
+        for (Release release : snapshot.releases()) {
+            if (!release.status().state().isEnd()) {
+                for (PathId id : release.plan().apps().keySet()) {
+                    changes.put(id, ServiceStatus.RELEASING);
+                    releases.put(id, release.id());
+                }
+            }
+        }
+    }
+
+    static RunSpec find(SchedulerSnapshot snapshot, PathId id) {
+        return (id.isRoot() ? Optional.<RunSpec>empty() : snapshot.root().runSpec(id))
+                .orElseThrow(() -> new ApiError(404, "There is no service " + id + ". It may have been deleted."));
+    }
+
+    /** Visits all apps and pods in a group and below it. */
+    static void visit(Group group, Consumer<RunSpec> visitor) {
+        group.apps().values().forEach(visitor);
+        group.pods().values().forEach(visitor);
+        group.groups().values().forEach(child -> visit(child, visitor));
+    }
+
+    private Group group(PathId id) {
+        return snapshot.root().group(id).orElseThrow(() -> ApiError.unknownGroup(id));
+    }
+
+    private Service service(RunSpec spec) {
+        return Service.of(snapshot, spec, changes.get(spec.id()), now);
+    }
+
+    /** All apps and pods in a group and below it that have these labels. @throws ApiError 404 for an unknown group */
+    public List<Row> below(PathId group, Predicate<Map<String, String>> labels) {
+        List<Row> rows = new ArrayList<>();
+        visit(group(group), spec -> {
+            if (labels.test(spec.labels())) {
+                rows.add(row(service(spec)));
+            }
+        });
+        return rows;
+    }
+
+    /** The apps and pods of a group, and its groups with their totals. @throws ApiError 404 for an unknown group */
+    public List<Row> children(PathId id) {
+        Group group = group(id);
+        List<Row> rows = new ArrayList<>();
+        group.groups().values().forEach(child -> rows.add(folder(child)));
+        group.apps().values().forEach(app -> rows.add(row(service(app))));
+        group.pods().values().forEach(pod -> rows.add(row(service(pod))));
+        return rows;
+    }
+
+    private Row folder(Group group) {
+        List<Service> services = new ArrayList<>();
+        visit(group, spec -> services.add(service(spec)));
+        ServiceStatus worst = services.stream()
+                .map(Service::status)
+                .min(Comparator.naturalOrder())
+                .orElse(ServiceStatus.STOPPED);
+        return new Row(
+                group.id().toString(),
+                worst.text(),
+                "",
+                columns(worst, services, group.version()),
+                json -> json.put("kind", "group")
+                        .put("services", services.size())
+                        .put(
+                                "withStatus",
+                                services.stream()
+                                        .filter(one -> one.status() == worst)
+                                        .count()));
+    }
+
+    private static Map<String, Object> columns(ServiceStatus status, List<Service> services, Instant changed) {
+        long ready = 0;
+        long instances = 0;
+        double cpus = 0;
+        double mem = 0;
+        double disk = 0;
+        for (Service service : services) {
+            ready += service.ready();
+            instances += service.spec().instances();
+            cpus += service.needs(Resources.CPUS);
+            mem += service.needs(Resources.MEM);
+            disk += service.needs(Resources.DISK);
+        }
+        return Map.of(
+                "rank",
+                status.rank(),
+                "ready",
+                ready,
+                "instances",
+                instances,
+                "cpus",
+                cpus,
+                "mem",
+                mem,
+                "disk",
+                disk,
+                "changed",
+                changed);
+    }
+
+    private Row row(Service service) {
+        RunSpec spec = service.spec();
+        String source = spec.labels().containsKey("DCOS_PACKAGE_NAME")
+                ? spec.labels().get("DCOS_PACKAGE_NAME") + " " + spec.labels().getOrDefault("DCOS_PACKAGE_VERSION", "")
+                : String.join(", ", spec.images());
+        return new Row(
+                spec.id().toString(),
+                service.status().text(),
+                source,
+                columns(service.status(), List.of(service), spec.version()),
+                json -> json.put("kind", spec instanceof PodDefinition ? "pod" : "app")
+                        .put("version", Timestamps.format(spec.version()))
+                        .put("source", source)
+                        .put("waiting", service.waiting())
+                        .put("broken", service.broken())
+                        .put("serviceName", ServiceLabels.name(spec.labels()))
+                        .put("release", releases.get(spec.id()))
+                        .put("reason", reason(service)));
+    }
+
+    /** Why it has its status, if that is a problem. */
+    private String reason(Service service) {
+        PathId id = service.spec().id();
+        return switch (service.status()) {
+            case FAILING ->
+                snapshot.lastFailure(id)
+                        .map(failure -> "the last task " + ended(failure.message()))
+                        .orElse("");
+            case WAITING ->
+                snapshot.queued(id)
+                        .map(item -> String.join("; ", item.reasonsInWords()))
+                        .orElse("");
+            case UNAVAILABLE, DEGRADED ->
+                snapshot.instances().getOrDefault(id, List.of()).stream()
+                        .map(ServiceRows::problem)
+                        .flatMap(Optional::stream)
+                        .findFirst()
+                        .orElse("");
+            default -> "";
+        };
+    }
+
+    private static String ended(String message) {
+        return message.startsWith("exited ") ? message : "failed: " + message;
+    }
+
+    private static Optional<String> problem(Instance instance) {
+        if (instance.run() == null) {
+            return Optional.empty();
+        }
+        String host = instance.placed().hostname();
+        if (instance.condition().isUnreachable()) {
+            return Optional.of("node " + host + " is unreachable");
+        }
+        HealthReport health = instance.placed().health();
+        String cause = health == null || health.lastFailureCause() == null ? "" : ": " + health.lastFailureCause();
+        return Boolean.FALSE.equals(instance.placed().healthy())
+                ? Optional.of("the health check fails on " + host + cause)
+                : Optional.empty();
+    }
+
+    /** The row of one app or pod, with its queue entry, deployments and failures. @throws ApiError 404 if unknown */
+    public ObjectNode details(PathId id) {
+        RunSpec spec = find(snapshot, id);
+        ObjectNode json = row(service(spec))
+                .json()
+                .put("framework", snapshot.frameworkId().orElse(""))
+                .put("configuredAt", Timestamps.format(spec.versionInfo().lastConfigChangeAt()))
+                .put("resident", spec.isResident());
+        snapshot.queued(id).ifPresent(item -> json.set("queue", queue(item)));
+        json.set(
+                "deployments",
+                Json.array(
+                        changes.containsKey(id)
+                                ? deployments(one -> one.affectedApps().contains(id))
+                                : List.<ObjectNode>of(),
+                        one -> one));
+        return json.set("failures", Json.array(snapshot.failures().getOrDefault(id, List.of()), ServiceRows::failure));
+    }
+
+    private static ObjectNode queue(QueueItem item) {
+        List<QueueItem.UnusedOffer> offers =
+                item.lastUnusedOffers().stream().limit(OFFERS_MAX).toList();
+        QueueItem shorter = new QueueItem(
+                item.app(),
+                item.count(),
+                item.timeLeft(),
+                item.overdue(),
+                item.since(),
+                item.summary(),
+                offers,
+                item.reasonsInWords());
+        return QueueJson.write(shorter, true).remove(List.of("app", "pod"));
+    }
+
+    private static ObjectNode failure(Failure failure) {
+        return Json.object()
+                .put("task", failure.taskId().value())
+                .put("agent", failure.agentId() == null ? "" : failure.agentId().value())
+                .put("host", failure.host())
+                .put("message", failure.message())
+                .put("exitCode", failure.exitCode())
+                .put("version", Timestamps.format(failure.version()))
+                .put("time", failure.timestamp().toString());
+    }
+
+    /** Running deployments, each with its first few services and reasons. */
+    public List<ObjectNode> deployments(Predicate<DeploymentInfo> wanted) {
+        if (snapshot.active().isEmpty()) {
+            return List.of();
+        }
+        return snapshot.deployments().stream()
+                .filter(wanted)
+                .map(one -> {
+                    ObjectNode json = Json.object()
+                            .put("id", one.id())
+                            .put("since", one.version().toString())
+                            .put("step", one.currentStep())
+                            .put("steps", one.totalSteps())
+                            .put("serviceCount", one.affectedApps().size());
+                    json.set(
+                            "services",
+                            Json.texts(one.affectedApps().stream()
+                                    .sorted()
+                                    .limit(5)
+                                    .toList()));
+                    json.set(
+                            "reasons",
+                            Json.texts(one.reasonsInWords().stream().limit(10).toList()));
+                    return json;
+                })
+                .toList();
+    }
+
+    /** The ids of the apps and pods that use each secret, by its path without a slash in front. */
+    public Map<String, List<String>> secretUsers() {
+        Map<String, List<String>> users = new HashMap<>();
+        visit(
+                snapshot.root(),
+                spec -> spec.secrets().values().stream()
+                        .distinct()
+                        .forEach(source -> users.computeIfAbsent(
+                                        source.replaceFirst("^/", ""), unused -> new ArrayList<>())
+                                .add(spec.id().toString())));
+        return users;
+    }
+}

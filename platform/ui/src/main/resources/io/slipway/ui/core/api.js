@@ -1,0 +1,87 @@
+// Requests to the master that has served the page.
+import { store } from './store.js';
+
+export const OVERVIEW = '/slipway/v1/overview';
+
+/** Whether the master has said that the login has ended. */
+export const loggedOut = store(false);
+
+/** `status` is 0 without a response. `details` are problems by the path of a field. */
+export class ApiError extends Error {
+  constructor(status, message, details = [], requestId = '') {
+    super(message);
+    Object.assign(this, { status, details, requestId });
+  }
+}
+
+let clockOffset = 0;
+
+/** The time of the server in milliseconds: that of the browser can be wrong. */
+export const now = () => Date.now() + clockOffset;
+
+/** Sends a request. Returns `data` and `warnings`, or throws an ApiError. */
+export async function exchange(method, path, { body, raw, headers, signal } = {}) {
+  let response;
+  let text;
+  try {
+    response = await fetch(path, {
+      method,
+      signal,
+      body: raw ?? (body === undefined ? undefined : JSON.stringify(body)),
+      headers: {
+        Accept: 'application/json',
+        'X-Requested-With': 'slipway-ui',
+        ...(body === undefined ? {} : { 'Content-Type': 'application/json' }),
+        ...headers,
+      },
+    });
+    text = await response.text();
+  } catch {
+    throw new ApiError(0, method === 'GET'
+      ? 'The master does not answer.'
+      : 'The master did not answer. The request may have taken effect; check that before you repeat it.');
+  }
+  const data = parsed(text);
+  if (response.status === 401 && !path.endsWith('/auth/password')) loggedOut.set(true);
+  if (!response.ok) throw failure(response, data, text);
+  if (path.startsWith(OVERVIEW) && data?.now) clockOffset = Date.parse(data.now) - Date.now();
+  return { data, warnings: response.headers.get('X-Slipway-Warning') ?? '' };
+}
+
+function parsed(text) {
+  try { return JSON.parse(text); } catch { return null; }
+}
+
+/** Marathon, Cosmos, Mesos and the login each have their own form of errors. */
+function failure(response, data, text) {
+  const message = data?.message ?? data?.description ?? (text.trim().slice(0, 500) || `Status ${response.status}`);
+  const ofApps = (data?.details ?? []).map(one => ({ path: one.path, text: (one.hints ?? one.errors).join('; ') }));
+  const ofPackages = (data?.data?.errors ?? []).map(one => ({ path: one.instance?.pointer ?? '', text: one.message }));
+  const requestId = response.headers.get('X-Request-Id') ?? '';
+  return Object.assign(new ApiError(response.status, message, [...ofApps, ...ofPackages], requestId), { data });
+}
+
+export const get = async (path, signal) => (await exchange('GET', path, { signal })).data;
+
+export const send = async (method, path, body, headers) => (await exchange(method, path, { body, headers })).data;
+
+/** A call of Mesos' operator API, such as `DRAIN_AGENT`. */
+export const operate = (type, body) => send('POST', '/mesos/api/v1', { type, [type.toLowerCase()]: body });
+
+/** A call of the package API, such as `package/search`, with the version of its response. */
+export function cosmos(call, body, version = 1) {
+  const [kind, verb] = call.split('/');
+  const type = (message, number) =>
+    `application/vnd.dcos.${kind}.${verb}-${message}+json;charset=utf-8;version=v${number}`;
+  const headers = { 'Content-Type': type('request', 1), Accept: type('response', version) };
+  return send('POST', kind === 'service' ? `/cosmos/${call}` : `/${call}`, body, headers);
+}
+
+/** A path with those parameters that have a value. */
+export function withQuery(path, parameters) {
+  const given = Object.entries(parameters).filter(([, value]) => value != null && value !== '');
+  return given.length ? `${path}?${new URLSearchParams(given)}` : path;
+}
+
+/** An id with slashes, for use in a path. */
+export const escaped = id => id.split('/').map(encodeURIComponent).join('/');

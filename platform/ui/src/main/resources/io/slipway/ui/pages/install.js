@@ -1,0 +1,127 @@
+// Installs or updates a package: its options as a form, then a review. Only options that differ are sent.
+import { html } from 'htm/preact';
+import { useMemo, useRef, useState } from 'preact/hooks';
+import { cosmos } from '../core/api.js';
+import { useData } from '../core/data.js';
+import { count, mebibytes, number, sentence } from '../core/format.js';
+import { parse, pretty, same, valueAt } from '../core/json.js';
+import { go, here, links } from '../core/router.js';
+import { drafts } from '../core/store.js';
+import { useTrial } from '../forms/document.js';
+import { countProblems, Fields, ProblemCount } from '../forms/field.js';
+import { optionSections } from '../forms/schema.js';
+import { useWork } from '../parts/actions.js';
+import { Card, Copy, Facts, Loaded, Note, Problem } from '../parts/basics.js';
+import { FIELD, Value } from '../parts/diff.js';
+import { Table } from '../parts/table.js';
+
+const appsOf = spec => (spec.apps || spec.groups ? [...spec.apps ?? [], ...(spec.groups ?? []).flatMap(appsOf)] : [spec]);
+
+/** What all instances of an app or group take from the cluster. */
+export function Needs({ spec }) {
+  const sum = each => appsOf(spec).reduce((all, app) => all + (app.instances ?? 1) * (each(app) ?? 0), 0);
+  const volumes = app => (app.container?.volumes ?? []).reduce((all, one) => all + (one.persistent?.size ?? 0), 0);
+  const disk = sum(app => (app.disk ?? 0) + volumes(app));
+  return html`
+    <${Facts} of=${[
+      ['Id', spec.id], ['Instances', number(sum(() => 1))], ['CPUs', number(sum(app => app.cpus))],
+      ['Memory', mebibytes(sum(app => app.mem))], ['Disk', disk > 0 && mebibytes(disk)],
+    ]} />`;
+}
+
+function Options({ sections, form }) {
+  const [name, setName] = useState(sections[0]?.name);
+  const box = useRef();
+  const section = sections.find(one => one.name === name);
+  const open = next => {
+    setName(next);
+    requestAnimationFrame(() => box.current?.querySelector('[aria-invalid=true]')?.focus());
+  };
+  if (!section) return html`<p>This package has no options.</p>`;
+  return html`
+    <div class="options" ref=${box}>
+      <nav aria-label="Options">
+        ${sections.map(one => html`
+          <button type="button" aria-current=${one === section || undefined} onClick=${() => open(one.name)}>
+            ${sentence(one.name)} <${ProblemCount} of=${countProblems(one.fields, form)} />
+          </button>`)}
+      </nav>
+      <div class="stack">
+        <div><h2>${sentence(name)}</h2><small>${section.help}</small></div>
+        <${Fields} fields=${section.fields} form=${form} />
+      </div>
+    </div>`;
+}
+
+function Review({ definition, sections, before, options, spec }) {
+  const value = (document, field) => valueAt(document, field.path) ?? field.fallback;
+  const changed = sections.flatMap(section => section.fields).filter(field => !same(value(before ?? {}, field), value(options, field)));
+  const columns = [
+    FIELD,
+    { name: before ? 'Now' : 'Default', cell: field => html`<${Value} of=${value(before ?? {}, field)} kind="bad" />` },
+    { name: 'Yours', cell: field => html`<${Value} of=${value(options, field)} kind="ok" />` },
+  ];
+  return html`
+    ${definition.preInstallNotes && html`<${Note} kind="go"><span class="lines">${definition.preInstallNotes}</span><//>`}
+    <div class="columns">
+      <${Card} title=${count(changed.length, 'changed option')} aside=${html`<${Copy} text=${pretty(options)} label="Copy as JSON" />`}>
+        <${Table} label="Changed options" columns=${columns} rows=${changed} />
+      <//>
+      <${Card} title="What it takes from the cluster">${spec && html`<${Needs} spec=${spec} />`}<//>
+    </div>`;
+}
+
+/** @param before the options of the installed `app`; missing for a new installation */
+function Steps({ definition, app, before, reviewing }) {
+  const draft = `package ${definition.name} ${app ?? ''}`;
+  const [options, setOptions] = useState(() => parse(drafts.read(draft) ?? '').value ?? before ?? {});
+  const [result, setResult] = useState(null);
+  const sections = useMemo(() => optionSections(definition.config), [definition]);
+  const work = useWork();
+  const named = { packageName: definition.name, packageVersion: definition.version, options };
+  const tried = useTrial(JSON.stringify(options), () => cosmos('package/render', { ...named, appId: app }));
+  const error = work.error ?? tried.error;
+  const change = next => {
+    drafts.write(draft, JSON.stringify(next));
+    setOptions(next);
+    work.clear();
+  };
+  const apply = async () => {
+    const answer = app
+      ? await cosmos('service/update', { appId: app, packageVersion: definition.version, options, replace: true })
+      : await cosmos('package/install', named, 2);
+    drafts.write(draft, null);
+    setResult({ id: app ?? answer.appId, notes: answer.postInstallNotes, isGroup: 'apps' in (tried.data?.marathonJson ?? {}) });
+  };
+  const submit = event => {
+    event.preventDefault();
+    work.run(reviewing ? apply : () => cosmos('package/render', { ...named, appId: app }).then(() => go(here({ step: 'review' }))));
+  };
+  if (result) {
+    return html`
+      <${Card} title="${result.id} is being deployed">
+        <p class="lines" role="status">${result.notes}</p>
+        <a class="button primary" href=${(result.isGroup ? links.group : links.service)(result.id)}>Watch it start</a>
+      <//>`;
+  }
+  return html`
+    <form class="stack" onSubmit=${submit}>
+      ${reviewing
+        ? html`<${Review} definition=${definition} sections=${sections} before=${before} options=${options} spec=${tried.data?.marathonJson} />`
+        : html`<${Card}><${Options} sections=${sections} form=${{ document: options, problems: error?.details ?? [], change }} /><//>`}
+      <div class="card submit">
+        <div><${Problem} error=${error} /></div>
+        ${reviewing ? html`<a href=${here({ step: '' })}>Back to the options</a>`
+          : html`<a href=${links.package(definition.name)} onClick=${() => drafts.write(draft, null)}>Cancel</a>`}
+        <button class="primary" aria-disabled=${work.busy}>${!reviewing ? 'Review' : app ? 'Update' : 'Install'}</button>
+      </div>
+    </form>`;
+}
+
+export function Install({ definition, query: { app, step } }) {
+  const load = async () => (app ? (await cosmos('service/describe', { appId: app })).userProvidedOptions ?? {} : null);
+  return html`
+    <${Loaded} state=${useData(`options ${app}`, { load, once: true })}>${before => html`
+      <${Steps} definition=${definition} app=${app} before=${before} reviewing=${step === 'review'} />`}
+    <//>`;
+}

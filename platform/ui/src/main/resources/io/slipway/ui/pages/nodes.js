@@ -1,0 +1,145 @@
+// The agents of the cluster, and one of them with its tasks.
+import { html } from 'htm/preact';
+import { operate, OVERVIEW, send } from '../core/api.js';
+import { useData } from '../core/data.js';
+import { amount, bytes, count, mebibytes, number, RESOURCES, sentence } from '../core/format.js';
+import { go, here, links } from '../core/router.js';
+import { may, session } from '../core/session.js';
+import { Action, Input } from '../parts/actions.js';
+import { Bar, Card, Facts, Heading, load, Loaded, Meter, Note, Status } from '../parts/basics.js';
+import { LastEvents } from '../parts/events.js';
+import { List, Table, useList } from '../parts/table.js';
+
+const attributes = node => Object.entries(node.attributes).map(pair => pair.join(':')).join(' · ');
+
+const meter = (resource, minor) => ({
+  name: RESOURCES[resource],
+  sort: `-${resource}Used`,
+  minor,
+  cell: row => html`<${Meter} resource=${resource} used=${row.used[resource]} total=${row.total[resource]} />`,
+});
+
+const COLUMNS = [
+  {
+    name: 'Host',
+    sort: 'host',
+    cell: node => html`<a href=${links.node(node.id)}>${node.host}</a><small class="minor">${attributes(node)}</small>`,
+  },
+  { name: 'Status', sort: '-rank', cell: node => html`<${Status} is=${node.status} />` },
+  { name: 'Tasks', sort: '-tasks', numeric: true, minor: true, cell: node => number(node.tasks) },
+  meter('cpus'), meter('mem'), meter('disk', true),
+];
+
+const grid = nodes => html`
+  <div class="grid">
+    ${nodes.map(node => html`
+      <a key=${node.id} href=${links.node(node.id)}>
+        <b>${node.host}</b>${node.status !== 'active' && html`<${Status} is=${node.status} />`}
+        ${[['CPUs', node.cpusUsed], ['Memory', node.memUsed]].map(([name, share]) =>
+          html`<small>${name} ${Math.round(100 * share)} %<${Bar} parts=${[[share, load(share)]]} total=${1} /></small>`)}
+      </a>`)}
+  </div>`;
+
+function Nodes({ query }) {
+  const list = useList('nodes', { sort: 'host', watch: { nodes: '*', jobs: '*' }, every: 30000 });
+  const asGrid = query.view === 'grid';
+  const tools = html`<a href=${here({ view: asGrid ? '' : 'grid' })}>Show as a ${asGrid ? 'table' : 'grid'}</a>`;
+  return html`
+    <${Heading} title="Nodes" />
+    <${Card}>
+      <${List} list=${list} label="Nodes" columns=${COLUMNS} tools=${tools} body=${asGrid && grid}
+        none="No agent has joined yet." />
+    <//>`;
+}
+
+function NodeActions({ node }) {
+  const agent = { agent_id: { value: node.id } };
+  const drain = ({ minutes }) => operate('DRAIN_AGENT', {
+    ...agent, ...(minutes && { deadline: { nanoseconds: Number(minutes) * 60e9 } }),
+  });
+  const remove = async () => {
+    if (session.get().about.features.tls) await send('POST', '/system/v1/revoked-agents', { name: node.host });
+    await operate('MARK_AGENT_GONE', agent);
+    go('/ui/nodes');
+  };
+  return html`
+    ${['active', 'deactivated'].includes(node.status) && html`
+      <${Action} label="Drain" title="Drain ${node.host}" run=${drain} done="Draining ${node.host}.">
+        <p>The node gets no new tasks. Its ${count(node.tasks, 'task')} will be stopped, and services move to other nodes.</p>
+        <${Input} name="minutes" type="number" min="1" max="100000" label="Deadline in minutes"
+          help="After it, tasks are stopped even without a replacement. Empty for none." />
+      <//>`}
+    ${['draining', 'drained', 'deactivated'].includes(node.status) && html`
+      <${Action} label="Activate" kind="primary" run=${() => operate('REACTIVATE_AGENT', agent)}
+        done="${node.host} gets tasks again." />`}
+    <${Action} label="Remove" title="Remove ${node.host} for good" kind="danger" typed=${node.host} run=${remove}
+      done="Removed ${node.host}.">
+      <p>Its tasks count as gone, and the data in its volumes is lost. This agent cannot join again.</p>
+    <//>`;
+}
+
+function Tasks({ node }) {
+  const list = useList('tasks', { parameters: { node: node.id }, sort: 'name', watch: { nodes: node.id, jobs: '*' } });
+  const name = task => (task.service ? html`<a href=${links.service(task.service)}>${task.service}</a>` : task.name);
+  const log = task => may.readFiles(task.service ?? '/')
+    && html`<a class="button small" href=${links.task(node.id, task.frameworkId, task.id)}>Log</a>`;
+  const columns = [
+    { name: 'Task', sort: 'name', cell: name },
+    { name: 'Status', cell: task => html`<${Status} is=${task.status} />` },
+    { name: 'Framework', sort: 'framework', minor: true, cell: task => task.framework },
+    { name: 'Role', sort: 'role', minor: true, cell: task => task.role },
+    { name: 'CPUs', sort: '-cpus', numeric: true, minor: true, cell: task => number(task.cpus) },
+    { name: 'Memory', sort: '-mem', numeric: true, cell: task => mebibytes(task.mem) },
+    { name: 'Actions', unnamed: true, cell: log },
+  ];
+  return html`<${Card} title="Tasks"><${List} list=${list} label="Tasks" columns=${columns} none="It runs no task." /><//>`;
+}
+
+const UNITS = [
+  { name: 'Check', cell: unit => html`${unit.name}<small>${sentence(unit.output)}</small>` },
+  { name: 'Status', cell: unit => html`<${Status} is=${unit.status} />` },
+];
+
+function Health({ node }) {
+  const state = useData(`${OVERVIEW}/health?limit=200&q=${encodeURIComponent(`${node.host}/`)}`);
+  return html`
+    <${Card} title="Health">
+      <${Loaded} state=${state}>
+        ${page => html`<${Table} label="Health" columns=${UNITS} rows=${page.items.filter(unit => unit.host === node.host)} />`}
+      <//>
+    <//>`;
+}
+
+function About({ node }) {
+  const hasEngine = (node.attributes['container-engine'] ?? 'none') !== 'none';
+  const images = useData(hasEngine ? `/agent/${encodeURIComponent(node.id)}/images` : null).data?.images;
+  const roles = [{ name: 'Role', cell: row => (row.role === '*' ? 'Not reserved' : row.role) }, meter('cpus'), meter('mem'), meter('disk', true)];
+  return html`
+    <${Card} title="Resources">
+      <${Table} label="Resources by role" columns=${roles} rows=${node.roles} />
+      <${Facts} of=${[
+        ['GPUs', node.total.gpus > 0 && `${amount('gpus', node.used.gpus)} of ${amount('gpus', node.total.gpus)}`],
+        ['Images', images && `${images.length}, ${bytes(images.reduce((all, image) => all + image.bytes, 0))}`],
+        ['Attributes', attributes(node)], ['Version', node.version], ['Id', html`<code>${node.id}</code>`],
+      ]} />
+    <//>`;
+}
+
+function Node({ id }) {
+  const state = useData(`${OVERVIEW}/nodes/${encodeURIComponent(id)}`, { watch: { nodes: '*' }, every: 10000 });
+  const node = state.data;
+  return html`
+    <${Heading} title=${node?.host ?? 'Node'} status=${node?.status} crumbs=${[['Nodes', '/ui/nodes']]}>
+      ${node && may.operate() && html`<${NodeActions} node=${node} />`}
+    <//>
+    <${Loaded} state=${state}>${() => html`
+      ${node.reason && html`<${Note} kind="wait">${sentence(node.reason)}<//>`}
+      <${Tasks} node=${node} />
+      <div class="columns">
+        <div class="stack"><${About} node=${node} /><${Card} title="Events"><${LastEvents} about=${node.id} /><//></div>
+        <${Health} node=${node} />
+      </div>`}
+    <//>`;
+}
+
+export const Page = ({ parts: [id], query }) => (id ? html`<${Node} id=${id} />` : html`<${Nodes} query=${query} />`);

@@ -1,0 +1,80 @@
+// Who uses what: roles with their quotas, and the frameworks in them.
+import { html } from 'htm/preact';
+import { operate } from '../core/api.js';
+import { useData } from '../core/data.js';
+import { amount, number, RESOURCES, sentence } from '../core/format.js';
+import { may } from '../core/session.js';
+import { Action, Input } from '../parts/actions.js';
+import { Bar, Card, Heading, Loaded, Meter } from '../parts/basics.js';
+import { List, Table, useList } from '../parts/table.js';
+
+const WATCH = { watch: { services: '*', events: '*' } };
+const KINDS = [['guarantees', 'guarantee', 'guaranteed'], ['limits', 'limit', 'limit']];
+
+/** Without a `role` it asks for one. Amounts of other resources than those of the form are kept. */
+function SetQuota({ role }) {
+  const amounts = (values, old, kind) => Object.fromEntries(Object.entries({ ...old, ...Object.fromEntries(
+    Object.keys(RESOURCES).map(name => [name, values[`${kind} ${name}`]])) })
+    .filter(([, value]) => value !== '').map(([name, value]) => [name, { value: Number(value) }]));
+  const run = values => operate('UPDATE_QUOTA', {
+    force: Boolean(values.anyway),
+    quota_configs: [{
+      role: role?.name ?? values.role,
+      ...Object.fromEntries(KINDS.map(([kind, own]) => [kind, amounts(values, role?.quota[own], kind)])),
+    }],
+  });
+  const unit = name => (name === 'mem' || name === 'disk' ? ' (MiB)' : '');
+  return html`
+    <${Action} label=${role ? 'Change' : 'Set a quota'} title=${role ? `Quota of ${role.name}` : 'Set a quota'} confirm="Save"
+      kind=${role ? 'small' : 'primary'} run=${run} done="Saved the quota.">
+      ${!role && html`<${Input} name="role" label="Role" required help="Services in the group /shop can use the role shop." />`}
+      <p>An empty field means no guarantee, or no limit.</p>
+      <div class="columns">
+        ${Object.entries(RESOURCES).flatMap(([name, label]) => KINDS.map(([kind, own, word]) => html`
+          <${Input} name="${kind} ${name}" label="${label}${unit(name)}, ${word}" type="number" min="0" step="any"
+            value=${role?.quota[own][name]} />`))}
+      </div>
+      <${Input} type="checkbox" name="anyway" label="Also if the cluster cannot meet it now" />
+    <//>`;
+}
+
+function Use({ role: { quota }, resource }) {
+  const [used = 0, limit, guarantee] = [quota.consumed, quota.limit, quota.guarantee].map(one => one[resource]);
+  return html`
+    ${limit === undefined ? amount(resource, used) : html`<${Meter} resource=${resource} used=${used} total=${limit} />`}
+    ${guarantee > 0 && html`<small>${amount(resource, guarantee)} guaranteed</small>`}`;
+}
+
+const FRAMEWORKS = [
+  { name: 'Framework', cell: row => html`${row.name}<small>${sentence(row.waits_because ?? '')}</small>` },
+  { name: 'Role', cell: row => row.role },
+  { name: 'Tasks', numeric: true, cell: row => number(row.tasks) },
+  {
+    name: 'Largest share of the cluster',
+    cell: row => html`
+      <span class="meter">
+        ${Math.round(100 * row.share)} %${row.share > 0 && ` of ${RESOURCES[row.dominant_resource]}`}
+        <${Bar} parts=${[[row.share, 'go']]} total=${1} />
+      </span>`,
+  },
+];
+
+export function Page() {
+  const columns = [
+    { name: 'Role', sort: 'id', cell: role => html`${role.name}${role.name === '*' && html`<small>The default</small>`}` },
+    ...Object.entries(RESOURCES).map(([resource, name], i) =>
+      ({ name, minor: i > 1, cell: role => html`<${Use} role=${role} resource=${resource} />` })),
+    { name: 'Actions', unnamed: true, cell: role => may.operate() && role.name !== '*' && html`<${SetQuota} role=${role} />` },
+  ];
+  return html`
+    <${Heading} title="Quotas">${may.operate() && html`<${SetQuota} />`}<//>
+    <${Card} title="Use by role">
+      <${List} list=${useList('roles', { sort: 'id', ...WATCH })} label="Roles" columns=${columns} />
+    <//>
+    <${Card} title="Use by framework">
+      <${Loaded} state=${useData('/mesos/shares', WATCH)}>${({ frameworks }) => html`
+        <${Table} label="Frameworks" columns=${FRAMEWORKS}
+          rows=${frameworks.slice(0, 200).map(row => ({ ...row, id: `${row.id} ${row.role}` }))} />`}
+      <//>
+    <//>`;
+}

@@ -1,0 +1,126 @@
+// The services of a group, with its groups as folders. A filter searches everything below the group.
+import { html } from 'htm/preact';
+import { useState } from 'preact/hooks';
+import { ApiError, escaped, OVERVIEW, send, withQuery } from '../core/api.js';
+import { useData } from '../core/data.js';
+import { count, mebibytes, number, sentence } from '../core/format.js';
+import { go, links } from '../core/router.js';
+import { may } from '../core/session.js';
+import { Action, Input } from '../parts/actions.js';
+import { Bar, Card, Folded, groupCrumbs, Heading, Status, Time } from '../parts/basics.js';
+import { List, QueryInput, useList } from '../parts/table.js';
+import { restart, scale } from '../service/operations.js';
+
+/** Goes on after a failure, and then reports all of them. */
+async function forEach(services, operation) {
+  const failures = [];
+  for (const service of services) {
+    await operation(service).catch(error => failures.push({ path: service.id, text: error.message }));
+  }
+  if (failures.length) {
+    throw new ApiError(0, `${failures.length} of ${count(services.length, 'service')} could not be changed:`, failures);
+  }
+}
+
+function Selected({ services, onDone }) {
+  const name = count(services.length, 'service');
+  const all = operation => values => forEach(services, service => operation(service, values)).then(onDone);
+  const ids = html`<p><${Folded} text=${services.map(service => service.id).join(', ')} /></p>`;
+  return html`
+    <span class="row">
+      <b>${name}:</b>
+      <${Action} label="Scale" title="Scale ${name}" done="Scaling ${name}."
+        run=${all((service, values) => scale(service, Number(values.instances)))}>
+        ${ids}<${Input} name="instances" label="Instances of each" type="number" min="0" required />
+      <//>
+      ${services.every(service => service.kind === 'app') && html`
+        <${Action} label="Restart" title="Restart ${name}" done="Restarting ${name}."
+          run=${all(service => restart(service))}>${ids}<//>`}
+      <${Action} label="Stop" title="Stop ${name}" kind="danger" done="Stopping ${name}."
+        run=${all(service => scale(service, 0))}>${ids}<//>
+    </span>`;
+}
+
+function Name({ row, group }) {
+  const name = row.id.slice(group === '/' ? 1 : group.length + 1);
+  if (row.kind === 'group') {
+    return html`<a href=${links.group(row.id)}>${name}/</a><small>Group with ${count(row.services, 'service')}</small>`;
+  }
+  const about = [row.kind === 'pod' && 'Pod', row.source].filter(Boolean).join(' · ');
+  return html`
+    <a href=${links.service(row.id)}>${name}</a>
+    <small><${Folded} text=${sentence(row.reason) || about} length=${120} /></small>`;
+}
+
+function GroupActions({ group }) {
+  const prefix = group === '/' ? '/' : `${group}/`;
+  const remove = values => send('DELETE', withQuery(`/v2/groups${escaped(group)}`, { force: String(values.force) }))
+    .then(() => go(groupCrumbs(group).at(-1)[1]));
+  const create = ({ id }) => send('POST', '/v2/groups', { id });
+  return html`
+    ${group !== '/' && may.change(group) && html`
+      <${Action} label="Delete group" kind="danger" typed=${group} forcible run=${remove} done="Deleting ${group}.">
+        <p>All services in ${group} are stopped and deleted. Their persistent volumes are kept.</p>
+      <//>`}
+    <${Action} label="New group" confirm="Create" run=${create} done="Created the group.">
+      <${Input} name="id" label="Id" value=${prefix} required help="Lower-case letters, digits, dashes and slashes." />
+    <//>
+    <a class="button primary" data-key="c" href=${withQuery('/ui/create', { in: group === '/' ? '' : prefix })}>
+      Create a service
+    </a>`;
+}
+
+export function Page({ parts, query }) {
+  const group = `/${parts.join('/')}`;
+  const watch = { services: group === '/' ? '*' : group };
+  const list = useList('services', { parameters: { group, label: query.label, flat: query.flat }, sort: 'id', watch });
+  const below = useData(withQuery(`${OVERVIEW}/services`, { group, flat: true, limit: 1 }), { watch }).data;
+  const [chosen, setChosen] = useState([]);
+  const selectable = (list.state.data?.items ?? []).filter(row => row.kind !== 'group' && may.change(row.id));
+  const selected = selectable.filter(row => chosen.includes(row.id));
+  const toggle = id => setChosen(chosen.includes(id) ? chosen.filter(one => one !== id) : [...chosen, id]);
+  const columns = [
+    selectable.length > 0 && {
+      name: 'Select',
+      unnamed: true,
+      cell: row => selectable.includes(row) && html`
+        <input type="checkbox" aria-label="Select ${row.id}" checked=${chosen.includes(row.id)}
+          onChange=${() => toggle(row.id)} />`,
+    },
+    { name: 'Name', sort: 'id', cell: row => html`<${Name} row=${row} group=${group} />` },
+    {
+      name: 'Status',
+      sort: '-rank',
+      cell: row => html`
+        <${Status} is=${row.status} />
+        ${row.withStatus < row.services && html`<small>${number(row.withStatus)} of ${number(row.services)}</small>`}`,
+    },
+    {
+      name: 'Ready',
+      sort: '-instances',
+      cell: row => html`
+        <span class="meter">
+          ${number(row.ready)} of ${number(row.instances)}<${Bar} parts=${[[row.ready, 'ok']]} total=${row.instances} />
+        </span>`,
+    },
+    { name: 'CPUs', sort: '-cpus', numeric: true, minor: true, cell: row => number(row.cpus) },
+    { name: 'Memory', sort: '-mem', numeric: true, minor: true, cell: row => mebibytes(row.mem) },
+    { name: 'Disk', sort: '-disk', numeric: true, minor: true, cell: row => mebibytes(row.disk) },
+    { name: 'Changed', sort: '-changed', numeric: true, minor: true, cell: row => html`<${Time} at=${row.changed} />` },
+  ];
+  const tools = html`
+    <${QueryInput} name="label" label="Label, such as team==shop" />
+    ${selected.length > 0 && selected.length < selectable.length && html`
+      <button type="button" class="link" onClick=${() => setChosen(selectable.map(row => row.id))}>
+        Select all on this page
+      </button>`}
+    ${selected.length > 0 && html`<${Selected} services=${selected} onDone=${() => setChosen([])} />`}`;
+  return html`
+    <${Heading} title=${group === '/' ? 'Services' : parts.at(-1)} crumbs=${group === '/' ? [] : groupCrumbs(group)}>
+      ${may.develop() && html`<${GroupActions} group=${group} />`}
+    <//>
+    <${Card}>
+      <${List} list=${list} label="Services" columns=${columns} tools=${tools} statuses=${below?.statuses ?? {}}
+        none="There are no services here." />
+    <//>`;
+}

@@ -1,0 +1,136 @@
+// Users with their roles, API tokens, and the audit log. Who is not an admin sees their own tokens.
+import { html } from 'htm/preact';
+import { useState } from 'preact/hooks';
+import { send, withQuery } from '../core/api.js';
+import { may, session } from '../core/session.js';
+import { Action, Input } from '../parts/actions.js';
+import { Address, Card, Empty, Folded, Heading, Note, Status, Tabs, Time } from '../parts/basics.js';
+import { List, useList } from '../parts/table.js';
+
+const ROLES = ['viewer', 'developer', 'operator', 'admin'];
+const TOKENS = '/acs/api/v1/tokens';
+
+const path = uid => `/acs/api/v1/users/${encodeURIComponent(uid)}`;
+const grant = (uid, values) => send('PUT', `${path(uid)}/grants`, { role: values.role, path: values.path });
+const describe = one => (one.path === '/' ? one.role : `${one.role} of ${one.path}`);
+
+const Password = ({ name = 'password', label, autocomplete = 'new-password' }) =>
+  html`<${Input} name=${name} label=${label} type="password" autocomplete=${autocomplete} required />`;
+
+const RoleInputs = () => html`
+  <${Input} name="role" label="Role" options=${ROLES} />
+  <${Input} name="path" label="Path" value="/" required help="The group of a viewer or developer; / for the other roles." />`;
+
+const Roles = ({ user }) => user.grants.map(one => html`
+  <div class="row">
+    ${describe(one)}
+    <${Action} label="Revoke" title="Revoke a role" kind="link" done="Revoked the role."
+      run=${() => send('DELETE', withQuery(`${path(user.uid)}/grants`, one))}>
+      <p>${user.uid} will no longer be ${describe(one)}.</p>
+    <//>
+  </div>`);
+
+const UserActions = ({ user: { uid, is_service: isService } }) => html`
+  <span class="row">
+    <${Action} label="Add a role" title="Give ${uid} a role" confirm="Add" kind="small" done="Added the role."
+      run=${values => grant(uid, values)}><${RoleInputs} /><//>
+    ${!isService && html`
+      <${Action} label="Set password" title="Set the password of ${uid}" kind="small" done="Changed the password."
+        run=${({ password }) => send('PATCH', path(uid), { password })}><${Password} label="New password" /><//>`}
+    <${Action} label="Remove" title="Remove ${uid}" kind="small danger" done="Removed ${uid}."
+      run=${() => send('DELETE', path(uid))}><p>All their logins and tokens end.</p><//>
+  </span>`;
+
+const USERS = [
+  {
+    name: 'User',
+    sort: 'id',
+    cell: user => html`
+      <b>${user.uid}</b> ${user.is_service && html`<span class="badge">Service account</span>`}<small>${user.description}</small>`,
+  },
+  { name: 'Roles', cell: user => html`<${Roles} user=${user} />` },
+  { name: 'Actions', unnamed: true, cell: user => html`<${UserActions} user=${user} />` },
+];
+
+function Users() {
+  const add = async values => {
+    await send('PUT', path(values.uid), { description: values.description, password: values.password });
+    await grant(values.uid, values).catch(error => {
+      throw new Error(`${values.uid} has been added, but without a role: ${error.message}`);
+    });
+  };
+  const tools = html`
+    <${Action} label="Add a user" confirm="Add" kind="primary" run=${add} done="Added the user.">
+      <${Input} name="uid" label="Name" required /><${Input} name="description" label="Description" />
+      <${Password} label="Password" /><${RoleInputs} />
+    <//>`;
+  return html`<${List} list=${useList('users', { sort: 'id' })} label="Users" columns=${USERS} tools=${tools} />`;
+}
+
+const TOKEN_COLUMNS = [
+  { name: 'Token', sort: 'name', cell: token => html`${token.name}<small>${token.uid}</small>` },
+  { name: 'Created', sort: '-created', minor: true, cell: token => html`<${Time} at=${token.created} />` },
+  { name: 'Expires', sort: 'expires', cell: token => html`<${Time} at=${token.expires} />` },
+  {
+    name: 'Actions',
+    unnamed: true,
+    cell: token => html`
+      <${Action} label="Revoke" title="Revoke ${token.name}" kind="small danger" done="Revoked the token."
+        run=${() => send('DELETE', `${TOKENS}/${encodeURIComponent(token.id)}`)}><p>Programs that use it are refused.</p><//>`,
+  },
+];
+
+function Tokens() {
+  const [created, setCreated] = useState(null);
+  const list = useList('tokens', { parameters: { all: may.administer() }, sort: '-created' });
+  const tools = html`
+    <${Action} label="Create a token" confirm="Create" kind="primary"
+      run=${({ name, expires }) => send('POST', TOKENS, { name, expires }).then(setCreated)}>
+      <${Input} name="name" label="What it is for" required />
+      <${Input} name="expires" label="Valid for" value="90d" required help="Such as 12h or 90d. It has your roles." />
+    <//>`;
+  return html`
+    <div role="status">
+      ${created && html`<${Note} kind="ok">Copy the token now; it is not shown again.<${Address} text=${created.token} /><//><p />`}
+    </div>
+    <${List} list=${list} label="Tokens" columns=${TOKEN_COLUMNS} tools=${tools} none="There are no API tokens." />`;
+}
+
+const AUDIT = [
+  { name: 'When', sort: '-id', cell: line => html`<${Time} at=${line.time} />` },
+  { name: 'Who', sort: 'who', cell: line => html`${line.who}<small>${line.from}</small>` },
+  {
+    name: 'What',
+    cell: line => html`
+      <code>${line.method ? `${line.method} ${line.path}` : line.kind}</code>
+      <small><${Folded} text=${[line.query, line.concerns].filter(Boolean).join(' · ')} /></small>`,
+  },
+  { name: 'Outcome', sort: 'outcome', cell: line => html`<${Status} is=${line.outcome ?? 'unknown'} />` },
+];
+
+const Audit = () => html`
+  <${List} list=${useList('audit', { sort: '-id' })} label="The last 1,000 entries" columns=${AUDIT} />`;
+
+export function Page({ parts: [id] }) {
+  const { user } = session.use();
+  const tabs = [['', 'Users', Users], ['tokens', 'Tokens', Tokens], ['audit', 'Audit log', Audit]]
+    .filter(([one]) => may.administer() || one === 'tokens')
+    .map(([one, name, View]) => ({ id: one, name, View, to: `/ui/users/${one}` }));
+  const tab = tabs.find(one => one.id === id) ?? tabs[0];
+  const change = values => send('POST', '/acs/api/v1/auth/password', { old: values.old, new: values.new });
+  return html`
+    <${Heading} title="Users and tokens">
+      ${user && html`
+        <${Action} label="Change my password" confirm="Change" run=${change} done="Changed your password.">
+          <${Password} name="old" label="Present password" autocomplete="current-password" />
+          <${Password} name="new" label="New password" />
+        <//>`}
+    <//>
+    ${user ? html`<${Tabs} of=${tabs} current=${tab.id} /><${Card}><${tab.View} /><//>` : html`
+      <${Card}>
+        <${Empty}>
+          This cluster has no login: everybody who reaches it has full access. To require one,
+          set <code>auth = true</code> in master.conf, or start with <code>slipway up --auth</code>.
+        <//>
+      <//>`}`;
+}

@@ -1,0 +1,71 @@
+// The versions of a service: what differs between any two, and the way back to an earlier one.
+import { html } from 'htm/preact';
+import { useMemo } from 'preact/hooks';
+import { useData } from '../core/data.js';
+import { moment } from '../core/format.js';
+import { pretty } from '../core/json.js';
+import { go, here, links } from '../core/router.js';
+import { may } from '../core/session.js';
+import { Action } from '../parts/actions.js';
+import { Card, Copy, Empty, Folded, Loaded } from '../parts/basics.js';
+import { Diff } from '../parts/diff.js';
+import { definition, replace, versions, withInstances } from './operations.js';
+
+const useVersion = (service, version) => useData(version ? `${service.id} ${version}` : null, {
+  load: signal => definition(service, version, signal), once: true,
+});
+
+function VersionChoice({ label, name, all, value }) {
+  const text = (version, i) => `${moment(version)}${i === 0 ? ' (current)' : ''}`;
+  return html`
+    <label class="field">
+      <span>${label}</span>
+      <select value=${value} onChange=${event => go(here({ [name]: event.target.value }))}>
+        ${all.map((version, i) => html`<option value=${version}>${text(version, i)}</option>`)}
+      </select>
+    </label>`;
+}
+
+function Restore({ service, spec, version, earlier }) {
+  const target = useMemo(() => withInstances(service, earlier), [earlier, service.instances]);
+  const run = values => replace(service, target, values).then(() => go(links.service(service.id)));
+  return html`
+    <a class="button" href=${links.service(service.id, 'edit', { from: version })}>Edit from this version</a>
+    <${Action} label="Roll back to this version" title="Roll back to ${moment(version)}" confirm="Roll back" forcible
+      run=${run} done="Rolling back ${service.id}.">
+      <p>The number of instances does not change.</p>
+      <${Diff} before=${spec} after=${target} names=${['Now', 'After the rollback']} />
+    <//>`;
+}
+
+function Versions({ service, spec, all, query }) {
+  const to = all.includes(query.to) ? query.to : all[0];
+  const from = all.includes(query.from) ? query.from : all[all.indexOf(to) + 1] ?? all[1];
+  const [older, newer] = [useVersion(service, from), useVersion(service, to)];
+  const text = useMemo(() => newer.data && pretty(newer.data), [newer.data]);
+  return html`
+    <${Card} title="Changes">
+      ${all.length < 2 ? html`<${Empty}>It has only one version.<//>` : html`
+        <div class="item toolbar">
+          <${VersionChoice} label="From version" name="from" all=${all} value=${from} />
+          ${older.data && from !== all[0] && may.change(service.id) && html`
+            <${Restore} service=${service} spec=${spec} version=${from} earlier=${older.data} />`}
+          <${VersionChoice} label="To version" name="to" all=${all} value=${to} />
+        </div>
+        <${Loaded} state=${older.data ? newer : older}>
+          ${() => html`<${Diff} before=${older.data} after=${newer.data} names=${['From', 'To']} />`}
+        <//>`}
+    <//>
+    ${text && html`
+      <${Card} title="Definition of ${moment(to)}" aside=${html`<${Copy} text=${text} label="Copy JSON" />`}>
+        <pre><${Folded} text=${text} length=${6000} /></pre>
+      <//>`}`;
+}
+
+export function Configuration({ service, spec, query }) {
+  const load = signal => versions(service, signal);
+  return html`
+    <${Loaded} state=${useData(`${service.id} ${service.version}`, { load, once: true, keep: true })}>
+      ${all => html`<${Versions} service=${service} spec=${spec} all=${all} query=${query} />`}
+    <//>`;
+}

@@ -1,0 +1,67 @@
+// What can be done with an app or a pod. A `service` is its row in the overview API.
+import { escaped, exchange, get, OVERVIEW, send, withQuery } from '../core/api.js';
+import { valueAt, withValue } from '../core/json.js';
+
+/** How far back Resume looks for the number of instances. */
+const VERSIONS_MAX = 20;
+
+const isPod = service => service.kind === 'pod';
+const path = service => `/v2/${isPod(service) ? 'pods' : 'apps'}${escaped(service.id)}`;
+const versionsPath = service => `${path(service)}${isPod(service) ? '::' : '/'}versions`;
+const instancesPath = service => (isPod(service) ? ['scaling', 'instances'] : ['instances']);
+
+export const detailsPath = id => `${OVERVIEW}/services${escaped(id)}`;
+
+/** Newest first. */
+export const versions = (service, signal) => get(versionsPath(service), signal).then(all => all.versions ?? all);
+
+/** The definition without its times, as it can be sent again. */
+export async function definition(service, at = service.version, signal = undefined) {
+  const { version, versionInfo, ...rest } = await get(`${versionsPath(service)}/${at}`, signal);
+  return rest;
+}
+
+/** A deployment that only changes this service is replaced without a question; others are not. */
+const forced = (service, force) => String(Boolean(force
+  || (service.deployments?.length > 0 && !service.release && service.deployments.every(one => one.serviceCount === 1))));
+
+/** Replaces the definition. Fails with 412 unless `version` is the present one. */
+export function replace(service, body, { version = service.version, force, dryRun, signal } = {}) {
+  const query = { partialUpdate: 'false', force: forced(service, force), dryRun };
+  const headers = dryRun ? {} : { 'If-Match': `"${version}"` };
+  return exchange('PUT', withQuery(path(service), query), { body, headers, signal });
+}
+
+/** Changes some fields of an app. */
+export const change = (service, fields, force) =>
+  send('PATCH', withQuery(path(service), { force: forced(service, force) }), fields);
+
+export async function scale(service, instances, force) {
+  if (!isPod(service)) return change(service, { instances }, force);
+  return replace(service, withValue(await definition(service), instancesPath(service), instances), { force });
+}
+
+/** Starts as many instances as it had before it was stopped. */
+export async function resume(service, force) {
+  for (const version of (await versions(service)).slice(0, VERSIONS_MAX)) {
+    const instances = valueAt(await definition(service, version), instancesPath(service));
+    if (instances > 0) return scale(service, instances, force);
+  }
+  return scale(service, 1, force);
+}
+
+/** The earlier definition with the present number of instances. */
+export const withInstances = (service, earlier) => withValue(earlier, instancesPath(service), service.instances);
+
+export const restart = (service, force) =>
+  send('POST', withQuery(`${path(service)}/restart`, { force: forced(service, force) }), {});
+
+export const remove = (service, wipe, force) =>
+  send('DELETE', withQuery(path(service), { wipe: String(wipe), force: forced(service, force) }));
+
+export const retryNow = service => send('DELETE', `/v2/queue${escaped(service.id)}/delay`);
+
+/** @param how `scale` or `wipe`, as in Marathon's API */
+export const kill = (service, instance, how = {}) => (isPod(service)
+  ? send('DELETE', `${path(service)}::instances/${encodeURIComponent(instance.id)}`)
+  : send('POST', withQuery('/v2/tasks/delete', how), { ids: instance.tasks }));
