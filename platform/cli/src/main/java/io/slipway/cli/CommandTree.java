@@ -34,6 +34,7 @@ import io.slipway.cli.service.ServiceCommand;
 import io.slipway.cli.spark.SparkCommand;
 import io.slipway.cli.status.EventsCommand;
 import io.slipway.cli.status.HealthCommand;
+import io.slipway.cli.status.OpenCommand;
 import io.slipway.cli.status.StatusCommand;
 import io.slipway.cli.status.TopCommand;
 import io.slipway.cli.status.VersionCommand;
@@ -83,6 +84,7 @@ public final class CommandTree {
         Map<String, Class<?>> nouns = new LinkedHashMap<>();
         nouns.put("demo", DemoCommand.class);
         nouns.put("status", StatusCommand.class);
+        nouns.put("open", OpenCommand.class);
         nouns.put("top", TopCommand.class);
         nouns.put("health", HealthCommand.class);
         nouns.put("events", EventsCommand.class);

@@ -98,7 +98,8 @@ class CliTest {
               | starting
               | cannot bind: address in use
             Deployment dep-1, step 1 of 2: ScaleApplication /shop/cart
-            """);
+            More: URL/ui/service/shop/cart
+            """.replace("URL", door.url()));
         assertThat(run.exitCode()).isZero();
     }
 
@@ -385,7 +386,8 @@ class CliTest {
             Apps         1, 1 task running
             Deployments  1 running
             Waiting      /shop/cart, 1 instance: agent 127.0.0.1 has 512 MiB memory free, 2048 MiB are needed
-            """);
+            More         URL/ui/
+            """.replace("URL", door.url()));
         assertThat(tree.out()).isEqualTo(quick.out());
         assertThat(CommandRun.of(door, "node", "list").out()).isEqualTo("""
             NODE       STATE   CPUS   MEM            DISK            ATTRIBUTES  ID

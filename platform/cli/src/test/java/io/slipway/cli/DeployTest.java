@@ -154,6 +154,7 @@ class DeployTest {
                    commit 4f2a91c0ffee, build http://ci/job/cart/7/
                    /shop/cart: cmd serve -> serve 2
             00:00  started deployment dep-1
+            00:00  in a browser: URL/ui/releases/rel-1
             00:00  instance 1 is starting on node-1
             00:00  instance 1 is running on node-1:31000
             00:01  instance 0 is stopping (previous version)

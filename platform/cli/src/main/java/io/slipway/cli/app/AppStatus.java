@@ -2,6 +2,7 @@ package io.slipway.cli.app;
 
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
+import io.slipway.cli.connection.UiLinks;
 import io.slipway.client.App;
 import io.slipway.client.QueueEntry;
 import io.slipway.client.json.Json;
@@ -31,6 +32,7 @@ final class AppStatus extends ApiCommand {
             return;
         }
         new AppReport(client(), now()).lines(app).forEach(terminal()::line);
+        terminal().line("More: " + UiLinks.service(url(), app.id()));
     }
 
     private Json report(App app) {

@@ -3,6 +3,7 @@ package io.slipway.cli.deploy;
 import io.slipway.cli.app.LastOutput;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Context;
+import io.slipway.cli.connection.UiLinks;
 import io.slipway.cli.release.ReleaseProgress;
 import io.slipway.cli.terminal.Format;
 import io.slipway.client.App;
@@ -135,6 +136,7 @@ final class ReleaseRunner {
             }
             Release started = release.start(desired, request.policy, request.force, outageRetry::hasTimeLeft);
             log.line("started deployment " + started.deployments().get(0));
+            log.line("in a browser: " + UiLinks.release(url, started.id()));
             Release now = watch.await(started, request.policy.timeout(), request.untilHold);
             if (!interruption.isTriggered()) { // otherwise the interrupt has changed the apps and reports the result
                 end(release, now);

@@ -1,6 +1,7 @@
 package io.slipway.cli.status;
 
 import io.slipway.cli.app.WaitReasons;
+import io.slipway.cli.connection.UiLinks;
 import io.slipway.cli.terminal.Format;
 import io.slipway.cli.terminal.Terminal;
 import io.slipway.client.App;
@@ -86,6 +87,7 @@ public record StatusPage(
                 .filter(app -> app.unhealthy() > 0)
                 .forEach(app ->
                         terminal.line("Unhealthy    " + app.id() + ": see 'slipway app status " + app.id() + "'"));
+        terminal.line("More         " + UiLinks.dashboard(url));
     }
 
     private Json json() {
