@@ -85,6 +85,12 @@ final class AgentRegistration {
         Agent agent = state.agents.byConnection(connection);
         if (agent != null) {
             LOG.info("agent {} disconnected", agent);
+            state.out.note(
+                    "agent-disconnected",
+                    "agent",
+                    agent.id().value(),
+                    "host",
+                    agent.info().hostname());
             agentMonitor.disconnect(agent);
         }
     }

@@ -40,6 +40,17 @@ class DecisionsTest {
     }
 
     @Test
+    void logsThatAnAgentHasLostItsSession() {
+        FakeAgent agent = bench.agent("a1", "cpus:1");
+        bench.decisions.clear();
+
+        agent.disconnect();
+        bench.time.settle();
+
+        assertThat(bench.decisions).containsExactly("agent-disconnected [agent, " + agent.id() + ", host, a1]");
+    }
+
+    @Test
     void logsWhyATaskWasKilled() {
         FakeAgent agent = bench.agent("a1", "cpus:4;mem:1024");
         FakeFramework framework = bench.framework();
