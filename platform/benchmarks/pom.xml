@@ -64,6 +64,18 @@
         </dependency>
         <dependency>
             <groupId>io.slipway</groupId>
+            <artifactId>slipway-overview</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.slipway</groupId>
+            <artifactId>slipway-events</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.slipway</groupId>
+            <artifactId>slipway-jobs</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.slipway</groupId>
             <artifactId>slipway-replication</artifactId>
         </dependency>
         <dependency>

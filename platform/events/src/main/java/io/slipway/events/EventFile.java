@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -58,6 +59,7 @@ public final class EventFile implements EventLog, AutoCloseable {
     private final Metrics metrics;
     private final ArrayDeque<JsonNode> recent = new ArrayDeque<>();
     private final ThreadPoolExecutor thread;
+    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private long lastId;
     /** Written after the event is in {@link #recent}. */
     private volatile long readableId;
@@ -129,6 +131,11 @@ public final class EventFile implements EventLog, AutoCloseable {
         return readableId;
     }
 
+    /** Runs {@code listener} after each event, when that can be read. It must not block. */
+    public void onEvent(Runnable listener) {
+        listeners.add(listener);
+    }
+
     private List<JsonNode> after(long since, int limit, Predicate<JsonNode> wanted) {
         JsonNode oldest = recent.peekFirst();
         boolean inMemory = oldest == null || oldest.path("id").asLong() <= since + 1;
@@ -187,6 +194,7 @@ public final class EventFile implements EventLog, AutoCloseable {
         event.put("id", ++lastId);
         push(recent, event, RECENT_MAX);
         readableId = lastId;
+        listeners.forEach(Runnable::run);
         try {
             byte[] line = (event + "\n").getBytes(StandardCharsets.UTF_8);
             if (Files.exists(file) && Files.size(file) + line.length > bytesMax) {

@@ -63,10 +63,12 @@ public final class OverviewApi implements HttpHandler {
         this.lists = new Lists(sources);
         ChangeLog log = new ChangeLog(
                 context.loop(), context.ids().hex(4), new ClusterChanges(sources.scheduler(), sources.events()));
+        sources.onSnapshot().accept(log::wake);
+        sources.events().onEvent(log::wake);
         ChangeStream stream = new ChangeStream(
                 context.loop(), since -> leader.send(HttpRequest.get(PATH + "/changes?since=" + since)));
         router.on("GET", PATH + "/stream", (request, path) -> CompletableFuture.completedStage(stream.open()));
-        on("", (request, path) -> lists.nodes().thenApply(this::summary));
+        on("", (request, path) -> summary());
         on(
                 "/changes",
                 (request, path) -> log.after(request.query().first("since").orElse("")));
@@ -119,13 +121,17 @@ public final class OverviewApi implements HttpHandler {
         throw new CompletionException(cause);
     }
 
-    private ObjectNode summary(NodeRows nodes) {
+    /** The services are read while the master takes its snapshot. */
+    private CompletionStage<ObjectNode> summary() {
+        CompletableFuture<ObjectNode> ofNodes = lists.nodes().thenApply(nodes -> {
+            ObjectNode json = Json.object().set("nodes", worst(nodes.all(), NodeRows.problems()));
+            return json.set("capacity", nodes.capacity());
+        });
         ServiceRows services = lists.services();
         ObjectNode json = Json.object();
         json.set("services", worst(services.below(PathId.ROOT, labels -> true), ServiceStatus.problems()));
-        json.set("nodes", worst(nodes.all(), NodeRows.problems()));
-        json.set("capacity", nodes.capacity());
-        return json.set("deployments", Json.array(services.deployments(any -> true), one -> one));
+        json.set("deployments", Json.array(services.deployments(any -> true), one -> one));
+        return ofNodes.thenApply(json::setAll);
     }
 
     private static ObjectNode worst(List<Row> rows, Set<String> problems) {
@@ -144,15 +150,14 @@ public final class OverviewApi implements HttpHandler {
     private CompletionStage<ObjectNode> search(HttpRequest request) {
         ListQuery query =
                 new ListQuery(ListQuery.of(request.query(), "id").words(), Set.of(), "id", false, "", HITS_MAX);
-        return lists.nodes().thenCombineAsync(sources.jobs().get(), (nodes, jobs) -> {
-            ObjectNode json = Json.object();
-            json.set(
-                    "services",
-                    Page.of(lists.services().below(PathId.ROOT, labels -> true), query)
-                            .json());
-            json.set("nodes", Page.of(nodes.all(), query).json());
-            return json.set("jobs", Page.of(JobRows.of(jobs), query).json());
-        });
+        CompletableFuture<ObjectNode> others = lists.nodes()
+                .thenCombineAsync(sources.jobs().get(), (nodes, jobs) -> {
+                    ObjectNode json = Json.object()
+                            .set("nodes", Page.of(nodes.all(), query).json());
+                    return json.set("jobs", Page.of(JobRows.of(jobs), query).json());
+                });
+        Page services = Page.of(lists.services().below(PathId.ROOT, labels -> true), query);
+        return others.thenApply(json -> json.set("services", services.json()));
     }
 
     /** What the tasks of a page of instances use, so that a browser need not ask each agent. */

@@ -51,6 +51,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -103,6 +104,7 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
     private final LaunchQueue launchQueue;
     private final ReconcileLoop reconcileLoop;
     private final EndpointPublisher endpoints = new EndpointPublisher();
+    private final List<Runnable> snapshotListeners = new CopyOnWriteArrayList<>();
     private final Proxies proxies;
     private final ReleaseObserver observer;
     private final ReleaseLoop releaseLoop;
@@ -156,6 +158,11 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
     /** The published state. Any thread. */
     SchedulerSnapshot snapshot() {
         return snapshot;
+    }
+
+    /** Any thread. */
+    void onSnapshot(Runnable listener) {
+        snapshotListeners.add(listener);
     }
 
     /** All apps with their endpoints. Any thread. */
@@ -357,6 +364,7 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
         SchedulerSnapshot before = snapshot;
         snapshot = next;
         endpoints.publish(EndpointViews.next(endpoints.apps(), before, next));
+        snapshotListeners.forEach(Runnable::run);
         events.release();
     }
 

@@ -77,6 +77,11 @@ public final class Scheduler implements AutoCloseable {
         return engine.snapshot();
     }
 
+    /** Runs {@code listener} on the scheduler's loop after each new {@link #snapshot}. It must not block. */
+    public void onSnapshot(Runnable listener) {
+        engine.onSnapshot(listener);
+    }
+
     /** All apps with their endpoints, on the leader and on followers. */
     public EndpointFeed endpoints() {
         return engine.endpoints();

@@ -65,6 +65,10 @@ final class ControlPlane implements AutoCloseable {
         return log;
     }
 
+    Scheduler scheduler() {
+        return scheduler;
+    }
+
     SchedulerApi api() {
         return scheduler.api();
     }

@@ -11,6 +11,8 @@ import io.slipway.http.paths.Need;
 import io.slipway.json.Json;
 import io.slipway.node.process.Distribution;
 import io.slipway.replication.LogException;
+import java.time.Instant;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
@@ -18,7 +20,7 @@ import java.util.function.Supplier;
 
 /**
  * {@code GET /system/v1/about}: the version, the id of the cluster, and which features are on. {@code cluster_id} is
- * missing as long as this master does not know it. Thread-safe.
+ * missing as long as this master does not know it, and {@code certificate_expires} without TLS. Thread-safe.
  */
 public final class AboutApi implements HttpHandler {
     private static final String PATH = "/system/v1/about";
@@ -33,14 +35,22 @@ public final class AboutApi implements HttpHandler {
     private final boolean auth;
     private final boolean tls;
     private final BooleanSupplier severalMasters;
+    private final Supplier<Optional<Instant>> certificateEnd;
 
     /**
      * @param cluster the id of the cluster; empty when it is not known yet
      * @param auth whether users must log in
      * @param tls whether the front door uses TLS
      * @param severalMasters whether the log has more than one member now
+     * @param certificateEnd when the present certificate of this master expires
      */
-    public AboutApi(Supplier<String> cluster, boolean auth, boolean tls, BooleanSupplier severalMasters) {
+    public AboutApi(
+            Supplier<String> cluster,
+            boolean auth,
+            boolean tls,
+            BooleanSupplier severalMasters,
+            Supplier<Optional<Instant>> certificateEnd) {
+        this.certificateEnd = certificateEnd;
         this.cluster = cluster;
         this.auth = auth;
         this.tls = tls;
@@ -58,6 +68,7 @@ public final class AboutApi implements HttpHandler {
         if (!id.isEmpty()) {
             about.put("cluster_id", id);
         }
+        certificateEnd.get().ifPresent(end -> about.put("certificate_expires", end.toString()));
         try {
             about.putObject("features")
                     .put("auth", auth)

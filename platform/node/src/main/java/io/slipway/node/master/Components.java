@@ -38,7 +38,12 @@ import io.slipway.scheduler.http.MarathonApi;
 import io.slipway.services.http.ServicesApi;
 import io.slipway.ui.UiPages;
 import io.slipway.vips.VipsApi;
+import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.net.ssl.X509KeyManager;
 
 /** All components of a master, each with its wiring. A component that is not in this list is not served. */
 public final class Components {
@@ -168,6 +173,7 @@ public final class Components {
         ControlPlane controlPlane = context.controlPlane();
         Sources sources = new Sources(
                 controlPlane.scheduler()::snapshot,
+                controlPlane.scheduler()::onSnapshot,
                 controlPlane.master()::view,
                 controlPlane.jobs()::read,
                 controlPlane.events(),
@@ -181,7 +187,16 @@ public final class Components {
                 controlPlane.auth()::cluster,
                 controlPlane.auth().isOn(),
                 context.tls(),
-                () -> controlPlane.log().members().size() > 1);
+                () -> controlPlane.log().members().size() > 1,
+                () -> controlPlane.config().logTls().flatMap(tls -> certificateEnd(tls.keys())));
+    }
+
+    private static Optional<Instant> certificateEnd(X509KeyManager keys) {
+        return Stream.of("EC", "RSA")
+                .map(kind -> keys.chooseServerAlias(kind, null, null))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .map(alias -> keys.getCertificateChain(alias)[0].getNotAfter().toInstant());
     }
 
     private static HttpHandler services(Wiring.Context context) {

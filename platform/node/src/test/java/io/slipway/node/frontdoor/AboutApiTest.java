@@ -10,6 +10,8 @@ import io.slipway.http.paths.Need;
 import io.slipway.node.master.Components;
 import io.slipway.node.process.Distribution;
 import io.slipway.replication.LogException;
+import java.time.Instant;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class AboutApiTest {
@@ -17,7 +19,7 @@ class AboutApiTest {
 
     private String cluster = "c-1";
     private boolean several = true;
-    private final AboutApi api = new AboutApi(() -> cluster, true, false, () -> several);
+    private final AboutApi api = new AboutApi(() -> cluster, true, false, () -> several, Optional::empty);
 
     private static HttpResponse.Full ask(AboutApi api, HttpRequest request) {
         return (HttpResponse.Full) api.handle(request).toCompletableFuture().join();
@@ -38,6 +40,13 @@ class AboutApiTest {
     }
 
     @Test
+    void saysWhenItsCertificateExpires() {
+        AboutApi secure = new AboutApi(
+                () -> cluster, true, true, () -> several, () -> Optional.of(Instant.parse("2027-03-01T12:00:00Z")));
+        assertThat(ask(secure, ASKED).text()).contains("\"certificate_expires\":\"2027-03-01T12:00:00Z\"");
+    }
+
+    @Test
     void refusesOtherMethodsThanGet() {
         HttpRequest change = HttpRequest.of("POST", ASKED.path(), Headers.NONE, new byte[0]);
         assertThat(ask(api, change).status()).isEqualTo(405);
@@ -45,9 +54,14 @@ class AboutApiTest {
 
     @Test
     void reportsAClosedLog() {
-        AboutApi closed = new AboutApi(() -> cluster, true, false, () -> {
-            throw new LogException("the log is closed", null);
-        });
+        AboutApi closed = new AboutApi(
+                () -> cluster,
+                true,
+                false,
+                () -> {
+                    throw new LogException("the log is closed", null);
+                },
+                Optional::empty);
         assertThat(ask(closed, ASKED).status()).isEqualTo(503);
     }
 

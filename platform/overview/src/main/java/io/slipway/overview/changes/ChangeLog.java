@@ -9,17 +9,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
- * The last changes at the leader, for long polls. It looks for changes only while somebody asks. The public method is
- * thread-safe; all others run on the loop.
+ * The last changes at the leader, for long polls. It looks for changes when it is woken while somebody waits, and once
+ * for each request. Public methods are thread-safe; all others run on the loop.
  */
 public final class ChangeLog {
-    private static final Duration PERIOD = Duration.ofMillis(250);
-    /** A request waits for this many periods. */
-    private static final int PERIODS_MAX = 80;
+    /** Each look is followed by this pause, so that a busy cluster causes few answers. */
+    private static final Duration PAUSE = Duration.ofMillis(250);
 
+    private static final Duration WAIT = Duration.ofSeconds(20);
     private static final int KEPT = 64;
 
     private final EventLoop loop;
@@ -27,13 +28,14 @@ public final class ChangeLog {
     private final Supplier<CompletionStage<Changes>> source;
     private final ArrayDeque<Changes> kept = new ArrayDeque<>();
     private final List<Waiter> waiters = new ArrayList<>();
+    /** Whether something may have changed since the last look. */
+    private final AtomicBoolean woken = new AtomicBoolean();
     /** The number of the newest of {@link #kept}. */
     private long number;
+    /** From the start of a look to the end of its pause. */
+    private boolean busy;
 
-    private long periods;
-    private boolean looking;
-
-    private record Waiter(String since, long untilPeriod, CompletableFuture<ObjectNode> answer) {}
+    private record Waiter(String since, CompletableFuture<ObjectNode> answer, EventLoop.Timer timeout) {}
 
     /**
      * @param epoch distinguishes the positions of this process from those of others
@@ -45,6 +47,13 @@ public final class ChangeLog {
         this.source = source;
     }
 
+    /** Says that something may have changed. Never blocks or fails. */
+    public void wake() {
+        if (!woken.getAndSet(true)) {
+            EventLoop.Timer unused = loop.schedule(Duration.ZERO, this::look);
+        }
+    }
+
     /**
      * Waits for changes, and returns {@code next} and {@code changed}.
      *
@@ -53,29 +62,29 @@ public final class ChangeLog {
     public CompletableFuture<ObjectNode> after(String since) {
         CompletableFuture<ObjectNode> answer = new CompletableFuture<>();
         loop.execute(() -> {
-            waiters.add(new Waiter(since, periods + PERIODS_MAX, answer));
-            if (!looking) {
-                looking = true;
-                look();
-            }
+            EventLoop.Timer timeout = loop.schedule(WAIT, () -> {
+                answer.complete(answer(since(since)));
+                waiters.removeIf(waiter -> waiter.answer().isDone());
+            });
+            waiters.add(new Waiter(since, answer, timeout));
+            woken.set(true);
+            look();
         });
         return answer;
     }
 
     private void look() {
-        periods++;
-        CompletableFuture<Changes> found =
-                source.get().exceptionally(failure -> Changes.everything()).toCompletableFuture();
-        if (found.isDone()) {
-            publish(found.join());
-        } else {
-            CompletableFuture<Void> unused = found.thenAccept(changes -> {
-                EventLoop.Timer unusedTimer = loop.schedule(Duration.ZERO, () -> publish(changes));
-            });
+        if (busy || waiters.isEmpty() || !woken.getAndSet(false)) {
+            return;
         }
+        busy = true;
+        CompletionStage<Void> unused = source.get()
+                .exceptionally(failure -> Changes.everything())
+                .thenAccept(changes -> {
+                    EventLoop.Timer unusedTimer = loop.schedule(Duration.ZERO, () -> publish(changes));
+                });
     }
 
-    /** Each look is followed by a pause, so that a reader gets at most one answer per period. */
     private void publish(Changes changes) {
         if (!changes.isEmpty()) {
             number++;
@@ -84,22 +93,25 @@ public final class ChangeLog {
                 kept.removeLast();
             }
         }
-        waiters.removeIf(this::answer);
-        EventLoop.Timer unused = loop.schedule(PERIOD, () -> {
-            looking = !waiters.isEmpty();
-            if (looking) {
-                look();
-            }
+        waiters.removeIf(this::answerIfBehind);
+        EventLoop.Timer unused = loop.schedule(PAUSE, () -> {
+            busy = false;
+            look();
         });
     }
 
-    private boolean answer(Waiter waiter) {
+    private boolean answerIfBehind(Waiter waiter) {
         Changes changes = since(waiter.since());
-        if (changes.isEmpty() && periods < waiter.untilPeriod()) {
+        if (changes.isEmpty()) {
             return false;
         }
-        waiter.answer().complete(Json.object().put("next", position(number)).set("changed", changes.json()));
+        waiter.timeout().cancel();
+        waiter.answer().complete(answer(changes));
         return true;
+    }
+
+    private ObjectNode answer(Changes changes) {
+        return Json.object().put("next", position(number)).set("changed", changes.json());
     }
 
     private Changes since(String position) {

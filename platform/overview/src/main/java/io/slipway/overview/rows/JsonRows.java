@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /** Rows from the JSON of other APIs. A row has all fields of its object; texts and numbers can be sorted by. */
 public final class JsonRows {
-    private static final int USERS_MAX = 10;
+    private static final int SERVICES_MAX = 10;
 
     private JsonRows() {}
 
@@ -58,10 +58,19 @@ public final class JsonRows {
                 .map(event -> {
                     ObjectNode copy = event.deepCopy();
                     copy.put("number", event.path("id").asLong());
+                    shorten(copy);
                     serviceOfTask(event).ifPresent(service -> copy.put("app", service));
                     return row(event.path("id").asText(), event.path("kind").asText(), copy);
                 })
                 .toList();
+    }
+
+    /** A deployment can have thousands of apps. */
+    private static void shorten(ObjectNode event) {
+        List<String> apps = List.of(event.path("apps").asText().split("[, ]+"));
+        if (apps.size() > SERVICES_MAX) {
+            event.put("apps", String.join(",", apps.subList(0, SERVICES_MAX))).put("appCount", apps.size());
+        }
     }
 
     private static Optional<String> serviceOfTask(JsonNode event) {
@@ -111,7 +120,7 @@ public final class JsonRows {
                     Map.of("serviceCount", services.size()),
                     json -> json.set(
                             "services",
-                            Json.texts(services.stream().limit(USERS_MAX).toList()))));
+                            Json.texts(services.stream().limit(SERVICES_MAX).toList()))));
         }
         return rows;
     }

@@ -1,12 +1,16 @@
 package io.slipway.overview.rows;
 
+import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.RunSpec;
+import io.slipway.resources.Resources;
+import io.slipway.scheduler.instance.Condition;
 import io.slipway.scheduler.instance.Failure;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.snapshot.SchedulerSnapshot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +24,9 @@ record Service(RunSpec spec, ServiceStatus status, int ready, int waiting, int b
     private static final Duration RECENT = Duration.ofMinutes(2);
     /** It has recovered when all its instances have been ready for this time. */
     private static final Duration STABLE = Duration.ofSeconds(10);
+
+    /** Tasks that end in these ways were lost with their agent, and say nothing about the service. */
+    private static final Set<Condition> OF_AGENTS = Set.of(Condition.GONE, Condition.DROPPED, Condition.UNREACHABLE);
 
     /** @param change what is under way: {@code RELEASING}, {@code DEPLOYING}, or null */
     static Service of(SchedulerSnapshot snapshot, RunSpec spec, @Nullable ServiceStatus change, Instant now) {
@@ -68,13 +75,20 @@ record Service(RunSpec spec, ServiceStatus status, int ready, int waiting, int b
         int recent = 0;
         for (Failure failure : snapshot.failures().getOrDefault(spec.id(), List.of())) {
             boolean current = !failure.version().isBefore(spec.versionInfo().lastConfigChangeAt());
-            recent += current && failure.timestamp().isAfter(now.minus(RECENT)) ? 1 : 0;
+            boolean own = !OF_AGENTS.contains(Condition.of(failure.state()));
+            recent += own && current && failure.timestamp().isAfter(now.minus(RECENT)) ? 1 : 0;
         }
         return recent >= 2;
     }
 
-    /** The amount of a resource that all wanted instances need. */
-    double needs(String resource) {
-        return spec.resources().milli(resource) * (double) spec.instances() / 1000;
+    /** What one instance needs. An app's {@code resources()} would take most of the time of a long list. */
+    Needs needs() {
+        if (spec instanceof AppDefinition app && app.executorResources() == null && !app.isResident()) {
+            return new Needs(app.cpus(), app.mem(), app.disk());
+        }
+        Resources all = spec.resources();
+        return new Needs(all.amount(Resources.CPUS), all.amount(Resources.MEM), all.amount(Resources.DISK));
     }
+
+    record Needs(double cpus, double mem, double disk) {}
 }

@@ -14,7 +14,6 @@ import io.slipway.marathonapi.ServiceLabels;
 import io.slipway.marathonapi.Timestamps;
 import io.slipway.mesosapi.HealthReport;
 import io.slipway.overview.list.Row;
-import io.slipway.resources.Resources;
 import io.slipway.scheduler.instance.Failure;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.release.Release;
@@ -126,9 +125,10 @@ public final class ServiceRows {
         for (Service service : services) {
             ready += service.ready();
             instances += service.spec().instances();
-            cpus += service.needs(Resources.CPUS);
-            mem += service.needs(Resources.MEM);
-            disk += service.needs(Resources.DISK);
+            Service.Needs each = service.needs();
+            cpus += each.cpus() * service.spec().instances();
+            mem += each.mem() * service.spec().instances();
+            disk += each.disk() * service.spec().instances();
         }
         return Map.of(
                 "rank",

@@ -62,6 +62,11 @@ class ChangesTest {
         }
     }
 
+    private void change(String kind, String id) {
+        pending.add(kind, id);
+        leader.wake();
+    }
+
     private Browser open() {
         Browser browser = new Browser();
         ((HttpResponse.Stream) stream.open()).body().open(browser);
@@ -70,12 +75,12 @@ class ChangesTest {
     }
 
     @Test
-    void allBrowsersGetAChangeWithinAQuarterOfASecondFromOnePoll() {
+    void allBrowsersGetAChangeAtOnceFromOnePoll() {
         List<Browser> browsers = List.of(open(), open(), open());
         int before = polls;
 
-        pending.add("services", "/a");
-        time.advance(Duration.ofMillis(251));
+        change("services", "/a");
+        time.advance(Duration.ofMillis(10));
 
         assertThat(browsers)
                 .allSatisfy(
@@ -87,7 +92,7 @@ class ChangesTest {
     void manyIdsBecomeOne() {
         Browser browser = open();
 
-        IntStream.range(0, 10_000).forEach(i -> pending.add("services", "/app-" + i));
+        IntStream.range(0, 10_000).forEach(i -> change("services", "/app-" + i));
         time.advance(Duration.ofSeconds(1));
 
         assertThat(browser.events).endsWith("changed {\"services\":[\"*\"]}");
@@ -114,8 +119,8 @@ class ChangesTest {
         time.advance(Duration.ofSeconds(1));
         String position = first.join().path("next").asText();
         for (int i = 0; i < 100; i++) {
-            pending.add("nodes", "n" + i);
-            time.advance(Duration.ofMillis(250));
+            change("nodes", "n" + i);
+            time.advance(Duration.ofMillis(300));
             if (i == 1 || i == 99) {
                 CompletableFuture<ObjectNode> late = leader.after(position);
                 time.advance(Duration.ofSeconds(1));
@@ -123,6 +128,21 @@ class ChangesTest {
                         .hasToString(i == 1 ? "{\"nodes\":[\"n0\",\"n1\"]}" : "{\"*\":[\"*\"]}");
             }
         }
+    }
+
+    @Test
+    void looksAreRareWhenNothingChangesAndLimitedWhenMuchDoes() {
+        Browser unused = open();
+        looks = 0;
+        time.advance(Duration.ofMinutes(1));
+        assertThat(looks).isBetween(2, 3);
+
+        looks = 0;
+        for (int i = 0; i < 1000; i++) {
+            change("services", "/a");
+            time.advance(Duration.ofMillis(1));
+        }
+        assertThat(looks).isBetween(4, 5);
     }
 
     @Test
