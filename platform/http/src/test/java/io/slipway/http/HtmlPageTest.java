@@ -20,7 +20,7 @@ class HtmlPageTest {
         assertThat(html)
                 .contains("<p title=\"&quot; onclick=&#39;x\">")
                 .contains("&lt;b&gt;{{title}} $1 &amp; co&lt;/b&gt;</p>")
-                .contains("--ground: #fbfcfe");
+                .contains("--ground: light-dark(");
     }
 
     @Test

@@ -229,7 +229,10 @@ final class Slipway implements AutoCloseable {
     /** Logs in; later requests are sent as this user. */
     void logIn(String uid, String password) {
         String body = "{\"uid\":\"" + uid + "\",\"password\":\"" + password + "\"}";
-        HttpResponse<String> answer = send("POST", "/acs/api/v1/auth/login", body);
+        HttpResponse<String> answer = await("logins to be possible", Duration.ofSeconds(60), () -> {
+            HttpResponse<String> attempt = send("POST", "/acs/api/v1/auth/login", body);
+            return attempt.statusCode() == 503 ? null : attempt;
+        });
         try {
             token = JSON.readTree(answer.body()).path("token").asText();
         } catch (IOException e) {

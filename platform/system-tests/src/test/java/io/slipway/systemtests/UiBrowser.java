@@ -164,7 +164,9 @@ final class UiBrowser implements AutoCloseable {
         PlaywrightAssertions.assertThat(page.locator(".heading .status")).hasText(status);
     }
 
-    /** Saves the page in light, dark and phone layout. Serious findings of axe and a page that is too wide are faults. */
+    /**
+     * Saves the page in light, dark and phone layout. Serious findings of axe and a page that is too wide are faults.
+     */
     void inspect(String name) {
         PlaywrightAssertions.assertThat(page.locator(".loading")).hasCount(0);
         check(name, new AxeBuilder(page));

@@ -58,9 +58,9 @@ class UiSystemTest {
         slipway = Slipway.up(
                 folder.resolve("home"), "--auth", "--agents", "3", "--resources", "cpus:4;mem:8192;disk:20000");
         adminPassword = AuthSystemTest.passwordIn(slipway);
+        slipway.logIn("admin", adminPassword);
         ui = new UiBrowser(slipway.url());
         ui.logIn("/", "admin", adminPassword);
-        slipway.logIn("admin", adminPassword);
     }
 
     @AfterEach
@@ -367,7 +367,7 @@ class UiSystemTest {
 
     @Test
     @Order(9)
-    void theKeyboardIsEnough() {
+    void aKeyboardIsEnough() {
         ui.open("/ui/");
         ui.sees("Needs attention");
         ui.page().keyboard().type("gs");
@@ -400,7 +400,68 @@ class UiSystemTest {
 
     @Test
     @Order(10)
-    void textOfUsersStaysTextAndLongListsHavePages() {
+    void servicesPodsJobsAndPackagesAreChangedAndRemoved() {
+        ui.open("/ui/create?kind=pod&in=/old/");
+        ui.fill("Id", "/old/pod");
+        ui.page().getByText("Container 1").click();
+        ui.fill("Command", "sleep 3600");
+        ui.click("Deploy");
+        ui.seesStatus("Running");
+        send("POST", "/v2/apps", "{'id':'/old/app','cmd':'sleep 3600','cpus':0.1,'mem':32}");
+        ui.open("/ui/service/old/app/-/instances");
+        ui.seesStatus("Running");
+        String first =
+                slipway.awaitRunning("old/app", 1, SOON).get(0).path("id").asText();
+        ui.ask("Kill");
+        ui.confirm("Kill");
+        Slipway.await(
+                "another task",
+                SOON,
+                () -> slipway.running("old/app").stream()
+                        .filter(task -> !task.path("id").asText().equals(first))
+                        .findAny()
+                        .orElse(null));
+
+        ui.click("old");
+        ui.field("Select /old/app").check();
+        ui.click("Select all on this page");
+        ui.ask("Scale");
+        ui.fill("Instances of each", "2");
+        ui.confirm("Scale");
+        PlaywrightAssertions.assertThat(ui.page().locator("tbody .meter")).hasText(new String[] {"2 of 2", "2 of 2"});
+        PlaywrightAssertions.assertThat(ui.page().locator("tbody .status"))
+                .hasText(new String[] {"Running", "Running"});
+        ui.ask("Delete group");
+        ui.fill("Type /old", "/shop");
+        ui.click("Delete group");
+        ui.sees("Nothing was changed");
+        ui.fill("Type /old", "/old");
+        ui.confirm("Delete group");
+        assertThat(slipway.get("/v2/groups/old").statusCode()).isEqualTo(404);
+
+        ui.open("/ui/jobs/shop.report/-/edit");
+        ui.fill("Description", "Sums up");
+        send(
+                "PUT",
+                "/v1/jobs/shop.report",
+                "{'id':'shop.report','description':'Sums up the orders of a day','run':{'cmd':'echo 18','cpus':0.1,'mem':128,'disk':0}}");
+        ui.ask("Save");
+        ui.confirm("Merge and go on editing");
+        ui.click("Save");
+        ui.sees("Saved shop.report");
+        assertThat(slipway.json("/v1/jobs/shop.report?embed=schedules").toString())
+                .contains("\"Sums up\"", "echo 18", "0 3 * * *");
+
+        ui.open("/ui/packages");
+        ui.ask("Uninstall");
+        ui.fill("Type /kafka", "/kafka");
+        ui.confirm("Uninstall");
+        ui.seesNo("Installed");
+    }
+
+    @Test
+    @Order(11)
+    void textOfUsersStaysText() {
         String text = MARKUP + " " + SCRIPTS;
         ObjectNode app = Slipway.JSON
                 .createObjectNode()
@@ -453,7 +514,11 @@ class UiSystemTest {
         ui.inspect("odd-text");
         assertThat(app("/odd").path("labels")).hasSize(10_003);
         assertThat(app("/odd").path("labels").path("label-9999").asText()).isEqualTo(text);
+    }
 
+    @Test
+    @Order(12)
+    void aLongListHasPagesAndTheBackButtonUndoesASearch() {
         send(
                 "PUT",
                 "/v2/apps",
@@ -470,7 +535,7 @@ class UiSystemTest {
     }
 
     @Test
-    @Order(11)
+    @Order(13)
     void tabsShareOneStreamWhichSurvivesTheServer() {
         ui.open("/ui/service/shop/cart");
         List<String> streams = new ArrayList<>();
@@ -497,7 +562,7 @@ class UiSystemTest {
     }
 
     @Test
-    @Order(12)
+    @Order(14)
     void aViewerFollowsALinkAndIsOfferedNoChanges() {
         ui.logIn("/ui/service/shop/cart/-/instances?sort=-since", "vera", PASSWORD);
         assertThat(ui.page().url()).endsWith("/ui/service/shop/cart/-/instances?sort=-since");
@@ -511,7 +576,7 @@ class UiSystemTest {
                 "jobs",
                 "secrets",
                 "quotas",
-                "packages",
+                "packages/kafka",
                 "system",
                 "service/db")) {
             ui.open("/ui/" + path);
@@ -519,7 +584,7 @@ class UiSystemTest {
             assertThat(ui.page().locator("main :is(button, .button)").allInnerTexts())
                     .as(path)
                     .noneMatch(Pattern.compile(
-                                    "Scale|Restart$|Stop|Delete|Edit|Kill|Terminal|Create|Drain|Remove|Run now|Change\\b|Uninstall|Set a")
+                                    "Scale|Restart$|Stop|Delete|Edit|Kill|Terminal|Create|Drain|Remove|Run now|Change\\b|Install|Set a")
                             .asPredicate());
         }
         assertThat(ui.control("Logs").count())
@@ -532,12 +597,34 @@ class UiSystemTest {
                 .isEqualTo(403);
 
         send("DELETE", "/acs/api/v1/users/vera/tokens", "");
-        ui.click("Nodes");
         ui.sees("Your login has ended");
     }
 
     @Test
-    @Order(13)
+    @Order(15)
+    void aDeveloperCanOnlyChangeTheirOwnGroup() {
+        send("PUT", "/acs/api/v1/users/dev", "{'password':'" + PASSWORD + "'}");
+        send("PUT", "/acs/api/v1/users/dev/grants", "{'role':'developer','path':'/shop'}");
+        ui.logIn("/ui/service/db", "dev", PASSWORD);
+        ui.sees("Definition");
+        assertThat(ui.control("Edit").count()).isZero();
+        ui.open("/ui/service/shop/cart");
+        ui.ask("Restart");
+        ui.confirm("Restart");
+
+        ui.open("/ui/create");
+        PlaywrightAssertions.assertThat(ui.field("Id")).hasValue("/shop/");
+        ui.fill("Command", "true");
+        ui.fill("Id", "/other");
+        ui.click("Deploy");
+        PlaywrightAssertions.assertThat(ui.page().locator(".submit [role=alert]"))
+                .containsText("/other");
+        ui.click("Log out dev");
+        ui.sees("Log in to Slipway");
+    }
+
+    @Test
+    @Order(16)
     void theCommandLineOpensPages(@TempDir Path folder) throws IOException {
         Path browser = Files.writeString(
                 folder.resolve("browser"), "#!/bin/sh\necho \"$1\" >\"$0.new\" && mv \"$0.new\" \"$0.out\"\n");

@@ -7,7 +7,7 @@ import { paused, useData } from './core/data.js';
 import { startKeys } from './core/keys.js';
 import { route, startRouter } from './core/router.js';
 import { loadSession, may, session } from './core/session.js';
-import { settings } from './core/store.js';
+import { drafts, settings } from './core/store.js';
 import { Dashboard } from './pages/dashboard.js';
 import { Heading, Loaded, Note, notice } from './parts/basics.js';
 import { KeyHelp, Search } from './parts/search.js';
@@ -82,7 +82,10 @@ function Preferences({ onHelp }) {
     document.documentElement.dataset.theme = value;
     settings.write('theme', value);
   };
-  const logOut = () => send('POST', '/acs/api/v1/auth/logout').finally(() => location.assign('/ui/'));
+  const logOut = () => send('POST', '/acs/api/v1/auth/logout').finally(() => {
+    drafts.clear();
+    location.assign('/ui/');
+  });
   return html`
     <div class="preferences">
       <select aria-label="Theme" value=${document.documentElement.dataset.theme} onChange=${choose}>
@@ -98,7 +101,7 @@ function Preferences({ onHelp }) {
 
 function Frame() {
   const { path, parts: [name = '', ...parts], query } = route.use();
-  const known = useData('session', { load: loadSession });
+  const known = useData('session', { load: loadSession, watch: { session: '*' } });
   const [dialog, setDialog] = useState('');
   const [menu, setMenu] = useState(false);
   const still = paused.use();
@@ -125,7 +128,7 @@ function Frame() {
       <button type="button" class="find" data-key="/" onClick=${() => setDialog('search')}>
         Search <kbd aria-hidden="true">/</kbd>
       </button>
-      <button type="button" class="live" aria-pressed=${!still} onClick=${pause}
+      <button type="button" class="live ${connection.use() === 'live' ? 'ok' : 'wait'}" aria-pressed=${!still} onClick=${pause}
         title="While this is off, pages keep what they show">Live</button>
     </header>
     <nav class="side ${menu && 'open'}" aria-label="Main">

@@ -40,7 +40,7 @@ function listen(signal) {
   const lost = () => {
     source.close();
     clearTimeout(timer);
-    publish({ state: 'lost' });
+    publish({ state: 'lost', changed: { session: ['*'] } }); // the reason may be that the login has ended
     timer = setTimeout(open, pause * (0.8 + 0.4 * Math.random()));
     pause = Math.min(RETRY_MAX_MS, pause * 1.5);
   };

@@ -5,7 +5,9 @@ import { onChanges } from './changes.js';
 import { store } from './store.js';
 
 /** The shortest time between two requests for the same data. */
-const SPACING_MS = 500;
+const SPACING_MS = 400;
+/** A tab leaves the master this many times as long as its request has taken. */
+const RESTRAINT = 5;
 /** For what the stream does not report, such as states that end with time. */
 const REFRESH_MS = 60000;
 const RETRY_MAX_MS = 30000;
@@ -24,13 +26,13 @@ export const concerns = (changed, watch) => '*' in changed
  * still belongs to another key. After an error the last data stays.
  *
  * @param key the path to get, or any text that identifies what `load` loads; null for nothing
- * @param options `watch`; `every`: milliseconds between refreshes; `once`: never refresh; `load`; `keep`: go on showing
- *   the data of the last key
+ * @param options `watch`; `every`: milliseconds between refreshes, or a function of the data that returns them;
+ *   `once`: never refresh; `load`; `keep`: go on showing the data of the last key
  */
 export function useData(key, { watch = {}, every = REFRESH_MS, once = false, load, keep = false } = {}) {
   const [state, setState] = useState({});
   const latest = useRef();
-  latest.current = { watch, load };
+  latest.current = { watch, load, every };
   useEffect(() => {
     if (key === null) return undefined;
     const ended = new AbortController();
@@ -39,8 +41,11 @@ export function useData(key, { watch = {}, every = REFRESH_MS, once = false, loa
     let running = false;
     let again = false;
     let started = -Infinity;
+    let took = 0;
     let failures = 0;
     let loaded = false;
+    let last;
+    const period = () => (typeof latest.current.every === 'function' ? latest.current.every(last) : latest.current.every);
     const plan = delay => {
       if (performance.now() + delay >= due || (once && loaded)) return;
       clearTimeout(timer);
@@ -49,7 +54,7 @@ export function useData(key, { watch = {}, every = REFRESH_MS, once = false, loa
     };
     const soon = () => {
       if (running) again = true;
-      else plan(Math.max(0, started + SPACING_MS - performance.now()));
+      else plan(Math.max(0, started + Math.max(SPACING_MS, Math.min(RETRY_MAX_MS, RESTRAINT * took)) - performance.now()));
     };
     const run = async () => {
       due = Infinity;
@@ -58,17 +63,18 @@ export function useData(key, { watch = {}, every = REFRESH_MS, once = false, loa
       try {
         const data = await (latest.current.load ?? (signal => get(key, signal)))(ended.signal);
         if (ended.signal.aborted) return;
-        [failures, loaded] = [0, true];
+        [failures, loaded, took] = [0, true, performance.now() - started];
+        last = data;
         setState({ key, data });
       } catch (error) {
         if (ended.signal.aborted) return;
         const passing = error.status === 0 || error.status === 429 || error.status >= 500;
         failures = passing ? failures + 1 : 0;
-        setState(last => ({ key, error, data: passing && last.key === key ? last.data : undefined }));
+        setState({ key, error, data: passing ? last : undefined });
       }
       running = false;
       if (again && !failures) soon();
-      else plan((failures ? Math.min(RETRY_MAX_MS, 500 * 2 ** failures) : every) * (0.8 + 0.4 * Math.random()));
+      else plan((failures ? Math.min(RETRY_MAX_MS, 500 * 2 ** failures) : period()) * (0.8 + 0.4 * Math.random()));
     };
     const unsubscribe = onChanges(changed => concerns(changed, latest.current.watch) && soon());
     document.addEventListener('visibilitychange', soon, { signal: ended.signal });

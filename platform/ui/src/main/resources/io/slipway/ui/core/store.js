@@ -38,6 +38,9 @@ function storage(kind) {
         else window[kind].setItem(name, text);
       } catch { /* not kept */ }
     },
+    clear() {
+      try { window[kind].clear(); } catch { /* nothing was kept */ }
+    },
   };
 }
 

@@ -36,7 +36,10 @@ function Conflict({ base, theirs, mine, onMerged, onClose }) {
         <${Value} of=${row[key]} />
       </label>`,
   });
-  const columns = [FIELD, { name: 'Before', cell: row => html`<${Value} of=${row.base} />` }, side('Theirs', 'theirs'), side('Yours', 'mine')];
+  const columns = [
+    FIELD, { name: 'Before', cell: row => html`<${Value} of=${row.base} />` },
+    side('Theirs', 'theirs'), side('Yours', 'mine'),
+  ];
   return html`
     <${Dialog} title="Somebody else has changed it" onClose=${onClose}>
       <form onSubmit=${submit}>
@@ -66,7 +69,7 @@ function Sections({ sections, form }) {
  * @param start the `base` document with its `version` on the server, and the `document` to begin with
  * @param sections returns those of the form for a document, each with a `name` and `fields`
  * @param trial asks the server about a document, and returns what to show
- * @param save sends a document; it also gets `version` and `force`
+ * @param save sends a document; it also gets `base`, `version` and `force`
  * @param current returns the `base` and `version` that the server has now, after it has refused with 412
  * @param forcible whether a refusal with 409 can be overruled
  */
@@ -100,7 +103,7 @@ export function DocumentEditor({ name, start, sections, trial, save, current, fo
     work.run(async () => {
       if (syntax) throw new Error('Nothing was sent: the JSON is not valid.');
       try {
-        await save(document, { version: state.version, force: locked });
+        await save(document, { base: state.base, version: state.version, force: locked });
         drafts.write(name, null);
       } catch (refusal) {
         if (refusal.status !== 412) throw refusal;

@@ -43,7 +43,7 @@ const fieldsOf = (schema, path, from) => members(schema).flatMap(([name, one]) =
 export function optionSections(schema = {}) {
   const plain = Object.fromEntries(members(schema).filter(([, one]) => !members(one).length));
   return [
-    { name: 'general', fields: fieldsOf({ ...schema, properties: plain }, [], 0) },
     ...members(schema).map(([name, one]) => ({ name, help: one.description, fields: fieldsOf(one, [name], 1) })),
+    { name: 'other options', fields: fieldsOf({ ...schema, properties: plain }, [], 0) },
   ].filter(section => section.fields.length);
 }

@@ -22,6 +22,17 @@ function writeImage(app, image) {
 
 const writeVolumes = (app, volumes) => ({ ...app, container: { type: 'MESOS', ...app.container, volumes } });
 
+/** The network of the host has `portDefinitions`, the others have `portMappings`. Ports move with the network. */
+function writeNetwork(app, mode) {
+  const next = withValue(app, at('networks.0.mode'), mode);
+  const [from, to] = mode === 'host' ? ['container.portMappings', 'portDefinitions'] : ['portDefinitions', 'container.portMappings'];
+  const old = valueAt(app, at(from));
+  if (!Array.isArray(old)) return next;
+  const moved = old.map(({ port, servicePort, containerPort, hostPort, ...rest }) =>
+    (mode === 'host' ? { ...rest, port: servicePort ?? 0 } : { ...rest, containerPort: 0, hostPort: 0, servicePort: port }));
+  return withValue(withValue(next, at(from), undefined), at(to), moved);
+}
+
 function ports(app) {
   const vip = text('Virtual IP', 'labels.VIP_0');
   const help = 'Instances get their ports in $PORT0, $PORT1 and so on. A virtual IP is a name with a port: /cart:80.';
@@ -44,7 +55,10 @@ export const appSections = (app, isNew) => [
   { name: 'Environment', fields: [entries('Variables', 'env'), entries('Labels', 'labels')] },
   {
     name: 'Networking',
-    fields: [choice('Network', 'networks.0.mode', ['host', 'container/bridge', 'container']), ports(app)],
+    fields: [
+      choice('Network', 'networks.0.mode', ['host', 'container/bridge', 'container'], { write: writeNetwork }),
+      ports(app),
+    ],
   },
   {
     name: 'Health checks',

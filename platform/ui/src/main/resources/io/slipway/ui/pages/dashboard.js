@@ -88,7 +88,8 @@ const Deployments = ({ all }) => (all.length === 0 ? html`<${Empty}>None is runn
   </ul>`);
 
 export function Dashboard() {
-  const state = useData(OVERVIEW, { watch: { services: '*', nodes: '*', deployments: '*' } });
+  const every = summary => (summary?.services.total || summary?.nodes.total ? 15000 : 300000);
+  const state = useData(OVERVIEW, { watch: { services: '*', nodes: '*', deployments: '*' }, every });
   const health = useData(`${OVERVIEW}/health?status=unhealthy&limit=10`).data;
   return html`
     <${Heading} title="Dashboard">

@@ -107,7 +107,8 @@ function Steps({ definition, app, before, reviewing }) {
   return html`
     <form class="stack" onSubmit=${submit}>
       ${reviewing
-        ? html`<${Review} definition=${definition} sections=${sections} before=${before} options=${options} spec=${tried.data?.marathonJson} />`
+        ? html`<${Review} definition=${definition} sections=${sections} before=${before} options=${options}
+            spec=${tried.data?.marathonJson} />`
         : html`<${Card}><${Options} sections=${sections} form=${{ document: options, problems: error?.details ?? [], change }} /><//>`}
       <div class="card submit">
         <div><${Problem} error=${error} /></div>

@@ -1,8 +1,9 @@
 // Jobs, their runs, and their form.
 import { html } from 'htm/preact';
-import { get, send } from '../core/api.js';
+import { ApiError, get, send } from '../core/api.js';
 import { useData } from '../core/data.js';
 import { count, duration, mebibytes, millis, sentence } from '../core/format.js';
+import { same } from '../core/json.js';
 import { go, links } from '../core/router.js';
 import { may, ownFolder } from '../core/session.js';
 import { DocumentEditor } from '../forms/document.js';
@@ -31,7 +32,11 @@ function Trend({ runs }) {
 }
 
 const COLUMNS = [
-  { name: 'Job', sort: 'id', cell: job => html`<a href=${links.job(job.id)}>${job.id}</a><small><${Folded} text=${job.description} /></small>` },
+  {
+    name: 'Job',
+    sort: 'id',
+    cell: job => html`<a href=${links.job(job.id)}>${job.id}</a><small><${Folded} text=${job.description} /></small>`,
+  },
   { name: 'Status', sort: '-rank', cell: job => html`<${Status} is=${job.status} />` },
   { name: 'Durations', minor: true, cell: job => html`<${Trend} runs=${job.runs} />` },
   { name: 'Last run', sort: '-last', numeric: true, minor: true, cell: job => html`<${Time} at=${job.last} />` },
@@ -125,7 +130,9 @@ function Form({ id }) {
     const job = id ? await get(`${api(id)}?embed=schedules`) : blank;
     return { ...job, schedules: (job.schedules ?? []).map(({ nextRunAt, nextRuns, ...schedule }) => schedule) };
   };
-  const save = async job => {
+  // Jobs have no version that the master could check, so the definition is compared just before it is replaced.
+  const save = async (job, { base }) => {
+    if (id && !same(await load(), base)) throw new ApiError(412, `${id} has been changed in the meantime.`);
     await (id ? send('PUT', `/v0/scheduled-jobs/${encodeURIComponent(id)}`, job) : send('POST', '/v0/scheduled-jobs', job));
     announce(`Saved ${job.id}.`);
     go(links.job(job.id));
@@ -134,7 +141,7 @@ function Form({ id }) {
     <${Heading} title=${id ? `Edit ${id}` : 'Create a job'} crumbs=${CRUMBS} />
     <${Loaded} state=${useData(`job ${id}`, { load, once: true })}>${base => html`
       <${DocumentEditor} name="job ${id ?? ''}" start=${{ base }} sections=${() => jobSections(!id)} save=${save}
-        label="Save" cancel=${id ? links.job(id) : '/ui/jobs'} />`}
+        current=${id && (async () => ({ base: await load() }))} label="Save" cancel=${id ? links.job(id) : '/ui/jobs'} />`}
     <//>`;
 }
 

@@ -36,7 +36,11 @@ function Vips() {
 }
 
 const ROUTES = [
-  { name: 'Service', sort: 'id', cell: app => html`<a href=${links.service(app.id)}>${app.id}</a><small>${app.labels.HAPROXY_GROUP}</small>` },
+  {
+    name: 'Service',
+    sort: 'id',
+    cell: app => html`<a href=${links.service(app.id)}>${app.id}</a><small>${app.labels.HAPROXY_GROUP}</small>`,
+  },
   {
     name: 'Routes',
     cell: app => [...edgeHosts(app.labels), ...app.servicePorts.map(port => `port ${port}`)]
@@ -59,7 +63,10 @@ function Edge() {
     <${List} list=${list} label="Routes" columns=${ROUTES} none="There are none. The label HAPROXY_GROUP of an app creates one." />`;
 }
 
-const ANSWERS = [{ name: 'Name', cell: one => one.host }, { name: 'Address', cell: one => html`<code>${one.ip}${one.port && `:${one.port}`}</code>` }];
+const ANSWERS = [
+  { name: 'Name', cell: one => one.host },
+  { name: 'Address', cell: one => html`<code>${one.ip}${one.port && `:${one.port}`}</code>` },
+];
 
 function Names({ query }) {
   const name = (query.name ?? '').trim();

@@ -113,7 +113,10 @@ function Health({ node }) {
 function About({ node }) {
   const hasEngine = (node.attributes['container-engine'] ?? 'none') !== 'none';
   const images = useData(hasEngine ? `/agent/${encodeURIComponent(node.id)}/images` : null).data?.images;
-  const roles = [{ name: 'Role', cell: row => (row.role === '*' ? 'Not reserved' : row.role) }, meter('cpus'), meter('mem'), meter('disk', true)];
+  const roles = [
+    { name: 'Role', cell: row => (row.role === '*' ? 'Not reserved' : row.role) },
+    meter('cpus'), meter('mem'), meter('disk', true),
+  ];
   return html`
     <${Card} title="Resources">
       <${Table} label="Resources by role" columns=${roles} rows=${node.roles} />

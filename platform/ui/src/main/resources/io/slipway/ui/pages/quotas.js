@@ -50,7 +50,7 @@ const FRAMEWORKS = [
   { name: 'Role', cell: row => row.role },
   { name: 'Tasks', numeric: true, cell: row => number(row.tasks) },
   {
-    name: 'Largest share of the cluster',
+    name: 'Share',
     cell: row => html`
       <span class="meter">
         ${Math.round(100 * row.share)} %${row.share > 0 && ` of ${RESOURCES[row.dominant_resource]}`}

@@ -11,6 +11,9 @@ import { Bar, Card, Folded, groupCrumbs, Heading, Status, Time } from '../parts/
 import { List, QueryInput, useList } from '../parts/table.js';
 import { restart, scale } from '../service/operations.js';
 
+/** A service stops failing with time, which the stream does not report. */
+const every = page => (page?.statuses.failing ? 15000 : 300000);
+
 /** Goes on after a failure, and then reports all of them. */
 async function forEach(services, operation) {
   const failures = [];
@@ -73,8 +76,9 @@ function GroupActions({ group }) {
 export function Page({ parts, query }) {
   const group = `/${parts.join('/')}`;
   const watch = { services: group === '/' ? '*' : group };
-  const list = useList('services', { parameters: { group, label: query.label, flat: query.flat }, sort: 'id', watch });
-  const below = useData(withQuery(`${OVERVIEW}/services`, { group, flat: true, limit: 1 }), { watch }).data;
+  const parameters = { group, label: query.label, flat: query.flat };
+  const list = useList('services', { parameters, sort: 'id', watch, every });
+  const below = useData(withQuery(`${OVERVIEW}/services`, { group, flat: true, limit: 1 }), { watch, every }).data;
   const [chosen, setChosen] = useState([]);
   const selectable = (list.state.data?.items ?? []).filter(row => row.kind !== 'group' && may.change(row.id));
   const selected = selectable.filter(row => chosen.includes(row.id));

@@ -76,6 +76,7 @@ function Cluster() {
         <${Facts} of=${[
           ['Version', about.version], ['Id', html`<code>${about.cluster_id}</code>`],
           ['Logins', about.features.auth ? 'Required' : 'Off'], ['TLS', about.features.tls ? 'On' : 'Off'],
+          ['Certificate', about.certificate_expires && html`That of this master expires <${Time} at=${about.certificate_expires} />`],
           ['Backup', may.administer() && html`
             <a href="/system/v1/backup" download="slipway.backup">Download the state</a>
             <small>It has keys and secrets, and not the data of services.</small>`],

@@ -11,7 +11,7 @@ const STEP = 100;
 export const Value = ({ of, kind }) => (of === undefined ? html`<span class="soft">not set</span>` : html`
   <pre class="value ${kind}"><${Folded} text=${typeof of === 'string' && of ? of : pretty(of)} /></pre>`);
 
-export const FIELD = { name: 'Field', cell: row => html`<code>${row.path.join('.')}</code>` };
+export const FIELD = { name: 'Field', cell: row => html`<code class="name">${row.path.join('.')}</code>` };
 
 export function Diff({ before, after, names = ['Before', 'After'], none = 'There is no difference.' }) {
   const rows = useMemo(() => differences(before, after), [before, after]);

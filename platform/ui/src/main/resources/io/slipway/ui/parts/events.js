@@ -7,10 +7,10 @@ import { here, links } from '../core/router.js';
 import { Empty, Folded, Loaded, ServiceLinks, Time } from './basics.js';
 import { List, useList } from './table.js';
 
-const SERIOUS = /failed|unreachable|lost|gone|refused|damaged|pressure$|late/;
+const SERIOUS = /failed|unreachable|agent-disconnected|lost|gone|refused|damaged|pressure$|late/;
 /** These are shown as links, or say nothing to a person. */
 const NOT_AS_TEXT = new Set(
-  'id number time kind status reason app apps job agent host task framework deployment release run master'.split(' '));
+  'id number time kind status reason app apps appCount job agent host task framework deployment release run master'.split(' '));
 /** Agents of `slipway up` log what the master logs too. */
 const OF_AGENTS = new Set(['task-taken', 'task-ended', 'session-opened', 'agent-started']);
 
@@ -27,7 +27,7 @@ function grouped(events) {
 
 function Subject({ event }) {
   const services = (event.app ?? event.apps ?? '').split(/[, ]+/).filter(id => id.startsWith('/'));
-  if (services.length) return html`<${ServiceLinks} ids=${services.slice(0, 3)} total=${services.length} />`;
+  if (services.length) return html`<${ServiceLinks} ids=${services.slice(0, 3)} total=${event.appCount ?? services.length} />`;
   if (event.job) return html`<a href=${links.job(event.job)}>${event.job}</a>`;
   if (event.agent) return html`<a href=${links.node(event.agent)}>${event.host || event.agent}</a>`;
   return event.host ?? event.task ?? '';
@@ -64,7 +64,8 @@ export function LastEvents({ about, kinds, limit = 20 }) {
 /** All events with search, filter and pages. Reading the older ones from the files is too slow to follow changes. */
 export function EventList({ about, older }) {
   const list = useList('events', { parameters: { about, older }, watch: { events: '*' }, once: Boolean(older) });
-  const scope = html`<a href=${here({ older: older ? '' : 'true', after: '' })}>${older ? 'Follow new events' : 'Include older events'}</a>`;
+  const scope = html`
+    <a href=${here({ older: older ? '' : 'true', after: '' })}>${older ? 'Follow new events' : 'Include older events'}</a>`;
   return html`
     <${List} list=${list} label="Events" statusLabel="Kind" tools=${scope} none="None recently."
       body=${events => html`<${Lines} events=${grouped(events)} />`} />`;

@@ -25,7 +25,9 @@ function useLines(tasks, following) {
       ?? { task, stream, tail: new Tail(more => filePath(task, 'read', stream, more)) };
     const line = (file, text) => ({ key: numbers++, name: file.task.name, stream: file.stream, parts: colours(text) });
     const readAll = async () => {
-      const wanted = latest.current.tasks.flatMap(task => STREAMS.map(stream => open(task, stream)));
+      // Old lines have no times. Last comes what matters most: the errors of a task that has ended, else its output.
+      const wanted = latest.current.tasks.flatMap(task =>
+        (task.ended ? STREAMS : STREAMS.toReversed()).map(stream => open(task, stream)));
       const leaving = files.filter(file => !wanted.includes(file));
       const all = [...leaving, ...wanted].filter(file => !file.complete);
       const before = all.map(file => file.tail.unfinished).join();

@@ -108,7 +108,7 @@ export function List({ list, label, columns, none, tools, body, statuses, status
   const nothing = request.q || request.status || request.label ? 'Nothing matches the filter.' : none;
   return html`
     <div class="toolbar">
-      <${QueryInput} name="${prefix}q" resets="${prefix}after" label="Search ${label.toLowerCase()}" />
+      <${QueryInput} name="${prefix}q" resets="${prefix}after" label="Search ${label.charAt(0).toLowerCase()}${label.slice(1)}" />
       <${StatusFilter} list=${list} counts=${statuses ?? state.data?.statuses} label=${statusLabel} />
       ${tools}
     </div>

@@ -30,9 +30,9 @@ function Restore({ service, spec, version, earlier }) {
   const target = useMemo(() => withInstances(service, earlier), [earlier, service.instances]);
   const run = values => replace(service, target, values).then(() => go(links.service(service.id)));
   return html`
-    <a class="button" href=${links.service(service.id, 'edit', { from: version })}>Edit from this version</a>
-    <${Action} label="Roll back to this version" title="Roll back to ${moment(version)}" confirm="Roll back" forcible
-      run=${run} done="Rolling back ${service.id}.">
+    <a class="button small" href=${links.service(service.id, 'edit', { from: version })}>Edit from this version</a>
+    <${Action} label="Roll back to this version" title="Roll back to ${moment(version)}" confirm="Roll back"
+      kind="small" forcible run=${run} done="Rolling back ${service.id}.">
       <p>The number of instances does not change.</p>
       <${Diff} before=${spec} after=${target} names=${['Now', 'After the rollback']} />
     <//>`;
@@ -43,13 +43,15 @@ function Versions({ service, spec, all, query }) {
   const from = all.includes(query.from) ? query.from : all[all.indexOf(to) + 1] ?? all[1];
   const [older, newer] = [useVersion(service, from), useVersion(service, to)];
   const text = useMemo(() => newer.data && pretty(newer.data), [newer.data]);
+  const restore = older.data && from !== all[0] && may.change(service.id)
+    && html`<${Restore} service=${service} spec=${spec} version=${from} earlier=${older.data} />`;
   return html`
     <${Card} title="Changes">
       ${all.length < 2 ? html`<${Empty}>It has only one version.<//>` : html`
-        <div class="item toolbar">
-          <${VersionChoice} label="From version" name="from" all=${all} value=${from} />
-          ${older.data && from !== all[0] && may.change(service.id) && html`
-            <${Restore} service=${service} spec=${spec} version=${from} earlier=${older.data} />`}
+        <div class="columns">
+          <div class="field">
+            <${VersionChoice} label="From version" name="from" all=${all} value=${from} /><div class="toolbar">${restore}</div>
+          </div>
           <${VersionChoice} label="To version" name="to" all=${all} value=${to} />
         </div>
         <${Loaded} state=${older.data ? newer : older}>

@@ -17,7 +17,7 @@ const LABELS_MAX = 12;
 function Summary({ service }) {
   const { status, ready, instances, reason } = service;
   const text = status === 'stopped' ? 'It is stopped.'
-    : `${number(ready)} of ${count(instances, 'instance')} ${ready === 1 ? 'is' : 'are'} ready.`;
+    : `${number(ready)} of ${count(instances, 'instance')} ${ready === 1 || instances === 1 ? 'is' : 'are'} ready.`;
   const next = reason && cause(service);
   const rest = Math.max(0, instances - ready - service.broken - service.waiting);
   return html`
