@@ -78,7 +78,8 @@ public final class ChangeLog {
             return;
         }
         busy = true;
-        CompletionStage<Void> unused = source.get()
+        CompletionStage<Void> unused = CompletableFuture.completedStage(source)
+                .thenCompose(Supplier::get) // it throws if the event log is overloaded
                 .exceptionally(failure -> Changes.everything())
                 .thenAccept(changes -> {
                     EventLoop.Timer unusedTimer = loop.schedule(Duration.ZERO, () -> publish(changes));

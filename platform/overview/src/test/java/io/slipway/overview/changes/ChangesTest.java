@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -22,6 +23,7 @@ class ChangesTest {
     private int looks;
     private ChangeLog leader = log("first");
     private boolean leads = true;
+    private boolean overloaded;
     private int polls;
     private final ChangeStream stream = new ChangeStream(time.newLoop("follower"), since -> {
         polls++;
@@ -33,6 +35,9 @@ class ChangesTest {
     private ChangeLog log(String epoch) {
         return new ChangeLog(time.newLoop(epoch), epoch, () -> {
             looks++;
+            if (overloaded) {
+                throw new RejectedExecutionException("too many events");
+            }
             Changes found = pending;
             pending = new Changes();
             return CompletableFuture.completedStage(found);
@@ -86,6 +91,19 @@ class ChangesTest {
                 .allSatisfy(
                         one -> assertThat(one.events).containsExactly(EVERYTHING, "changed {\"services\":[\"/a\"]}"));
         assertThat(polls).isEqualTo(before + 1);
+    }
+
+    @Test
+    void aLookThatFailsReportsEverythingAndIsNotTheLast() {
+        Browser browser = open();
+
+        overloaded = true;
+        change("services", "/a");
+        time.advance(Duration.ofMillis(100));
+        overloaded = false;
+        time.advance(Duration.ofSeconds(1));
+
+        assertThat(browser.events).containsExactly(EVERYTHING, EVERYTHING, "changed {\"services\":[\"/a\"]}");
     }
 
     @Test
