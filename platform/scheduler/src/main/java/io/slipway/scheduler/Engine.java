@@ -1,7 +1,5 @@
 package io.slipway.scheduler;
 
-import io.slipway.endpoints.EndpointFeed;
-import io.slipway.endpoints.EndpointPublisher;
 import io.slipway.endpoints.Proxies;
 import io.slipway.framework.MasterConnection;
 import io.slipway.marathonapi.ApiEvent;
@@ -36,8 +34,8 @@ import io.slipway.scheduler.offers.OfferRoles;
 import io.slipway.scheduler.reconcile.DeploymentReconciler;
 import io.slipway.scheduler.reconcile.ReconcileLoop;
 import io.slipway.scheduler.reconcile.Throttle;
-import io.slipway.scheduler.snapshot.EndpointViews;
 import io.slipway.scheduler.snapshot.SchedulerSnapshot;
+import io.slipway.scheduler.snapshot.SnapshotPublisher;
 import io.slipway.scheduler.state.SchedulerCore;
 import io.slipway.scheduler.tasks.DrainedAgents;
 import io.slipway.scheduler.tasks.GoneAgents;
@@ -51,7 +49,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -103,13 +100,11 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
     private final OfferDemand offerDemand;
     private final LaunchQueue launchQueue;
     private final ReconcileLoop reconcileLoop;
-    private final EndpointPublisher endpoints = new EndpointPublisher();
-    private final List<Runnable> snapshotListeners = new CopyOnWriteArrayList<>();
+    private final SnapshotPublisher published;
     private final Proxies proxies;
     private final ReleaseObserver observer;
     private final ReleaseLoop releaseLoop;
     private Instant subscribedAt = Instant.EPOCH;
-    private volatile SchedulerSnapshot snapshot;
     private volatile boolean leading;
     private volatile String masterProblem = "is not yet connected to a master";
     private volatile String failure = "";
@@ -130,13 +125,13 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
         this.publishing = new Throttle(loop, this::publish);
         this.events = new HeldEvents(listeners, publishing::soon);
         this.proxies = new Proxies(loop.clock()::nanoTime);
-        this.snapshot = SchedulerSnapshot.of(core, Map.of(), Map.of(), gateway, loop.clock());
+        this.published = new SnapshotPublisher(SchedulerSnapshot.of(core, Map.of(), Map.of(), gateway, loop.clock()));
         this.masterConnection = new MasterConnection(loop, gateway, ids, this);
         this.taskKiller = new TaskKiller(loop, core, proxies, masterConnection::call, events, context.events());
         this.masterResync = new MasterResync(
                 loop, core, this::decide, () -> leading && masterConnection.isSubscribed(), taskKiller::isLater);
         this.offerProcessor = new OfferProcessor(loop, this::plan, this::launch);
-        this.observer = new ReleaseObserver(core, endpoints, proxies);
+        this.observer = new ReleaseObserver(core, published.endpoints(), proxies);
         this.releaseLoop = new ReleaseLoop(core, ids, observer, decider -> decideNow(decider, false));
         this.releases = new Throttle(loop, this::advanceReleases);
         OfferRoles roles = new OfferRoles(config.roles(), config.defaultAcceptedRoles());
@@ -151,23 +146,13 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
         EventLoop.Timer unusedDrains = loop.every(DRAIN_CHECK_INTERVAL, this::checkDrains);
         EventLoop.Timer unusedReleases = loop.every(RELEASE_CHECK_INTERVAL, releases::soon);
         EventLoop.Timer unusedRefresh = loop.every(FOLLOWER_REFRESH_INTERVAL, this::refreshOnFollower);
-        SchedulerMeters.register(metrics, () -> snapshot);
+        SchedulerMeters.register(metrics, published::snapshot);
         metrics.gauge("scheduler.changes.waiting", () -> waitingChanges);
     }
 
     /** The published state. Any thread. */
-    SchedulerSnapshot snapshot() {
-        return snapshot;
-    }
-
-    /** Any thread. */
-    void onSnapshot(Runnable listener) {
-        snapshotListeners.add(listener);
-    }
-
-    /** All apps with their endpoints. Any thread. */
-    EndpointFeed endpoints() {
-        return endpoints;
+    SnapshotPublisher published() {
+        return published;
     }
 
     /** What proxies have reported. Any thread. */
@@ -350,8 +335,8 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
         }
         boolean touched = !core.takeTouchedApps().isEmpty();
         touched |= !core.takeTouchedDeployments().isEmpty();
-        touched |= core.releases().all() != snapshot.releases();
-        if (touched || !core.root().version().equals(snapshot.root().version())) {
+        touched |= core.releases().all() != published.snapshot().releases();
+        if (touched || !core.root().version().equals(published.snapshot().root().version())) {
             updateSnapshot();
         }
     }
@@ -361,10 +346,7 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
     }
 
     private void updateSnapshot(SchedulerSnapshot next) {
-        SchedulerSnapshot before = snapshot;
-        snapshot = next;
-        endpoints.publish(EndpointViews.next(endpoints.apps(), before, next));
-        snapshotListeners.forEach(Runnable::run);
+        published.publish(next);
         events.release();
     }
 
@@ -434,7 +416,7 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
                 || loop.clock().now().isBefore(subscribedAt.plus(RECONCILIATION_TIME))) {
             return;
         }
-        if (releaseLoop.advance(snapshot.releases(), loop.clock().now())) {
+        if (releaseLoop.advance(published.snapshot().releases(), loop.clock().now())) {
             reconcileLoop.run();
             publishing.soon();
         }

@@ -74,17 +74,17 @@ public final class Scheduler implements AutoCloseable {
 
     /** The published state, on the leader and on followers. */
     public SchedulerSnapshot snapshot() {
-        return engine.snapshot();
+        return engine.published().snapshot();
     }
 
     /** Runs {@code listener} on the scheduler's loop after each new {@link #snapshot}. It must not block. */
     public void onSnapshot(Runnable listener) {
-        engine.onSnapshot(listener);
+        engine.published().onSnapshot(listener);
     }
 
     /** All apps with their endpoints, on the leader and on followers. */
     public EndpointFeed endpoints() {
-        return engine.endpoints();
+        return engine.published().endpoints();
     }
 
     /** Where the checks of releases send their queries and commands. */
@@ -116,7 +116,7 @@ public final class Scheduler implements AutoCloseable {
     private record EngineApi(Engine engine, Ids ids) implements SchedulerApi {
         @Override
         public Snapshot snapshot() {
-            return engine.snapshot();
+            return engine.published().snapshot();
         }
 
         @Override
