@@ -26,7 +26,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /**
- * All lists by name. Rows are made on the common pool, never on the loop of the component that has taken the snapshot.
+ * All lists by name. Rows are never made on the loop of the component that has taken the snapshot.
  * Thread-safe.
  */
 final class Lists {
@@ -74,7 +74,7 @@ final class Lists {
                         nodes.tasks(request.query().first("node").orElse(""))));
         add("jobs", "id", request -> sources.jobs().get().thenApplyAsync(JobRows::of));
         add("events", "-number", request -> events(request.query()));
-        from("health", "-rank", "/system/health/v1/report", JsonRows::health);
+        from("health", "-severity", "/system/health/v1/report", JsonRows::health);
         from("vips", "id", "/net/v1/vips/table", json -> JsonRows.of(json.path("vips"), "vip", "protocol"));
         from("routes", "id", "/net/v1/endpoints", json -> JsonRows.of(json.path("apps"), "id"));
         from("roles", "id", "/mesos/roles", json -> JsonRows.of(json.path("roles"), "name"));

@@ -62,9 +62,12 @@ public final class OverviewApi implements HttpHandler {
         this.sources = sources;
         this.lists = new Lists(sources);
         ChangeLog log = new ChangeLog(
-                context.loop(), context.ids().hex(4), new ClusterChanges(sources.scheduler(), sources.events()));
+                context.loop(),
+                context.ids().hex(4),
+                new ClusterChanges(sources.scheduler(), sources.events(), sources.writes()));
         sources.onSnapshot().accept(log::wake);
         sources.events().onEvent(log::wake);
+        sources.writes().onWrite(log::wake);
         ChangeStream stream = new ChangeStream(
                 context.loop(), since -> leader.send(HttpRequest.get(PATH + "/changes?since=" + since)));
         router.on("GET", PATH + "/stream", (request, path) -> CompletableFuture.completedStage(stream.open()));
@@ -135,7 +138,7 @@ public final class OverviewApi implements HttpHandler {
     }
 
     private static ObjectNode worst(List<Row> rows, Set<String> problems) {
-        return Page.of(rows, new ListQuery(List.of(), problems, "rank", true, "", PROBLEMS_MAX))
+        return Page.of(rows, new ListQuery(List.of(), problems, "severity", true, "", PROBLEMS_MAX))
                 .json();
     }
 

@@ -4,6 +4,7 @@ import io.slipway.events.EventFile;
 import io.slipway.http.HttpHandler;
 import io.slipway.jobs.state.JobsState;
 import io.slipway.master.view.MasterView;
+import io.slipway.overview.changes.WatchedWrites;
 import io.slipway.scheduler.snapshot.SchedulerSnapshot;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -24,4 +25,5 @@ public record Sources(
         Supplier<CompletableFuture<MasterView>> master,
         Supplier<CompletableFuture<JobsState>> jobs,
         EventFile events,
+        WatchedWrites writes,
         HttpHandler door) {}

@@ -101,7 +101,7 @@ function Preferences({ onHelp }) {
 
 function Frame() {
   const { path, parts: [name = '', ...parts], query } = route.use();
-  const known = useData('session', { load: loadSession, watch: { session: '*' } });
+  const known = useData('session', { load: loadSession, watch: { session: '*', users: '*' } });
   const [dialog, setDialog] = useState('');
   const [menu, setMenu] = useState(false);
   const still = paused.use();

@@ -12,6 +12,7 @@ import io.slipway.jobs.state.JobsState;
 import io.slipway.marathonapi.PersistentMap;
 import io.slipway.overview.OverviewApi;
 import io.slipway.overview.Sources;
+import io.slipway.overview.changes.WatchedWrites;
 import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.files.FileTree;
 import io.slipway.runtime.id.Ids;
@@ -68,6 +69,7 @@ public final class WebLists {
                     leader.master()::view,
                     () -> CompletableFuture.completedFuture(new JobsState(null, PersistentMap.of())),
                     events,
+                    new WatchedWrites(),
                     new Router());
             CompletableFuture<HttpHandler> api = new CompletableFuture<>();
             api.complete(new OverviewApi(

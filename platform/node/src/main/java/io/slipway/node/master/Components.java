@@ -31,6 +31,7 @@ import io.slipway.node.process.Distribution;
 import io.slipway.overview.OverviewApi;
 import io.slipway.overview.Sources;
 import io.slipway.packages.http.CosmosHandler;
+import io.slipway.replication.raft.LogTls;
 import io.slipway.routing.EndpointsApi;
 import io.slipway.routing.ServiceProxy;
 import io.slipway.routing.TrafficApi;
@@ -38,12 +39,7 @@ import io.slipway.scheduler.http.MarathonApi;
 import io.slipway.services.http.ServicesApi;
 import io.slipway.ui.UiPages;
 import io.slipway.vips.VipsApi;
-import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.stream.Stream;
-import javax.net.ssl.X509KeyManager;
 
 /** All components of a master, each with its wiring. A component that is not in this list is not served. */
 public final class Components {
@@ -140,7 +136,7 @@ public final class Components {
             HttpHandler handler = wiring.handler().apply(context);
             wiring.component().prefixes().forEach(prefix -> router.add(prefix, handler, wiring.fullPath()));
         }
-        return router;
+        return context.writes().inFrontOf(router);
     }
 
     private static MastersApi masters(ControlPlane controlPlane) {
@@ -177,6 +173,7 @@ public final class Components {
                 controlPlane.master()::view,
                 controlPlane.jobs()::read,
                 controlPlane.events(),
+                context.writes(),
                 context.door());
         return new OverviewApi(controlPlane.shared(), sources, context.leader());
     }
@@ -188,15 +185,7 @@ public final class Components {
                 controlPlane.auth().isOn(),
                 context.tls(),
                 () -> controlPlane.log().members().size() > 1,
-                () -> controlPlane.config().logTls().flatMap(tls -> certificateEnd(tls.keys())));
-    }
-
-    private static Optional<Instant> certificateEnd(X509KeyManager keys) {
-        return Stream.of("EC", "RSA")
-                .map(kind -> keys.chooseServerAlias(kind, null, null))
-                .filter(Objects::nonNull)
-                .findFirst()
-                .map(alias -> keys.getCertificateChain(alias)[0].getNotAfter().toInstant());
+                () -> controlPlane.config().logTls().flatMap(LogTls::certificateEnd));
     }
 
     private static HttpHandler services(Wiring.Context context) {

@@ -42,6 +42,7 @@ import io.slipway.node.settings.MembershipSettings;
 import io.slipway.node.traffic.ClusterTraffic;
 import io.slipway.node.traffic.TaskCommands;
 import io.slipway.node.vips.ClusterVips;
+import io.slipway.overview.changes.WatchedWrites;
 import io.slipway.packages.Packages;
 import io.slipway.packages.PackagesConfig;
 import io.slipway.placement.Strategy;
@@ -263,7 +264,8 @@ public record ControlPlane(
                 joinApi,
                 new MasterLog(home.resolve("")),
                 request -> guarded.join().handle(request),
-                leader));
+                leader,
+                new WatchedWrites()));
         guarded.complete(auth.gate(local));
         HttpHandler forwarder = new LeaderForwarder(
                 Components.PATHS,

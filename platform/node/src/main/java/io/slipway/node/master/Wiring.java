@@ -6,6 +6,7 @@ import io.slipway.http.HttpTransport;
 import io.slipway.http.paths.Component;
 import io.slipway.node.frontdoor.AgentRoutes;
 import io.slipway.node.output.MasterLog;
+import io.slipway.overview.changes.WatchedWrites;
 import io.slipway.runtime.health.UnitHealth;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -36,6 +37,7 @@ record Wiring(
      * @param log the log of this process
      * @param door all components of this master, behind the check of permissions
      * @param leader the components of the leader, as a node of the cluster
+     * @param writes is in front of all components
      */
     record Context(
             ControlPlane controlPlane,
@@ -44,7 +46,8 @@ record Wiring(
             Optional<JoinApi> joinApi,
             MasterLog log,
             HttpHandler door,
-            HttpTransport leader) {}
+            HttpTransport leader,
+            WatchedWrites writes) {}
 
     /** A component whose handler gets whole paths. */
     static Wiring fullPath(Component component, Function<Context, HttpHandler> handler) {

@@ -21,20 +21,22 @@ import org.jspecify.annotations.Nullable;
 /**
  * Compares the cluster with how it was at the last call. That costs next to nothing if nothing has changed, and
  * otherwise depends on the size of the change. Kinds: {@code services}, {@code nodes}, {@code jobs}, {@code releases},
- * {@code deployments}, {@code events}. One call at a time.
+ * {@code deployments}, {@code events}, and those of {@link WatchedWrites}. One call at a time.
  */
 public final class ClusterChanges implements Supplier<CompletionStage<Changes>> {
     private static final int EVENTS_MAX = 1000;
 
     private final Supplier<SchedulerSnapshot> scheduler;
     private final EventFile events;
+    private final WatchedWrites writes;
     private @Nullable SchedulerSnapshot before;
     private long lastEvent = -1;
 
-    /** @param events tells of changes of agents and jobs */
-    public ClusterChanges(Supplier<SchedulerSnapshot> scheduler, EventFile events) {
+    /** @param events tells of changes of agents and runs of jobs */
+    public ClusterChanges(Supplier<SchedulerSnapshot> scheduler, EventFile events, WatchedWrites writes) {
         this.scheduler = scheduler;
         this.events = events;
+        this.writes = writes;
     }
 
     @Override
@@ -49,6 +51,7 @@ public final class ClusterChanges implements Supplier<CompletionStage<Changes>> 
         }
         Changes changes = new Changes();
         compare(earlier, now, changes);
+        writes.moveTo(changes);
         if (lastEvent == since) {
             return CompletableFuture.completedStage(changes);
         }

@@ -68,7 +68,7 @@ public final class InstanceRows {
         String host = run == null ? "" : run.hostname();
         Map<String, Object> columns = Map.of(
                 "index", instance.index(),
-                "rank", State.READY.compareTo(state),
+                "severity", State.READY.compareTo(state),
                 "host", host,
                 "since", instance.since(),
                 "restarts", instance.incarnation() - 1);

@@ -38,7 +38,7 @@ public final class JobRows {
                 .min(Comparator.naturalOrder())
                 .orElse(Instant.EPOCH);
         Map<String, Object> columns =
-                Map.of("rank", STATUSES.size() - 1 - STATUSES.indexOf(status), "last", last, "next", next);
+                Map.of("severity", STATUSES.size() - 1 - STATUSES.indexOf(status), "last", last, "next", next);
         return new Row(entry.job().id(), status, entry.job().description(), columns, json -> {
             json.put("description", entry.job().description());
             for (String time : List.of("last", "next")) {

@@ -100,7 +100,7 @@ public final class JsonRows {
                         .put("name", unit.path("PrettyName").asText())
                         .put("host", node.path("Host").asText())
                         .put("agent", node.path("MesosID").asText())
-                        .put("rank", healthy ? 0 : 1)
+                        .put("severity", healthy ? 0 : 1)
                         .put("output", node.path("Output").path(name).asText());
                 rows.add(row(node.path("Host").asText() + "/" + name, healthy ? "healthy" : "unhealthy", json));
             }

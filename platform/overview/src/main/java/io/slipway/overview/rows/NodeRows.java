@@ -112,7 +112,7 @@ public final class NodeRows {
         Resources total = info.resources();
         Map<String, Object> columns = Map.of(
                 "host", info.hostname(),
-                "rank", STATUSES.size() - 1 - STATUSES.indexOf(status),
+                "severity", STATUSES.size() - 1 - STATUSES.indexOf(status),
                 "tasks", tasks,
                 "cpusUsed", share(used, total, Resources.CPUS),
                 "memUsed", share(used, total, Resources.MEM),

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param broken the number of instances that are unhealthy or unreachable
  */
 record Service(RunSpec spec, ServiceStatus status, int ready, int waiting, int broken) {
-    /** Two failures in this time mean that a service is failing. */
+    /** Older failures do not count. */
     private static final Duration RECENT = Duration.ofMinutes(2);
     /** It has recovered when all its instances have been ready for this time. */
     private static final Duration STABLE = Duration.ofSeconds(10);
@@ -48,9 +48,9 @@ record Service(RunSpec spec, ServiceStatus status, int ready, int waiting, int b
         ServiceStatus status;
         if (missing && ready == 0 && broken > 0) {
             status = ServiceStatus.UNAVAILABLE;
-        } else if (spec.instances() > 0
-                && (stable < spec.instances() || change != null)
-                && fails(snapshot, spec, waiting, now)) {
+        } else if (isDelayed(snapshot, spec, waiting, now)
+                || (spec.instances() > 0
+                        && recentFailures(snapshot, spec, now) >= failuresToFail(stable >= spec.instances(), change))) {
             status = ServiceStatus.FAILING;
         } else if (waiting > 0) {
             status = ServiceStatus.WAITING;
@@ -66,19 +66,25 @@ record Service(RunSpec spec, ServiceStatus status, int ready, int waiting, int b
         return new Service(spec, status, ready, waiting, broken);
     }
 
+    private static boolean isDelayed(SchedulerSnapshot snapshot, RunSpec spec, int waiting, Instant now) {
+        return waiting > 0
+                && snapshot.delays().getOrDefault(spec.id(), Instant.MIN).isAfter(now);
+    }
+
+    /** During a change the old instances can be stable while the new ones fail. */
+    private static int failuresToFail(boolean stable, @Nullable ServiceStatus change) {
+        return !stable ? 1 : change != null ? 2 : Integer.MAX_VALUE;
+    }
+
     /** Failures of earlier configurations do not count: the change may have been the fix. */
-    private static boolean fails(SchedulerSnapshot snapshot, RunSpec spec, int waiting, Instant now) {
-        if (waiting > 0
-                && snapshot.delays().getOrDefault(spec.id(), Instant.MIN).isAfter(now)) {
-            return true;
-        }
+    private static int recentFailures(SchedulerSnapshot snapshot, RunSpec spec, Instant now) {
         int recent = 0;
         for (Failure failure : snapshot.failures().getOrDefault(spec.id(), List.of())) {
             boolean current = !failure.version().isBefore(spec.versionInfo().lastConfigChangeAt());
             boolean own = !OF_AGENTS.contains(Condition.of(failure.state()));
             recent += own && current && failure.timestamp().isAfter(now.minus(RECENT)) ? 1 : 0;
         }
-        return recent >= 2;
+        return recent;
     }
 
     /** What one instance needs. An app's {@code resources()} would take most of the time of a long list. */

@@ -131,8 +131,8 @@ public final class ServiceRows {
             disk += each.disk() * service.spec().instances();
         }
         return Map.of(
-                "rank",
-                status.rank(),
+                "severity",
+                status.severity(),
                 "ready",
                 ready,
                 "instances",
@@ -173,7 +173,7 @@ public final class ServiceRows {
         return switch (service.status()) {
             case FAILING ->
                 snapshot.lastFailure(id)
-                        .map(failure -> "the last task " + ended(failure.message()))
+                        .map(failure -> "the last task has ended: " + failure.message())
                         .orElse("");
             case WAITING ->
                 snapshot.queued(id)
@@ -187,10 +187,6 @@ public final class ServiceRows {
                         .orElse("");
             default -> "";
         };
-    }
-
-    private static String ended(String message) {
-        return message.startsWith("exited ") ? message : "failed: " + message;
     }
 
     private static Optional<String> problem(Instance instance) {

@@ -7,7 +7,7 @@ import java.util.Set;
 public enum ServiceStatus {
     /** No instance serves, because they are unhealthy or unreachable. */
     UNAVAILABLE,
-    /** Its tasks end again and again. */
+    /** Its tasks have ended by themselves, and it has not recovered yet. */
     FAILING,
     /** Instances wait for an agent. */
     WAITING,
@@ -31,7 +31,7 @@ public enum ServiceStatus {
     }
 
     /** Larger for worse states. */
-    int rank() {
+    int severity() {
         return STOPPED.compareTo(this);
     }
 

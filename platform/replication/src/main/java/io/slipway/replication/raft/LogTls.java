@@ -1,6 +1,10 @@
 package io.slipway.replication.raft;
 
+import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
@@ -19,6 +23,15 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
  */
 public record LogTls(X509ExtendedKeyManager keys, X509ExtendedTrustManager trust) {
     private static final List<String> PROTOCOLS = List.of("TLSv1.3", "TLSv1.2");
+
+    /** When the present certificate of this member expires. */
+    public Optional<Instant> certificateEnd() {
+        return Stream.of("EC", "RSA")
+                .map(kind -> keys.chooseServerAlias(kind, null, null))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .map(alias -> keys.getCertificateChain(alias)[0].getNotAfter().toInstant());
+    }
 
     /**
      * The settings for Ratis. They use the JDK's TLS, because Netty's native one does not support managers that change.

@@ -45,7 +45,7 @@ function Problems({ summary: { services, nodes }, health }) {
             <a class="button small" href=${problem.to}>${problem.text}</a>
           </li>`)}
       </ul>
-      ${more(services, 'service', '/ui/services?flat=true&sort=-rank')}${more(nodes, 'node', '/ui/nodes?sort=-rank')}
+      ${more(services, 'service', '/ui/services?flat=true&sort=-severity')}${more(nodes, 'node', '/ui/nodes?sort=-severity')}
     <//>`;
 }
 

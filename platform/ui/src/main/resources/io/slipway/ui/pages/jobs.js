@@ -37,7 +37,7 @@ const COLUMNS = [
     sort: 'id',
     cell: job => html`<a href=${links.job(job.id)}>${job.id}</a><small><${Folded} text=${job.description} /></small>`,
   },
-  { name: 'Status', sort: '-rank', cell: job => html`<${Status} is=${job.status} />` },
+  { name: 'Status', sort: '-severity', cell: job => html`<${Status} is=${job.status} />` },
   { name: 'Durations', minor: true, cell: job => html`<${Trend} runs=${job.runs} />` },
   { name: 'Last run', sort: '-last', numeric: true, minor: true, cell: job => html`<${Time} at=${job.last} />` },
   { name: 'Next run', sort: 'next', numeric: true, minor: true, cell: job => html`<${Time} at=${job.next} />` },

@@ -1,6 +1,6 @@
 // The agents of the cluster, and one of them with its tasks.
 import { html } from 'htm/preact';
-import { operate, OVERVIEW, send } from '../core/api.js';
+import { get, operate, OVERVIEW, send } from '../core/api.js';
 import { useData } from '../core/data.js';
 import { amount, bytes, count, mebibytes, number, RESOURCES, sentence } from '../core/format.js';
 import { go, here, links } from '../core/router.js';
@@ -25,7 +25,7 @@ const COLUMNS = [
     sort: 'host',
     cell: node => html`<a href=${links.node(node.id)}>${node.host}</a><small class="minor">${attributes(node)}</small>`,
   },
-  { name: 'Status', sort: '-rank', cell: node => html`<${Status} is=${node.status} />` },
+  { name: 'Status', sort: '-severity', cell: node => html`<${Status} is=${node.status} />` },
   { name: 'Tasks', sort: '-tasks', numeric: true, minor: true, cell: node => number(node.tasks) },
   meter('cpus'), meter('mem'), meter('disk', true),
 ];
@@ -52,13 +52,21 @@ function Nodes({ query }) {
     <//>`;
 }
 
+/** Certificates are by host name, so a machine that has joined again has that of its previous node. */
+async function hasJoinedAgain(node) {
+  const { slaves } = await get('/mesos/slaves');
+  return slaves.some(other => other.id !== node.id && other.connected && other.hostname === node.host);
+}
+
 function NodeActions({ node }) {
   const agent = { agent_id: { value: node.id } };
   const drain = ({ minutes }) => operate('DRAIN_AGENT', {
     ...agent, ...(minutes && { deadline: { nanoseconds: Number(minutes) * 60e9 } }),
   });
   const remove = async () => {
-    if (session.get().about.features.tls) await send('POST', '/system/v1/revoked-agents', { name: node.host });
+    if (session.get().about.features.tls && !await hasJoinedAgain(node)) {
+      await send('POST', '/system/v1/revoked-agents', { name: node.host });
+    }
     await operate('MARK_AGENT_GONE', agent);
     go('/ui/nodes');
   };

@@ -46,6 +46,6 @@ export const Page = () => html`
       <//>`}
   <//>
   <${Card}>
-    <${List} list=${useList('secrets', { sort: 'id', watch: { deployments: '*' } })} label="Secrets" columns=${COLUMNS}
+    <${List} list=${useList('secrets', { sort: 'id', watch: { secrets: '*', deployments: '*' } })} label="Secrets" columns=${COLUMNS}
       none="There are no secrets." />
   <//>`;

@@ -94,7 +94,7 @@ export function Page({ parts, query }) {
     { name: 'Name', sort: 'id', cell: row => html`<${Name} row=${row} group=${group} />` },
     {
       name: 'Status',
-      sort: '-rank',
+      sort: '-severity',
       cell: row => html`
         <${Status} is=${row.status} />
         ${row.withStatus < row.services && html`<small>${number(row.withStatus)} of ${number(row.services)}</small>`}`,

@@ -90,11 +90,11 @@ function Cluster() {
 const UNITS = [
   { name: 'Check', sort: 'name', cell: unit => html`${unit.name}<small>${sentence(unit.output)}</small>` },
   { name: 'Host', sort: 'host', cell: unit => unit.host },
-  { name: 'Status', sort: '-rank', cell: unit => html`<${Status} is=${unit.status} />` },
+  { name: 'Status', sort: '-severity', cell: unit => html`<${Status} is=${unit.status} />` },
 ];
 
 const Health = () => html`
-  <${Card}><${List} list=${useList('health', { sort: '-rank', every: 15000 })} label="Checks" columns=${UNITS} /><//>`;
+  <${Card}><${List} list=${useList('health', { sort: '-severity', every: 15000 })} label="Checks" columns=${UNITS} /><//>`;
 
 const Events = ({ query }) => html`<${Card}><${EventList} older=${query.older} /><//>`;
 

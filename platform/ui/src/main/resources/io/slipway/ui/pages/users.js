@@ -64,7 +64,7 @@ function Users() {
       <${Input} name="uid" label="Name" required /><${Input} name="description" label="Description" />
       <${Password} label="Password" /><${RoleInputs} />
     <//>`;
-  return html`<${List} list=${useList('users', { sort: 'id' })} label="Users" columns=${USERS} tools=${tools} />`;
+  return html`<${List} list=${useList('users', { sort: 'id', watch: { users: '*' } })} label="Users" columns=${USERS} tools=${tools} />`;
 }
 
 const TOKEN_COLUMNS = [
@@ -82,7 +82,7 @@ const TOKEN_COLUMNS = [
 
 function Tokens() {
   const [created, setCreated] = useState(null);
-  const list = useList('tokens', { parameters: { all: may.administer() }, sort: '-created' });
+  const list = useList('tokens', { parameters: { all: may.administer() }, sort: '-created', watch: { users: '*' } });
   const tools = html`
     <${Action} label="Create a token" confirm="Create" kind="primary"
       run=${({ name, expires }) => send('POST', TOKENS, { name, expires }).then(setCreated)}>

@@ -22,7 +22,7 @@ export const NODE = {
 
 export const STATUS = {
   name: 'Status',
-  sort: '-rank',
+  sort: '-severity',
   cell: row => html`
     <${Status} is=${row.status} /> ${row.outdated && html`<span class="badge">Old version</span>`}
     ${row.status !== 'ready' && html`<small><${Folded} text=${row.healthFailure ?? row.message ?? ''} /></small>`}`,

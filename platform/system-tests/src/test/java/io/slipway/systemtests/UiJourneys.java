@@ -1,0 +1,238 @@
+package io.slipway.systemtests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.assertions.PlaywrightAssertions;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+
+/** What users come for: deploy, fix, follow a log, roll back, install, drain, release. Part of {@link UiSystemTest}. */
+abstract class UiJourneys extends UiPart {
+    UiJourneys(UiSystemTest all) {
+        super(all);
+    }
+
+    @Test
+    @Order(1)
+    void anAppIsDeployedFromTheFormAndFixedWhereItWaits() {
+        ui.sees("Nothing runs yet");
+        assertThat(ui.page().url()).isEqualTo(slipway.url() + "/ui/");
+        ui.click("Create a service");
+        ui.fill("Id", "/shop/cart");
+        ui.fill(
+                "Command",
+                "i=0; while :; do i=$((i+1)); printf '\\033[32mserved\\033[0m order %s of v1 Größe\\n' $i; sleep 0.3; done");
+        ui.fill("Instances", "2");
+        ui.fill("Memory", "many");
+        ui.sees("Expected a number");
+        ui.fill("Memory", "32");
+        ui.field("CPUs").clear();
+        ui.field("CPUs").pressSequentially("64.05");
+        ui.sees("no node has room");
+        ui.inspect("create");
+        ui.click("Deploy");
+
+        ui.seesStatus("Waiting");
+        ui.click("Dashboard");
+        ui.click("Why it waits");
+        ui.sees("asked 64.05, offered 4");
+        ui.inspect("service-waiting");
+        ui.ask("Change what it asks for");
+        ui.fill("CPUs", "0.2");
+        ui.confirm("Deploy");
+
+        ui.seesStatus("Running");
+        ui.sees("No instance waits");
+        assertThat(app("/shop/cart").path("cpus").asDouble()).isEqualTo(0.2);
+    }
+
+    @Test
+    @Order(2)
+    void aLogIsFollowedAndAShellRunsInTheTask() {
+        ui.open("/ui/service/shop/cart/-/logs");
+        ui.sees("served order 1 of v1 Größe");
+        Locator lines = ui.page().locator(".log > span");
+        lines.nth(lines.count() + 4).waitFor();
+        assertThat(ui.page().locator(".log .c2").first().textContent()).isEqualTo("served");
+        ui.inspect("service-logs");
+        ui.fill("Search the log", "ORDER 2 ");
+        PlaywrightAssertions.assertThat(ui.page().locator(".log mark")).hasCount(2);
+
+        ui.click("Files");
+        Path downloaded = ui.page().waitForDownload(() -> ui.click("stdout")).path();
+        assertThat(downloaded).content(StandardCharsets.UTF_8).contains("order 1 of v1 Größe");
+        ui.inspect("service-files");
+
+        ui.click("Terminal");
+        ui.click("Start a shell");
+        PlaywrightAssertions.assertThat(ui.page().locator(".xterm-accessibility-tree"))
+                .containsText(Pattern.compile("[$#]"));
+        ui.page().keyboard().type("echo in $MARATHON_APP_ID $((6*7))\n");
+        ui.sees("in /shop/cart 42");
+        ui.inspect("service-terminal");
+        ui.page().keyboard().type("exit 7\n");
+        ui.sees("The shell has ended with exit code 7");
+    }
+
+    @Test
+    @Order(3)
+    void anEditKeepsOtherFieldsAndMeetsAConflictAndIsRolledBack() {
+        ui.open("/ui/service/shop/cart/-/edit");
+        String json = ui.field("JSON").inputValue();
+        ui.fill("JSON", json + "x");
+        PlaywrightAssertions.assertThat(ui.field("Command")).isDisabled();
+        ui.fill("JSON", json.replace("YOUNGEST_FIRST", "OLDEST_FIRST").replace("of v1", "of v2"));
+        ui.fill("Memory", "48");
+        ui.page().reload();
+        ui.sees("This is your draft");
+        send("PATCH", "/v2/apps/shop/cart", "{'mem':40,'labels':{'team':'shop'}}");
+        ui.click("Deploy");
+        ui.sees("You have changed the same fields");
+        ui.inspect("service-conflict");
+        assertThat(app("/shop/cart").path("cmd").asText()).contains("of v1");
+        ui.field("Theirs: mem").check();
+        ui.confirm("Merge and go on editing");
+        ui.click("Deploy");
+        ui.sees("2 of 2 instances are ready");
+        ui.seesStatus("Running");
+        JsonNode merged = app("/shop/cart");
+        assertThat(merged.toString()).contains("of v2", "OLDEST_FIRST", "\"team\":\"shop\"", "\"mem\":40");
+
+        ui.click("Configuration");
+        ui.sees("killSelection");
+        ui.inspect("service-configuration");
+        assertThat(ui.field("From version").innerText())
+                .as("times are in " + UiBrowser.TIME_ZONE)
+                .contains("GMT+9");
+        ui.ask("Roll back to this version");
+        ui.confirm("Roll back");
+        ui.sees("of v1");
+        assertThat(app("/shop/cart").toString()).contains("of v1", "YOUNGEST_FIRST", "\"team\":\"shop\"");
+    }
+
+    @Test
+    @Order(4)
+    void kafkaIsInstalledWithChangedOptions() {
+        ui.open("/ui/packages");
+        ui.click("kafka");
+        ui.sees("Apache-2.0");
+        ui.inspect("package");
+        ui.click("Install");
+        ui.click("Node");
+        ui.fill("mem", "1");
+        ui.sees("Expected at least");
+        ui.fill("mem", "9000"); // more than a node has, so that nothing is downloaded
+        ui.inspect("package-options");
+        ui.click("Kafka");
+        ui.fill("retention-hours", "24");
+        ui.click("Review");
+        ui.sees("2 changed options");
+        ui.sees("8.8 GiB");
+        ui.inspect("package-review");
+        ui.click("Install");
+        ui.click("Watch it start");
+        ui.seesStatus("Waiting");
+
+        String options =
+                app("/kafka").path("labels").path("DCOS_PACKAGE_OPTIONS").asText();
+        assertThat(Base64.getDecoder().decode(options))
+                .asString(StandardCharsets.UTF_8)
+                .isEqualTo("{\"node\":{\"mem\":9000},\"kafka\":{\"retention-hours\":24}}");
+        ui.click("Catalogue");
+        ui.sees("Change options");
+        ui.inspect("catalogue");
+    }
+
+    @Test
+    @Order(5)
+    void aNodeIsDrained() {
+        String host =
+                slipway.awaitRunning("shop/cart", 2, SOON).get(0).path("host").asText();
+        ui.open("/ui/nodes");
+        ui.click(host);
+        ui.sees("/shop/cart");
+        ui.ask("Drain");
+        ui.confirm("Drain");
+
+        ui.seesStatus("Drained");
+        ui.sees("It runs no task");
+        assertThat(slipway.awaitRunning("shop/cart", 2, SOON))
+                .noneMatch(task -> task.path("host").asText().equals(host));
+        ui.click("Activate");
+        ui.seesStatus("Active");
+    }
+
+    @Test
+    @Order(6)
+    void aCanaryIsPromoted() {
+        String app =
+                "{'id':'/shop/web','cmd':'sleep %d','cpus':0.1,'mem':32,'instances':2,'portDefinitions':[{'port':0,'name':'http','labels':{'VIP_0':'/web:80'}}],"
+                        + "'labels':{'HAPROXY_GROUP':'external','HAPROXY_0_VHOST':'shop.example.com'}}";
+        send("POST", "/v2/apps", app.formatted(3600));
+        ui.open("/ui/service/shop/web");
+        ui.seesStatus("Running");
+        send(
+                "POST",
+                "/slipway/v1/releases",
+                "{'strategy':'canary','minRunningSeconds':0,'keepOldSeconds':0,'steps':[{'weight':20,'holdSeconds':0,'approval':true}],"
+                        + "'checks':[],'apps':[" + app.formatted(3601) + "]}");
+
+        ui.click("Follow the release");
+        ui.sees("gets 20 % of the requests");
+        ui.inspect("release");
+        ui.ask("Promote fully");
+        ui.confirm("Promote fully");
+        ui.seesStatus("Live");
+    }
+
+    @Test
+    @Order(7)
+    void jobsSecretsQuotasUsersAndTokensAreCreated() {
+        ui.open("/ui/jobs");
+        ui.click("Create a job");
+        ui.fill("Id", "shop.report");
+        ui.fill("Description", "Sums up the orders of a day");
+        ui.fill("Command", "echo 17 orders");
+        ui.click("Add to Schedules");
+        ui.inspect("job-form");
+        ui.click("Save");
+        ui.click("Run now");
+        ui.sees("Succeeded");
+        ui.sees(UiBrowser.TIME_ZONE);
+        ui.inspect("job");
+        ui.click("Log");
+        PlaywrightAssertions.assertThat(ui.page().locator(".log")).containsText("17 orders");
+        ui.inspect("task");
+
+        fillDialog("Secrets", "Create a secret", "Create", "Name", "shop/db-password", "Value", MARKUP);
+        assertThat(slipway.json("/secrets/v1/secret/default/shop/db-password")
+                        .path("value")
+                        .asText())
+                .isEqualTo(MARKUP);
+        fillDialog("Quotas", "Set a quota", "Save", "Role", "shop", "CPUs, limit", "3");
+        ui.sees("0 of 3");
+        fillDialog("Users and tokens", "Add a user", "Add", "Name", "vera", "Password", PASSWORD, "Path", "/shop");
+        ui.sees("viewer of /shop");
+        fillDialog("Tokens", "Create a token", "Create", "What it is for", "deployments");
+        String token = ui.page().locator(".note code").textContent();
+        assertThat(Slipway.at(slipway.url())
+                        .get("/v2/apps", "Authorization", "token=" + token)
+                        .statusCode())
+                .isEqualTo(200);
+    }
+
+    private void fillDialog(String page, String button, String confirmation, String... labelsAndValues) {
+        ui.click(page);
+        ui.ask(button);
+        for (int i = 0; i < labelsAndValues.length; i += 2) {
+            ui.fill(labelsAndValues[i], labelsAndValues[i + 1]);
+        }
+        ui.confirm(confirmation);
+    }
+}
