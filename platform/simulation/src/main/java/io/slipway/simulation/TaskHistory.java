@@ -5,6 +5,7 @@ import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.TaskStatus;
+import io.slipway.scheduler.tasks.GoneAgents;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -128,7 +129,8 @@ public final class TaskHistory {
 
     /**
      * Reports that a partition-aware framework got a status update. A task that was reported as gone must stay gone,
-     * because the framework has replaced it.
+     * because the framework has replaced it. That does not hold for an id that was never launched: with such an id the
+     * scheduler asks for the state of an agent, which can change.
      */
     void reportedToFramework(FrameworkId framework, TaskStatus status) {
         ReportKey key = new ReportKey(framework, status.taskId(), status.agentId());
@@ -137,7 +139,8 @@ public final class TaskHistory {
             throw new AssertionError("task " + status.taskId() + " was reported as " + before + ", and now as "
                     + status.state() + ": " + status.message());
         }
-        if (status.state() == TaskState.TASK_GONE || status.state() == TaskState.TASK_GONE_BY_OPERATOR) {
+        boolean gone = status.state() == TaskState.TASK_GONE || status.state() == TaskState.TASK_GONE_BY_OPERATOR;
+        if (gone && !status.taskId().equals(GoneAgents.QUESTION)) {
             reportedGone.put(key, status.state());
         }
     }

@@ -26,7 +26,8 @@ import java.util.stream.StreamSupport;
  * agent by itself, but only those that it knows.
  */
 public final class GoneAgents {
-    private static final TaskId QUESTION = new TaskId("is-the-agent-gone");
+    /** The id of the task that does not exist. */
+    public static final TaskId QUESTION = new TaskId("is-the-agent-gone");
 
     private GoneAgents() {}
 
