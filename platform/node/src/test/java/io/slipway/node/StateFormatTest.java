@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.agent.checkpoint.Checkpoints;
 import io.slipway.http.Headers;
+import io.slipway.json.Json;
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.DeploymentInfo;
 import io.slipway.marathonapi.PathId;
@@ -37,6 +38,8 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>{@code state-5.zip}, from before weights and autoscaling: {@code /shop/web} with a virtual IP, and three releases
  * of it, which are live, rolled back and under way.
+ *
+ * <p>{@code state-6.zip}, from before the times of backups and of the use of tokens: an admin with an API token.
  *
  * <p>Fixtures are never replaced. Whoever changes a form adds the next one, made by the version before the change.
  */
@@ -237,6 +240,27 @@ class StateFormatTest {
                         .values())
                 .singleElement()
                 .satisfies(vip -> assertThat(vip.serving()).hasSize(2).allMatch(backend -> backend.weight() == 100));
+    }
+
+    @Test
+    void readsTokensWithoutTheTimeOfTheirUse() throws Exception {
+        EarlierHome.unpack("state-6.zip", home);
+        try (EarlierHome today = EarlierHome.lead(home, Instant.parse("2026-12-27T00:48:14Z"))) {
+            Headers json = Headers.of("Content-Type", "application/json");
+            String login = EarlierHome.ask(
+                            today.auth().api(),
+                            "POST",
+                            "/acs/api/v1/auth/login",
+                            json,
+                            "{\"uid\":\"admin\",\"password\":\"fixture-password\"}")
+                    .text();
+            Headers admin = json.with(
+                    "Authorization", "token=" + Json.parse(login).path("token").asText());
+            assertThat(EarlierHome.ask(today.auth().api(), "GET", "/acs/api/v1/tokens", admin, "")
+                            .text())
+                    .contains("\"name\":\"ci\"", "2027-12-28T00:48:13Z")
+                    .doesNotContain("used");
+        }
     }
 
     private static AppDefinition app(Snapshot apps, String id) {
