@@ -8,6 +8,7 @@ import io.slipway.access.http.AuthApi;
 import io.slipway.access.http.Callers;
 import io.slipway.access.http.OnBehalf;
 import io.slipway.access.http.ReplicationLag;
+import io.slipway.access.http.Requesters;
 import io.slipway.access.http.Visitors;
 import io.slipway.access.login.Login;
 import io.slipway.access.passwords.Passwords;
@@ -46,6 +47,7 @@ public final class Auth implements AutoCloseable {
     private final Directory directory;
     private final Callers callers;
     private final Audit audit;
+    private final EventLog events;
     private final Metrics metrics;
     private final AuthApi routes;
     private final String salt;
@@ -83,7 +85,8 @@ public final class Auth implements AutoCloseable {
                 keys);
         Tokens tokens = new Tokens();
         Sessions sessions = new Sessions(directory::accounts, tokens, ids, loop.clock(), AuthConfig.LOGIN);
-        this.callers = new Callers(sessions, config.joinToken());
+        this.callers = new Callers(sessions, config.joinToken(), directory::use);
+        this.events = context.events();
         this.audit = new Audit(auditLog.lines(), config.paths());
         Login login =
                 new Login(directory::accounts, passwords, cryptoExecutor, loop.clock(), metrics, config.awaited());
@@ -150,9 +153,9 @@ public final class Auth implements AutoCloseable {
         return config.on() ? routes.gate(config.paths(), salt, metrics, frontDoor) : frontDoor;
     }
 
-    /** Wraps the APIs of the master that answers a request: writes changes to the audit log. */
+    /** Wraps the APIs of the master that answers a request: writes changes to the audit and event logs. */
     public HttpHandler audited(HttpHandler handler) {
-        return config.on() ? new Audited(callers, audit, handler) : handler;
+        return config.on() ? new Audited(callers, audit, new Requesters(callers, events, handler)) : handler;
     }
 
     /**
@@ -162,7 +165,9 @@ public final class Auth implements AutoCloseable {
      * @param prefix the path at which the front door serves the same API; empty for the root
      */
     public HttpHandler onBehalf(HttpHandler inside, String prefix) {
-        return config.on() ? new OnBehalf(callers, config.paths(), inside, prefix) : inside;
+        return config.on()
+                ? new OnBehalf(callers, config.paths(), new Requesters(callers, events, inside), prefix)
+                : inside;
     }
 
     /** Authorizes requests to the services of apps. */

@@ -79,6 +79,9 @@ public final class TestDoor {
     /** The lines of the audit log: kind, then names and values. */
     public final List<List<String>> audit = new ArrayList<>();
 
+    /** The events: kind, names and values. */
+    public final List<String> events = new ArrayList<>();
+
     private final MemoryDisk disk = new MemoryDisk();
     private final Random random = new Random(DOORS.incrementAndGet());
     private MemoryLog log;
@@ -105,7 +108,11 @@ public final class TestDoor {
                 Runnable::run,
                 TestKeys::signing,
                 config,
-                new ComponentContext(time.newLoop("auth"), new Ids(random), new Metrics()),
+                new ComponentContext(
+                        time.newLoop("auth"),
+                        new Ids(random),
+                        new Metrics(),
+                        (kind, fields) -> events.add(kind + " " + String.join(" ", fields))),
                 log,
                 new Auth.AuditLog(
                         (kind, fields) -> {

@@ -15,6 +15,7 @@ import io.slipway.overview.rows.JobRows;
 import io.slipway.overview.rows.JsonRows;
 import io.slipway.overview.rows.NodeRows;
 import io.slipway.overview.rows.ReleaseRows;
+import io.slipway.overview.rows.Requests;
 import io.slipway.overview.rows.ServiceRows;
 import io.slipway.scheduler.http.LabelSelector;
 import java.util.HashMap;
@@ -166,8 +167,13 @@ final class Lists {
         long since =
                 query.flag("older", false) ? -1 : Math.max(0, sources.events().lastId() - EVENTS);
         return sources.events()
-                .read(since, EVENTS, event -> about.isEmpty() || JsonRows.isAbout(event, about))
-                .thenApplyAsync(JsonRows::events);
+                .read(
+                        since,
+                        EVENTS,
+                        event -> !Requests.isRequest(event) && (about.isEmpty() || JsonRows.isAbout(event, about)))
+                .thenCompose(events -> sources.events()
+                        .read(since, EVENTS, Requests.forAnyOf(events))
+                        .thenApplyAsync(requests -> JsonRows.events(Requests.join(events, requests))));
     }
 
     private static PathId path(Query query, String name) {

@@ -9,6 +9,7 @@ import io.slipway.http.HttpRequest;
 import io.slipway.http.Peer;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Identifies the caller of a request: by the {@code Authorization} field, else by the cookie, else by the client
@@ -25,11 +26,16 @@ public final class Callers {
 
     private final Sessions sessions;
     private final Optional<BearerToken> joinToken;
+    private final Consumer<String> onUse;
 
-    /** @param joinToken authenticates agents without a certificate */
-    public Callers(Sessions sessions, Optional<BearerToken> joinToken) {
+    /**
+     * @param joinToken authenticates agents without a certificate
+     * @param onUse gets the id of each valid token
+     */
+    public Callers(Sessions sessions, Optional<BearerToken> joinToken, Consumer<String> onUse) {
         this.sessions = sessions;
         this.joinToken = joinToken;
+        this.onUse = onUse;
     }
 
     Caller of(HttpRequest request) {
@@ -103,8 +109,9 @@ public final class Callers {
     }
 
     private Caller session(String text, boolean cookie) {
-        return sessions.of(text)
-                .<Caller>map(session -> new Caller.Known(
+        Optional<Sessions.Session> valid = sessions.of(text);
+        valid.ifPresent(session -> onUse.accept(session.claims().id()));
+        return valid.<Caller>map(session -> new Caller.Known(
                         session.user().identity(),
                         session.claims().id(),
                         session.claims().expires(),

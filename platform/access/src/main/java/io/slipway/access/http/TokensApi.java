@@ -213,12 +213,14 @@ final class TokensApi {
     }
 
     private static ObjectNode token(ApiToken token) {
-        return Json.object()
+        ObjectNode json = Json.object()
                 .put("id", token.id())
                 .put("uid", token.uid())
                 .put("name", token.name())
                 .put("created", token.created().toString())
                 .put("expires", token.expires().toString());
+        token.used().ifPresent(time -> json.put("used", time.toString()));
+        return json;
     }
 
     private static AuthError forbidden(String why) {

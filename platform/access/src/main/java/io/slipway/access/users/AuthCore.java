@@ -163,6 +163,14 @@ public final class AuthCore implements Core<AuthRecord> {
         return new Decision<>(records, List.of(), token);
     }
 
+    /** Records the use of an API token, unless it was revoked, or used shortly before. */
+    public Decision<AuthRecord, Void, Boolean> use(String id, Instant now) {
+        return accounts.token(id)
+                .filter(token -> token.isNewUse(now))
+                .map(token -> done(true, new AuthRecord.TokenIssued(token.usedAt(now))))
+                .orElseGet(() -> Decision.reply(false));
+    }
+
     private List<ApiToken> tokensOf(String uid) {
         return accounts.tokens().stream()
                 .filter(token -> token.uid().equals(uid))

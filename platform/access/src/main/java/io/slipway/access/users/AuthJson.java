@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 
 /** Converts records and snapshots to JSON objects with a type and a version. */
 final class AuthJson {
@@ -55,13 +56,15 @@ final class AuthJson {
         }
         if (record instanceof AuthRecord.TokenIssued issued) {
             ApiToken token = issued.token();
-            return typed("token")
+            ObjectNode json = typed("token")
                     .put("id", token.id())
                     .put("uid", token.uid())
                     .put("name", token.name())
                     .put("key", token.key())
                     .put("created", token.created().toString())
                     .put("expires", token.expires().toString());
+            token.used().ifPresent(time -> json.put("used", time.toString()));
+            return json;
         }
         if (record instanceof AuthRecord.TokenRevoked revoked) {
             return typed("token-revoked")
@@ -113,7 +116,8 @@ final class AuthJson {
                         text(json, "name"),
                         text(json, "key"),
                         time(json, "created"),
-                        time(json, "expires")));
+                        time(json, "expires"),
+                        json.has("used") ? Optional.of(time(json, "used")) : Optional.empty()));
             case "token-revoked" ->
                 new AuthRecord.TokenRevoked(text(json, "id"), time(json, "at"), time(json, "expires"));
             case "tokens-revoked" -> new AuthRecord.TokensRevoked(text(json, "uid"));

@@ -13,7 +13,7 @@ public sealed interface AuthRecord {
     /** A user was deleted, with its API tokens. */
     record UserRemoved(String uid) implements AuthRecord {}
 
-    /** An API token was created. */
+    /** An API token was created or used. */
     record TokenIssued(ApiToken token) implements AuthRecord {}
 
     /**

@@ -156,6 +156,17 @@ public final class Directory {
         });
     }
 
+    /** Records that a token is used now, if it is an API token and this master leads. Does not wait for that. */
+    public void use(String id) {
+        if (leads
+                && accounts()
+                        .token(id)
+                        .filter(token -> token.isNewUse(loop.clock().now()))
+                        .isPresent()) {
+            var unused = shell.submit((state, now) -> state.use(id, now));
+        }
+    }
+
     /** Revokes a token. */
     public CompletableFuture<Boolean> revokeToken(String id, Instant expires) {
         return shell.submit((state, now) -> state.revokeToken(id, now, expires));

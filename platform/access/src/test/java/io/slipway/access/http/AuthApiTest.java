@@ -19,6 +19,7 @@ import io.slipway.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.security.KeyPair;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.Date;
 import java.util.List;
@@ -415,5 +416,42 @@ class AuthApiTest {
                         .path("uid")
                         .asText())
                 .isEqualTo("admin");
+    }
+
+    @Test
+    void theUseOfAnApiTokenIsRecordedEveryTenMinutesAndSurvivesARestart() {
+        String login = door.adminToken();
+        String api = json(door.ask(login, "POST", TOKENS, "{\"name\":\"ci\"}"))
+                .path("token")
+                .asText();
+        assertThat(lastUse(login)).isEmpty();
+
+        assertThat(counts(api)).isTrue();
+        Instant first = Instant.parse(lastUse(login));
+        door.time.advance(Duration.ofMinutes(9));
+        assertThat(counts(api)).isTrue();
+        assertThat(lastUse(login)).isEqualTo(first.toString());
+
+        door.time.advance(Duration.ofMinutes(2));
+        assertThat(counts(api)).isTrue();
+        door.restart();
+        assertThat(lastUse(login)).isEqualTo(first.plus(Duration.ofMinutes(11)).toString());
+    }
+
+    private String lastUse(String login) {
+        return json(door.ask(login, "GET", TOKENS, "")).at("/array/0/used").asText();
+    }
+
+    @Test
+    void whoStartsADeploymentOrAReleaseIsAnEvent() {
+        String login = door.userWith("ann", "operator");
+        door.answers(new HttpResponse.Full(200, Headers.of("Marathon-Deployment-Id", "d1"), new byte[0]));
+        status(login, "DELETE", "/v2/apps/a", "");
+        status(login, "GET", "/v2/apps/a", "");
+        status(login, "POST", "/service/web/form", "");
+        door.answers(new HttpResponse.Full(201, Headers.of("Location", "/slipway/v1/releases/r1"), new byte[0]));
+        status(door.adminToken(), "POST", "/slipway/v1/releases", "{}");
+
+        assertThat(door.events).containsExactly("requested deployment d1 who ann", "requested release r1 who admin");
     }
 }

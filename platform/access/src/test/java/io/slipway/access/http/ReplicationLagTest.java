@@ -53,7 +53,7 @@ class ReplicationLagTest {
             lag);
     private final Gate gate = new Gate(
             TestDoor.PATHS,
-            new Callers(sessions, Optional.empty()),
+            new Callers(sessions, Optional.empty(), token -> {}),
             new BasicAuth(tokenIssuer, sessions, "salt"),
             new LongLivedResponses(loop),
             lag,

@@ -162,4 +162,9 @@ class AuthCoreTest {
             default -> core.revokeToken("t" + random.nextInt(step + 1), now, now.plus(Duration.ofDays(3)));
         };
     }
+
+    @Test
+    void aUseDoesNotBringBackARevokedToken() {
+        assertThat(new AuthCore().use("gone", Instant.EPOCH).records()).isEmpty();
+    }
 }

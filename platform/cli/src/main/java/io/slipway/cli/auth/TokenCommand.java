@@ -90,14 +90,15 @@ final class TokenCommand {
                 terminal().json(Json.array(tokens));
                 return;
             }
-            Table table = new Table("NAME", "USER", "CREATED", "EXPIRES", "ID");
+            Table table = new Table("NAME", "USER", "CREATED", "EXPIRES", "ID", "LAST USED");
             for (Json token : tokens) {
                 table.row(
                         token.get("name").text(""),
                         token.get("uid").text(""),
                         token.get("created").text(""),
                         token.get("expires").text(""),
-                        token.get("id").text(""));
+                        token.get("id").text(""),
+                        token.get("used").text("-"));
             }
             table.print(terminal());
         }

@@ -185,7 +185,7 @@ public record ControlPlane(
         AuthConfig authConfig = config.auth()
                 .withAwaited(() -> MissingLeader.describe(leadership, raft))
                 .withPaths(Components.PATHS);
-        Auth auth = auth(process, authConfig, home, log);
+        Auth auth = auth(process, authConfig, home, log, events);
         Packages packages = packages(process, home, config, log, auth, marathon, master);
         Services services = services(shared, events, log, marathon, scheduler);
         Autoscaling autoscaling = new Autoscaling(
@@ -363,14 +363,14 @@ public record ControlPlane(
                 (app, id, offer, fit) -> TaskFactory.single(app, id, offer, fit, config.publicUrl()));
     }
 
-    private static Auth auth(ProcessContext process, AuthConfig config, Home home, ReplicatedLog log) {
+    private static Auth auth(ProcessContext process, AuthConfig config, Home home, ReplicatedLog log, EventLog events) {
         Auth.AuditLog audit = new Auth.AuditLog(EventLog.NONE, last -> CompletableFuture.completedFuture(List.of()));
         if (config.on()) {
             EventFile file = process.openPrivateEventLog(
                     "audit log", home.resolve("logs").resolve("audit.log"));
             audit = new Auth.AuditLog(file, last -> file.read(-1, last, line -> true));
         }
-        return process.closers().add("auth", Auth.start(config, process.component("auth"), log, audit));
+        return process.closers().add("auth", Auth.start(config, process.component("auth", events), log, audit));
     }
 
     private static void awaitLeadership(Leadership leadership) {
