@@ -7,6 +7,7 @@ import io.slipway.replication.Shell;
 import io.slipway.runtime.loop.EventLoop;
 import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
@@ -185,6 +186,17 @@ public final class Leadership {
     /** The front door of a master; empty if it has never been the leader. */
     public Optional<URI> url(String id) {
         return id.equals(self.id) ? Optional.of(self.url) : addresses.url(id);
+    }
+
+    /** Records that a backup is sent now, if this master leads. Does not wait for that. */
+    void recordBackup() {
+        CompletableFuture<Boolean> unused = shell.submit((state, now) ->
+                new Decision<>(List.of(new LeaderRecord(self.id, self.url, Optional.of(now))), List.of(), true));
+    }
+
+    /** When a leader last sent a backup. */
+    Optional<Instant> lastBackup() {
+        return addresses.backup();
     }
 
     /** This master. */

@@ -6,18 +6,27 @@ import io.slipway.json.Json;
 import io.slipway.json.JsonException;
 import io.slipway.replication.Core;
 import java.net.URI;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The latest leader, and the front doors of all masters that have been leaders. Can be read from any thread. */
+/**
+ * The latest leader, the front doors of all masters that have been leaders, and when one last sent a backup. Can be
+ * read from any thread.
+ */
 final class MasterAddresses implements Core<LeaderRecord> {
     private static final int VERSION = 1;
 
-    private volatile State state = new State(new TreeMap<>(), null);
+    private volatile State state = new State(new TreeMap<>(), null, Optional.empty());
 
     private record State(
-            TreeMap<String, URI> urls, @Nullable LeaderRecord latest) {}
+            TreeMap<String, URI> urls, @Nullable LeaderRecord latest, Optional<Instant> backup) {}
+
+    /** When a leader last sent a backup. */
+    Optional<Instant> backup() {
+        return state.backup;
+    }
 
     /** The latest leader. */
     Optional<LeaderRecord> latest() {
@@ -33,14 +42,16 @@ final class MasterAddresses implements Core<LeaderRecord> {
     public void apply(LeaderRecord leader) {
         TreeMap<String, URI> urls = new TreeMap<>(state.urls);
         urls.put(leader.id(), leader.url());
-        state = new State(urls, leader);
+        state = new State(urls, leader, leader.backup().or(this::backup));
     }
 
     @Override
     public byte[] encode(LeaderRecord leader) {
-        return Json.bytes(object().put("type", "leads")
+        ObjectNode json = object().put("type", "leads")
                 .put("master", leader.id())
-                .put("door", leader.url().toString()));
+                .put("door", leader.url().toString());
+        leader.backup().ifPresent(time -> json.put("backup", time.toString()));
+        return Json.bytes(json);
     }
 
     @Override
@@ -52,13 +63,14 @@ final class MasterAddresses implements Core<LeaderRecord> {
                     + "', expected 'leads'; it was written by a later version, start that one");
         }
         return new LeaderRecord(
-                json.path("master").asText(), URI.create(json.path("door").asText()));
+                json.path("master").asText(), URI.create(json.path("door").asText()), backupIn(json));
     }
 
     @Override
     public byte[] snapshot() {
         ObjectNode json = object();
         latest().ifPresent(leader -> json.put("leader", leader.id()));
+        backup().ifPresent(time -> json.put("backup", time.toString()));
         ObjectNode all = json.putObject("doors");
         state.urls.forEach((id, url) -> all.put(id, url.toString()));
         return Json.bytes(json);
@@ -74,7 +86,11 @@ final class MasterAddresses implements Core<LeaderRecord> {
                         urls.put(door.getKey(), URI.create(door.getValue().asText())));
         String leader = json.path("leader").asText();
         URI url = urls.get(leader);
-        state = new State(urls, url == null ? null : new LeaderRecord(leader, url));
+        state = new State(urls, url == null ? null : new LeaderRecord(leader, url), backupIn(json));
+    }
+
+    private static Optional<Instant> backupIn(JsonNode json) {
+        return Optional.ofNullable(json.path("backup").textValue()).map(Instant::parse);
     }
 
     private static ObjectNode object() {

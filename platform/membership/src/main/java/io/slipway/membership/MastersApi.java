@@ -127,6 +127,7 @@ public final class MastersApi implements HttpHandler {
     private ObjectNode list() {
         ObjectNode answer = Json.object();
         log.leader().ifPresent(leader -> answer.put("leader", leader));
+        leadership.lastBackup().ifPresent(time -> answer.put("last_backup", time.toString()));
         ArrayNode masters = answer.putArray("masters");
         for (MemberStatus status : log.members()) {
             Member member = status.member();
@@ -249,6 +250,10 @@ public final class MastersApi implements HttpHandler {
 
     private CompletionStage<HttpResponse> backup() {
         return log.backup()
+                .thenApply(bytes -> {
+                    leadership.recordBackup();
+                    return bytes;
+                })
                 .handle((bytes, failure) -> failure != null
                         ? failed(failure)
                         : new HttpResponse.Full(

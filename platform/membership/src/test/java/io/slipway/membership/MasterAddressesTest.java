@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class MasterAddressesTest {
@@ -43,5 +45,17 @@ class MasterAddressesTest {
         assertThatThrownBy(() -> book.decode("{\"type\":\"new\"}".getBytes(StandardCharsets.UTF_8)))
                 .hasMessageContaining("'new'")
                 .hasMessageContaining("later version");
+    }
+
+    @Test
+    void theLastBackupOutlivesItsLeader() {
+        Optional<Instant> time = Optional.of(Instant.parse("2026-12-01T03:00:00Z"));
+        book.apply(book.decode(book.encode(new LeaderRecord("m1", URI.create("http://10.0.0.1:7070"), time))));
+        book.apply(book.decode(book.encode(leads("m2", "http://10.0.0.2:7070"))));
+
+        MasterAddresses copy = new MasterAddresses();
+        copy.restore(book.snapshot());
+
+        assertThat(copy.backup()).isEqualTo(time);
     }
 }
