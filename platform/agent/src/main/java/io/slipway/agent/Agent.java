@@ -9,6 +9,7 @@ import io.slipway.agent.fetch.TaskFetcher;
 import io.slipway.agent.http.AgentApi;
 import io.slipway.agent.http.AgentSnapshots;
 import io.slipway.agent.http.DcosMetrics;
+import io.slipway.agent.http.DiskApi;
 import io.slipway.agent.http.ExecutorApi;
 import io.slipway.agent.http.FilesApi;
 import io.slipway.agent.http.ImagesApi;
@@ -17,6 +18,7 @@ import io.slipway.agent.identity.AgentIdentity;
 import io.slipway.agent.jdk.JdkSearch;
 import io.slipway.agent.jdk.Jdks;
 import io.slipway.agent.machine.Boot;
+import io.slipway.agent.machine.FolderSizes;
 import io.slipway.agent.machine.WorkFolder;
 import io.slipway.agent.machine.WorkerThreads;
 import io.slipway.agent.pressure.MachineReader;
@@ -118,6 +120,8 @@ public final class Agent {
                 new AgentSnapshots(identity, loop.clock().now(), connection, services, tasks, pressure);
         DcosMetrics usage =
                 new DcosMetrics(snapshots, MachineReader.of(config.work()), threads.executor(), loop.clock());
+        DiskApi disk = new DiskApi(
+                services.sandboxes().root(), services.volumes(), new FolderSizes(loop.clock()), threads.executor());
         this.handler = new AgentApi(
                         snapshots,
                         new FilesApi(services.sandboxes(), config.log(), identity::id),
@@ -126,7 +130,9 @@ public final class Agent {
                         loop.clock(),
                         services.metrics())
                 .handler(List.of(
-                        usage::register, new ImagesApi(services.containerizers().catalog())::register));
+                        usage::register,
+                        disk::register,
+                        new ImagesApi(services.containerizers().catalog())::register));
     }
 
     /**

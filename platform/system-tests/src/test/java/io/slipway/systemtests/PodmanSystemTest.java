@@ -128,10 +128,16 @@ class PodmanSystemTest {
         assertThat(slipway.cli("app", "log", "web").out()).isEqualTo("serving\n");
         assertThat(slipway.running("web")).extracting(one -> one.path("id")).containsExactly(task.path("id"));
 
+        String prune = "/agent/" + task.path("slaveId").asText() + "/images/prune";
+        assertThat(slipway.send("POST", prune, "").body()).isEqualTo("{\"deleted\":[]}");
+
+        slipway.send("DELETE", "/v2/apps/fails", "");
         slipway.send("DELETE", "/v2/apps/web", "");
         Slipway.await(
                 "all containers to be removed",
                 SOON,
                 () -> Commands.run(podman("ps", "-aq"), "").isBlank() ? true : null);
+        assertThat(slipway.send("POST", prune, "").body()).contains(IMAGE);
+        assertThat(Commands.run(podman("images", "-q"), "")).isBlank();
     }
 }

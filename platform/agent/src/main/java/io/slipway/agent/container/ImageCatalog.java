@@ -26,6 +26,9 @@ public interface ImageCatalog {
 
     CompletableFuture<List<Image>> list();
 
+    /** Deletes the images that this agent has put into the engine and that no container has. Returns their names. */
+    CompletableFuture<List<String>> prune();
+
     /**
      * Asks the image's registry as a pull would, without pulling.
      *

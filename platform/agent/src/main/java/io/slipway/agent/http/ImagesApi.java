@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
-/** {@code /images}: what the agent's engine has, and what it could pull. */
+/** {@code /images}: what the agent's engine has, what it could pull, and deleting what it does not need. */
 public record ImagesApi(Optional<ImageCatalog> catalog) {
     /** Adds its routes. */
     public void register(Router router) {
@@ -22,6 +22,10 @@ public record ImagesApi(Optional<ImageCatalog> catalog) {
                         "GET",
                         "/images",
                         (request, path) -> answer(images -> images.list().thenApply(ImagesApi::json)))
+                .on(
+                        "POST",
+                        "/images/prune",
+                        (request, path) -> answer(images -> images.prune().thenApply(ImagesApi::deleted)))
                 .on(
                         "POST",
                         "/images/check",
@@ -61,6 +65,10 @@ public record ImagesApi(Optional<ImageCatalog> catalog) {
                                         .put("created", image.created().toString())
                                         .put("containers", image.containers())
                                         .set("names", Json.texts(image.names()))));
+    }
+
+    private static JsonNode deleted(List<String> names) {
+        return Json.object().set("deleted", Json.texts(names));
     }
 
     private static JsonNode json(ImageCatalog.Check check) {

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -76,6 +77,25 @@ public record Volumes(Path work, List<String> disks) {
                 .resolve("volumes")
                 .resolve(PathNames.encode(place.owner.value()))
                 .resolve(PathNames.fit(place.id));
+    }
+
+    /** The folder of the volume with this id, whoever owns it. */
+    public Optional<Path> find(String persistenceId) throws IOException {
+        List<Path> folders = Stream.concat(Stream.of(work), disks.stream().map(Path::of))
+                .map(root -> root.resolve("volumes"))
+                .filter(Files::isDirectory)
+                .toList();
+        for (Path folder : folders) {
+            try (Stream<Path> owners = Files.list(folder)) {
+                Optional<Path> found = owners.map(owner -> owner.resolve(PathNames.fit(persistenceId)))
+                        .filter(volume -> Files.isDirectory(volume, LinkOption.NOFOLLOW_LINKS))
+                        .findFirst();
+                if (found.isPresent()) {
+                    return found;
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     private Path root(Place place) {

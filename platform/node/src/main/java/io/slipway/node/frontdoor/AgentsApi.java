@@ -23,6 +23,7 @@ public record AgentsApi(AgentRoutes agents, NestedContainers nested) implements 
                     Need.CALL,
                     "an agent's calls: GET_* read, the rest is for operators")
             .serves("POST", "/agent/*/images/check", Need.DEVELOP, "asking a registry for an image")
+            .serves("POST", "/agent/*/images/prune", Need.OPERATE, "deleting unused images")
             .serves("", "/agent/*/exec/**", Need.EXEC, "commands in tasks")
             .serves("GET", "/agent/*/**", Need.VIEW, "an agent's state");
 

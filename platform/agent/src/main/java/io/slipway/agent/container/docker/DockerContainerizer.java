@@ -276,7 +276,7 @@ public final class DockerContainerizer implements Containerizer {
 
     @Override
     public Optional<ImageCatalog> catalog() {
-        return Optional.of(new EngineImages(engine, settings));
+        return Optional.of(new EngineImages(engine, settings, cleanup));
     }
 
     @Override

@@ -10,6 +10,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -71,6 +75,23 @@ record EngineCleanup(Engine engine, DockerSettings settings, ImageRecords images
                 images.remove(image);
             }
         }
+    }
+
+    /** Deletes all own images that no container has, and returns their names. */
+    List<String> deleteUnusedImages() throws EngineException {
+        Set<String> used = Set.copyOf(engine.get("/containers/json?all=1").findValuesAsText("ImageID"));
+        List<String> deleted = new ArrayList<>();
+        for (String image : images.unusedSince(Instant.ofEpochMilli(Long.MAX_VALUE))) {
+            // Of an image with several names, the engine would remove all but one, even while a container has it.
+            Optional<String> id = engine.find("/images/" + image + "/json")
+                    .map(found -> found.path("Id").asText());
+            if (id.filter(used::contains).isEmpty() && delete(image)) {
+                images.remove(image);
+                id.ifPresent(present -> deleted.add(image));
+            }
+        }
+        LOG.info("deleted the unused images {} on request", deleted);
+        return deleted;
     }
 
     /** The engine refuses it while a container has the image. */

@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** The images of an engine, and of the registries that it reaches. */
-record EngineImages(Engine engine, DockerSettings settings) implements ImageCatalog {
+record EngineImages(Engine engine, DockerSettings settings, EngineCleanup cleanup) implements ImageCatalog {
     /** Less than the masters wait for an agent. */
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 
@@ -52,6 +52,11 @@ record EngineImages(Engine engine, DockerSettings settings) implements ImageCata
             }
             return images;
         });
+    }
+
+    @Override
+    public CompletableFuture<List<String>> prune() {
+        return later(cleanup::deleteUnusedImages);
     }
 
     private static List<String> names(JsonNode array) {

@@ -1,0 +1,68 @@
+package io.slipway.agent.machine;
+
+import io.slipway.runtime.time.Clock;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Scanner;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The disk space that folders take, by {@code du}: the JDK only knows the lengths of files, and those of Kafka are
+ * sparse. A folder is only measured on request, and by one process at a time. Thread-safe.
+ */
+public final class FolderSizes {
+    private static final Duration KEPT = Duration.ofMinutes(2);
+    private static final long LIMIT_MINUTES = 10;
+
+    private final Clock clock;
+    private final Map<Path, CompletableFuture<Size>> sizes = new HashMap<>();
+
+    /** @param complete false if some files could not be read, or were deleted meanwhile */
+    public record Size(long bytes, boolean complete, Instant measured) {}
+
+    public FolderSizes(Clock clock) {
+        this.clock = clock;
+    }
+
+    /** The size, from at most two minutes ago. Links are not followed. Blocks while it starts a process. */
+    public synchronized CompletableFuture<Size> of(Path folder) {
+        Instant oldest = clock.now().minus(KEPT);
+        sizes.values()
+                .removeIf(size -> size.isCompletedExceptionally()
+                        || (size.isDone() && size.join().measured().isBefore(oldest)));
+        return sizes.computeIfAbsent(folder, this::measure).copy();
+    }
+
+    private CompletableFuture<Size> measure(Path folder) {
+        if (!Files.exists(folder)) {
+            return CompletableFuture.completedFuture(new Size(0, true, clock.now()));
+        }
+        try {
+            Process du = new ProcessBuilder("du", "-skx", folder.toRealPath().toString())
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+            return du.onExit()
+                    .orTimeout(LIMIT_MINUTES, TimeUnit.MINUTES)
+                    .thenApply(this::result)
+                    .whenComplete((size, failure) -> du.destroyForcibly());
+        } catch (IOException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    private Size result(Process du) {
+        try (Scanner output = new Scanner(du.getInputStream(), StandardCharsets.UTF_8)) {
+            if (!output.hasNextLong()) {
+                throw new IllegalStateException("du has ended with exit code " + du.exitValue() + " and no size");
+            }
+            return new Size(output.nextLong() * 1024, du.exitValue() == 0, clock.now());
+        }
+    }
+}
