@@ -62,6 +62,10 @@ class DnsSystemTest {
                             .path("Port")
                             .asInt())
                     .isEqualTo(53);
+            assertThat(door.json("/agent/" + task.path("slaveId").asText() + "/mesos_dns/v1/resolve?name=" + WEB)
+                            .at("/answers/0/value")
+                            .asText())
+                    .isEqualTo(agent);
             askTheResolversOfTheAgentsHost();
 
             // The next leader does not hear from the agent, and must not forget its task.

@@ -8,6 +8,7 @@ import io.slipway.dns.copy.ZoneChanges;
 import io.slipway.dns.names.Answer;
 import io.slipway.dns.names.Entry;
 import io.slipway.dns.names.Zone;
+import io.slipway.dns.server.DnsServer;
 import io.slipway.dns.source.MasterNames;
 import io.slipway.dns.source.Names;
 import io.slipway.http.HttpHandler;
@@ -18,7 +19,6 @@ import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.Need;
 import io.slipway.json.Json;
-import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -42,7 +42,7 @@ public final class MesosDnsApi implements HttpHandler {
             .serves("GET", MasterNames.PATH, Need.NODE, "names for the DNS servers of agents")
             .serves("GET", ZoneChanges.PATH, Need.NODE, "names for the other masters")
             .serves("GET", "/mesos_dns/v1/**", Need.VIEW, "names of tasks and nodes")
-            .followers("", "/mesos_dns/v1/(records|config|version)", Follower.HERE)
+            .followers("", "/mesos_dns/v1/(records|config|version|resolve)", Follower.HERE)
             .followers("GET HEAD", "/mesos_dns/v1/(hosts|services)/.*", Follower.READ);
 
     /** Of the pages with all records, of which a task has about twenty. */
@@ -53,14 +53,14 @@ public final class MesosDnsApi implements HttpHandler {
     private final Router router = new Router();
 
     /**
-     * @param server where the DNS server of this master listens, if it has one
+     * @param server the DNS server of this master, if it has one
      * @param version of the software
      * @param blocking for the pages with all records
      */
     public MesosDnsApi(
             Directory directory,
             ZoneChanges changes,
-            Supplier<Optional<InetSocketAddress>> server,
+            Supplier<Optional<DnsServer>> server,
             String version,
             Executor blocking) {
         Supplier<Zone> zone = directory::zone;
@@ -89,6 +89,7 @@ public final class MesosDnsApi implements HttpHandler {
                 .on("GET", "/v1/hosts/{name}", (request, path) -> done(hosts(zone.get(), path.get("name"))))
                 .on("GET", "/v1/hosts/{name}/ports", (request, path) -> done(ports(zone.get(), path.get("name"))))
                 .on("GET", "/v1/services/{name}", (request, path) -> done(services(zone.get(), path.get("name"))))
+                .on("GET", ResolveApi.PATH, (request, path) -> new ResolveApi(server.get()).handle(request))
                 .on("GET", "/v1/enumerate", (request, path) -> whole(zone.get(), MesosDnsApi::enumerate, blocking))
                 .on("GET", "/v1/axfr", (request, path) -> whole(zone.get(), MesosDnsApi::transfer, blocking));
     }
@@ -139,14 +140,16 @@ public final class MesosDnsApi implements HttpHandler {
     }
 
     /** The page {@code /v1/config} of a master or an agent. */
-    public static JsonNode config(Optional<InetSocketAddress> server) {
+    public static JsonNode config(Optional<DnsServer> server) {
         ObjectNode config = Json.object()
                 .put("Domain", Zone.ORIGIN)
                 .put("HTTPOn", true)
                 .put("DNSOn", server.isPresent())
                 .put("EnforceRFC952", false);
-        server.ifPresent(address ->
-                config.put("Listener", address.getAddress().getHostAddress()).put("Port", address.getPort()));
+        server.map(DnsServer::address)
+                .ifPresent(
+                        address -> config.put("Listener", address.getAddress().getHostAddress())
+                                .put("Port", address.getPort()));
         return config.set("IPSources", Json.texts(List.of("host")));
     }
 

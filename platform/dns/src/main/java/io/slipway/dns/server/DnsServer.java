@@ -1,5 +1,6 @@
 package io.slipway.dns.server;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.dns.source.Names;
 import io.slipway.dns.source.VipNames;
 import io.slipway.runtime.time.Clock;
@@ -112,6 +113,15 @@ public final class DnsServer implements AutoCloseable {
     /** The same for people. */
     public String place() {
         return address.getAddress().getHostAddress() + " port " + address.getPort();
+    }
+
+    /**
+     * What a process on this machine gets for a name: the {@code status}, and the {@code answers}.
+     *
+     * @throws IllegalArgumentException for an invalid name or type; the message is for users
+     */
+    public CompletableFuture<JsonNode> resolve(String name, String type) {
+        return Trial.ask(responder(), name, type);
     }
 
     /** Created by the first query, so that a node starts without loading the library. */

@@ -3,11 +3,14 @@ package io.slipway.dns.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.dns.Directory;
+import io.slipway.dns.http.ResolveApi;
 import io.slipway.dns.names.Answer;
 import io.slipway.dns.names.Entry;
 import io.slipway.dns.source.Found;
 import io.slipway.dns.source.Names;
 import io.slipway.dns.source.VipNames;
+import io.slipway.http.HttpRequest;
+import io.slipway.http.HttpResponse;
 import io.slipway.runtime.time.Clock;
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -17,6 +20,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -304,5 +308,22 @@ class DnsServerTest {
         assertThat(unknown.getRcode()).isEqualTo(Rcode.NXDOMAIN);
         assertThat(unknown.getSection(Section.AUTHORITY).get(0).getName()).hasToString("l4lb.thisdcos.directory.");
         assertThat(askedUpstream).isEmpty();
+    }
+
+    private HttpResponse.Full resolve(String query) {
+        return (HttpResponse.Full) new ResolveApi(Optional.of(server))
+                .handle(HttpRequest.get("/?" + query))
+                .toCompletableFuture()
+                .join();
+    }
+
+    @Test
+    void aNameCanBeTriedOverHttp() {
+        assertThat(resolve("name=few.marathon.mesos").text()).contains("NOERROR", "10.0.0.0", "10.0.0.1", "10.0.0.2");
+        assertThat(resolve("name=_few._tcp.marathon.mesos&type=SRV").text()).contains(" 31002 ");
+        assertThat(resolve("name=none.mesos").text()).isEqualTo("{\"status\":\"NXDOMAIN\",\"answers\":[]}");
+        assertThat(resolve("name=a..b").text()).contains("a..b", "expected one such as");
+        assertThat(resolve("name=").status()).isEqualTo(400);
+        assertThat(resolve("name=mesos&type=AXFR").text()).contains("AXFR", "expected one of A, AAAA, SRV");
     }
 }

@@ -1,6 +1,7 @@
 package io.slipway.node.agent;
 
 import io.slipway.agent.Agent;
+import io.slipway.dns.server.DnsServer;
 import io.slipway.events.EventFile;
 import io.slipway.events.EventsApi;
 import io.slipway.http.HttpHandler;
@@ -18,7 +19,6 @@ import io.slipway.node.settings.VipSettings;
 import io.slipway.node.vips.VipWiring;
 import io.slipway.runtime.time.Clock;
 import io.slipway.vips.NodeVips;
-import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -80,10 +80,10 @@ public final class AgentNode implements Node {
                 ports.port(),
                 VipSettings.ofAgent(settings.values(), settings.listen()),
                 ports.vipSources());
-        Optional<InetSocketAddress> dns = NodeDns.start(
+        Optional<DnsServer> dns = NodeDns.start(
                 process, DnsSettings.of(settings.values(), settings.listen()), ports.names(), VipWiring.names(vips));
-        ports.open(
-                NodeDns.inFrontOf(VipWiring.inFrontOf(withEvents(agent.handler(), new EventsApi(events)), vips), dns));
+        ports.open(NodeDns.inFrontOf(
+                VipWiring.inFrontOf(withEvents(agent.handler(), new EventsApi(events)), vips), () -> dns));
         try {
             process.announce(home, ports.url());
         } catch (NodeException e) {

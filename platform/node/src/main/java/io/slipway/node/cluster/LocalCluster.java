@@ -16,6 +16,8 @@ import io.slipway.node.frontdoor.FrontDoor;
 import io.slipway.node.master.Components;
 import io.slipway.node.master.ControlPlane;
 import io.slipway.node.master.PrometheusClient;
+import io.slipway.node.names.ClusterNames;
+import io.slipway.node.names.NodeDns;
 import io.slipway.node.process.Distribution;
 import io.slipway.node.process.Home;
 import io.slipway.node.process.Node;
@@ -131,7 +133,7 @@ public final class LocalCluster implements Node {
                 controlPlane.events(),
                 loop -> controlPlane.master().agentGateway(),
                 settings.stopTasks());
-        controlPlane.open(door, routes(agents.agents()));
+        controlPlane.open(door, routes(agents.agents(), controlPlane.names()));
         VipNames vips = controlPlane.vips().serve(process, home, server.port(), VipSettings.UP);
         Optional<InetSocketAddress> dns =
                 controlPlane.names().serve(process, Optional.of(DnsSettings.ofUp(settings.host())), vips);
@@ -158,10 +160,10 @@ public final class LocalCluster implements Node {
         }
     }
 
-    /** Waits until all agents are registered. */
-    private static AgentRoutes routes(List<Agent> agents) {
+    /** Waits until all agents are registered. They share the DNS server of the master. */
+    private static AgentRoutes routes(List<Agent> agents, ClusterNames names) {
         Map<String, HttpHandler> byId = new HashMap<>();
-        agents.forEach(agent -> byId.put(awaitId(agent).value(), agent.handler()));
+        agents.forEach(agent -> byId.put(awaitId(agent).value(), NodeDns.inFrontOf(agent.handler(), names::server)));
         return id -> CompletableFuture.completedStage(Optional.ofNullable(byId.get(id)));
     }
 

@@ -7,6 +7,7 @@ import io.slipway.dns.http.MesosDnsApi;
 import io.slipway.dns.names.Entry;
 import io.slipway.dns.names.Zone;
 import io.slipway.dns.server.DnsConfig;
+import io.slipway.dns.server.DnsServer;
 import io.slipway.dns.source.Names;
 import io.slipway.dns.source.VipNames;
 import io.slipway.endpoints.EndpointFeed;
@@ -68,7 +69,7 @@ public final class ClusterNames implements AutoCloseable {
     private final Leadership leadership;
     private final List<EventLoop.Timer> timers;
     private volatile @Nullable HttpTransport leader;
-    private volatile Optional<InetSocketAddress> server = Optional.empty();
+    private volatile Optional<DnsServer> server = Optional.empty();
 
     private volatile long lastReadNanos;
 
@@ -130,6 +131,11 @@ public final class ClusterNames implements AutoCloseable {
     /** Starts the DNS server of this master, and returns where it listens. */
     public Optional<InetSocketAddress> serve(ProcessContext process, Optional<DnsConfig> config, VipNames vips) {
         server = NodeDns.start(process, config, Names.of(directory), vips);
+        return server.map(DnsServer::address);
+    }
+
+    /** The DNS server of this master, once it is started. */
+    public Optional<DnsServer> server() {
         return server;
     }
 
