@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * called without the lock.
  */
 public final class StreamQueue implements HttpResponse.StreamSink {
+    /** The start of the failure of a stream whose client has left. */
+    public static final String WRITE_FAILED = "write failed: ";
+
     private static final int WRITE_MAX_BYTES = 64 * 1024;
 
     private final int maxBytes;
@@ -172,7 +175,7 @@ public final class StreamQueue implements HttpResponse.StreamSink {
             writing = false;
             if (problem != null && failure.isEmpty()) {
                 closing = true;
-                failure = "write failed: " + problem;
+                failure = WRITE_FAILED + problem;
                 queue.clear();
             }
         }

@@ -33,6 +33,7 @@ import org.eclipse.jetty.util.component.LifeCycle;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Converts Jetty's requests and writes the responses. Thread-safe.
@@ -322,11 +323,13 @@ final class RequestHandler extends Handler.Abstract {
             if (failure.isEmpty()) {
                 response.write(true, null, callback);
             } else {
-                LOG.info(
-                        "stream {} to {} ended: {}",
-                        request.getHttpURI().getPath(),
-                        Request.getRemoteAddr(request),
-                        failure);
+                // Each closed tab of the web UI leaves a stream.
+                LOG.atLevel(failure.startsWith(StreamQueue.WRITE_FAILED) ? Level.DEBUG : Level.INFO)
+                        .log(
+                                "stream {} to {} ended: {}",
+                                request.getHttpURI().getPath(),
+                                Request.getRemoteAddr(request),
+                                failure);
                 callback.failed(new IOException(failure));
             }
         }
