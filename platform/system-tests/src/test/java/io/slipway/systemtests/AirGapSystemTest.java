@@ -17,12 +17,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Three masters and an agent on a network that has nothing else: no Maven repository, no name server, no route. The
  * bundle is created outside of it.
  */
+@EnabledIfSystemProperty(named = "slipway.long", matches = "true")
 class AirGapSystemTest {
     private static final Duration SOON = Duration.ofMinutes(2);
     private static final String PROGRAM = "org.wiremock:wiremock-standalone:3.9.1";
