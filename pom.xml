@@ -89,6 +89,7 @@
         <version.nullaway>0.14.3</version.nullaway>
         <!-- The last line of releases that runs the classes which Mesos has generated. -->
         <protobuf.version>3.25.5</protobuf.version>
+        <playwright.version>1.64.0</playwright.version>
     </properties>
 
     <dependencyManagement>

@@ -20,7 +20,6 @@
         <slipway.skip.go>false</slipway.skip.go>
         <slipway.skip.dns>false</slipway.skip.dns>
         <slipway.skip.edge>false</slipway.skip.edge>
-        <playwright.version>1.64.0</playwright.version>
     </properties>
 
     <dependencies>
