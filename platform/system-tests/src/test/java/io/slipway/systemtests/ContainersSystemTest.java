@@ -14,10 +14,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import mesosphere.client.common.ModelUtils;
@@ -42,45 +40,24 @@ import org.testcontainers.containers.wait.strategy.Wait;
 class ContainersSystemTest {
     private static final Duration SOON = Duration.ofMinutes(2);
     private static final String NGINX = "'image':'nginx:1.9.14'";
-    private static final String PRIVATE = "127.0.0.1:5001";
+    private static final String PRIVATE = ContainerCluster.PRIVATE;
 
     @TempDir
     static Path folder;
 
+    private static ContainerCluster cluster;
     private static HostNetwork network;
     private static DockerEngine engine;
-    private static RoleProcess master;
     private static RoleProcess agent;
     private static Slipway slipway;
 
     @BeforeAll
     static void up() throws IOException {
-        network = new HostNetwork(Files.createDirectory(folder.resolve("hosts")));
-        Host host = network.host("node");
-        TestImages.registry(host, folder, 5000, false);
-        TestImages.registry(host, folder, 5001, true);
-        engine = DockerEngine.inNetworkOf(host.pid(), "--live-restore", "--registry-mirror", "http://127.0.0.1:5000");
-        engine.start();
-        TestImages.build(engine);
-        TestImages.push(engine, "127.0.0.1:5000/library/nginx:1.9.14");
-        TestImages.push(engine, PRIVATE + "/team/web:1");
-        engine.docker("rmi", TestImages.NAME);
-
-        slipway = Slipway.at("http://" + network.address("node") + ":7070");
-        Map<String, String> settings =
-                new HashMap<>(Map.of("host", network.address("node"), "join-token", MasterFleet.TOKEN));
-        master = new RoleProcess("master", folder, "master", settings).on(Optional.of(host));
-        settings.put("masters", slipway.url());
-        // Jobs only use what is not reserved.
-        settings.put(
-                "resources",
-                "cpus(slave_public):4;mem(slave_public):4096;disk(slave_public):4096;ports(slave_public):[31000-32000];cpus:1;mem:512;disk:100;ports:[30000-30010];gpus:1");
-        settings.put("docker", engine.socket().toString());
-        settings.put("pull-stall", "5s");
-        settings.put("container-dns", network.address("node"));
-        agent = new RoleProcess("agent", folder, "agent", settings).on(Optional.of(host));
-        master.start();
-        agent.start();
+        cluster = new ContainerCluster(folder);
+        network = cluster.network;
+        engine = cluster.engine;
+        agent = cluster.agent;
+        slipway = cluster.slipway;
     }
 
     @AfterEach
@@ -97,10 +74,7 @@ class ContainersSystemTest {
 
     @AfterAll
     static void down() {
-        agent.close();
-        master.close();
-        engine.close();
-        network.close();
+        cluster.close();
     }
 
     private static void post(String json) {

@@ -61,6 +61,10 @@ abstract class UiJourneys extends UiPart {
         lines.nth(lines.count() + 4).waitFor();
         assertThat(ui.page().locator(".log .c2").first().textContent()).isEqualTo("served");
         ui.inspect("service-logs");
+        ui.field("Times").check();
+        PlaywrightAssertions.assertThat(ui.page().locator(".log .time").first()).hasText("earlier");
+        PlaywrightAssertions.assertThat(ui.page().locator(".log"))
+                .containsText(Pattern.compile("\\d\\d:\\d\\d:\\d\\d\\d?served"));
         ui.fill("Search the log", "ORDER 2 ");
         PlaywrightAssertions.assertThat(ui.page().locator(".log mark")).hasCount(2);
 
@@ -134,6 +138,7 @@ abstract class UiJourneys extends UiPart {
         ui.click("Review");
         ui.sees("2 changed options");
         ui.sees("8.8 GiB");
+        ui.sees("It cannot start on this cluster");
         ui.inspect("package-review");
         ui.click("Install");
         ui.click("Watch it start");
@@ -144,9 +149,18 @@ abstract class UiJourneys extends UiPart {
         assertThat(Base64.getDecoder().decode(options))
                 .asString(StandardCharsets.UTF_8)
                 .isEqualTo("{\"node\":{\"mem\":9000},\"kafka\":{\"retention-hours\":24}}");
+        ui.open("/ui/service/kafka/-/deployments");
+        ui.sees("Deployment started /kafka by admin");
         ui.click("Catalogue");
         ui.sees("Change options");
         ui.inspect("catalogue");
+
+        ui.click("Change options");
+        ui.click("Node");
+        ui.fill("mem", "1024");
+        ui.click("Review");
+        ui.click("Update");
+        ui.sees("Keep cpus");
     }
 
     @Test
@@ -166,6 +180,14 @@ abstract class UiJourneys extends UiPart {
                 .noneMatch(task -> task.path("host").asText().equals(host));
         ui.click("Activate");
         ui.seesStatus("Active");
+
+        ui.click("Resolve a name on this node");
+        ui.fill("Name to resolve", "_cart-shop._tcp.marathon.mesos");
+        PlaywrightAssertions.assertThat(ui.page().locator("tbody tr")).hasCount(2);
+        PlaywrightAssertions.assertThat(ui.field("Resolve on").locator(":checked"))
+                .hasText("On " + host);
+        ui.fill("Name to resolve", "none.mesos");
+        ui.sees("There is no such name");
     }
 
     @Test
@@ -189,6 +211,8 @@ abstract class UiJourneys extends UiPart {
         ui.ask("Promote fully");
         ui.confirm("Promote fully");
         ui.seesStatus("Live");
+        ui.open("/ui/service/shop/web/-/deployments");
+        ui.sees("Release deploying /shop/web by admin");
     }
 
     @Test
@@ -225,6 +249,16 @@ abstract class UiJourneys extends UiPart {
                         .get("/v2/apps", "Authorization", "token=" + token)
                         .statusCode())
                 .isEqualTo(200);
+        ui.page().reload();
+        PlaywrightAssertions.assertThat(ui.page().locator("tbody time")).hasCount(3);
+
+        ui.click("System");
+        ui.sees("None recorded");
+        assertThat(ui.page()
+                        .waitForDownload(() -> ui.click("Download the state"))
+                        .path())
+                .isNotEmptyFile();
+        ui.seesNo("None recorded");
     }
 
     private void fillDialog(String page, String button, String confirmation, String... labelsAndValues) {

@@ -31,12 +31,15 @@ abstract class UiPagesAndLimits extends UiPart {
         send(
                 "POST",
                 "/v2/apps",
-                "{'id':'/db','cmd':'sleep 3600','cpus':0.5,'mem':512,'env':{'P':{'secret':'p'}},'secrets':{'p':{'source':'shop/db-password'}},"
+                "{'id':'/db','cmd':'head -c 3145728 /dev/urandom >data/rows; echo written; sleep 3600','cpus':0.5,'mem':512,"
+                        + "'env':{'P':{'secret':'p'}},'secrets':{'p':{'source':'shop/db-password'}},"
                         + "'container':{'type':'MESOS','volumes':[{'containerPath':'data','mode':'RW','persistent':{'size':100}}]}}");
         send(
                 "POST",
                 "/v2/pods",
                 "{'id':'/shop/search','containers':[{'name':'index','exec':{'command':{'shell':'echo indexed; sleep 3600'}},'resources':{'cpus':0.1,'mem':32}}]}");
+        ui.open("/ui/service/db/-/logs");
+        ui.sees("written");
         String pages = """
                 dashboard | | Read the log
                 services | services | Group with 4 services
@@ -46,14 +49,15 @@ abstract class UiPagesAndLimits extends UiPart {
                 service-deployments | service/kafka/-/deployments | Plans
                 service-events | service/shop/payments/-/events | Task failed
                 service-endpoints | service/shop/web/-/endpoints | web.marathon.l4lb.thisdcos.directory:80
-                service-volumes | service/db/-/volumes | 100 MiB
+                service-volumes | service/db/-/volumes | 3 MiB used
                 pod-edit | service/shop/search/-/edit | Container 1
                 releases | releases | Canary
                 jobs | jobs | Sums up
                 pipelines | pipelines | No pipeline is installed
                 builds | builds | No pool is installed
                 nodes | nodes | 127.0.0.3
-                node | nodes/127.0.0.1 | Slipway Agent
+                node | nodes/127.0.0.1 | free on that disk
+                node-log | nodes/127.0.0.1/-/log | ready at
                 vips | networking | /shop/web
                 edge | networking/edge | shop.example.com
                 dns | networking/dns?name=cart.shop.marathon.mesos | 127.0.0.

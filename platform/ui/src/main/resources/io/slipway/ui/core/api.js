@@ -55,10 +55,12 @@ function parsed(text) {
 /** Marathon, Cosmos, Mesos and the login each have their own form of errors. */
 function failure(response, data, text) {
   const message = data?.message ?? data?.description ?? (text.trim().slice(0, 500) || `Status ${response.status}`);
-  const ofApps = (data?.details ?? []).map(one => ({ path: one.path, text: (one.hints ?? one.errors).join('; ') }));
-  const ofPackages = (data?.data?.errors ?? []).map(one => ({ path: one.instance?.pointer ?? '', text: one.message }));
+  // Cosmos passes on those of Marathon.
+  const details = (data?.details ?? data?.data?.errors ?? []).map(one => (one.errors
+    ? { path: one.path, text: (one.hints ?? one.errors).join('; ') }
+    : { path: one.instance?.pointer ?? '', text: one.message }));
   const requestId = response.headers.get('X-Request-Id') ?? '';
-  return Object.assign(new ApiError(response.status, message, [...ofApps, ...ofPackages], requestId), { data });
+  return Object.assign(new ApiError(response.status, message, details, requestId), { data });
 }
 
 export const get = async (path, signal) => (await exchange('GET', path, { signal })).data;

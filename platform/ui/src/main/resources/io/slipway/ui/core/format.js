@@ -1,6 +1,7 @@
 // Numbers and times as text, in the language and time zone of the browser.
 const numbers = new Intl.NumberFormat(undefined, { maximumFractionDigits: 2 });
 const times = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeStyle: 'long' });
+const clock = new Intl.DateTimeFormat(undefined, { timeStyle: 'medium', hourCycle: 'h23' });
 
 export const number = value => numbers.format(value);
 
@@ -28,6 +29,8 @@ export function duration(seconds) {
 export const millis = time => Date.parse(time.replace(/([+-]\d\d)(\d\d)$/, '$1:$2'));
 
 export const moment = time => times.format(millis(time));
+
+export const timeOfDay = milliseconds => clock.format(milliseconds);
 
 export const sentence = text => text.charAt(0).toUpperCase() + text.slice(1);
 

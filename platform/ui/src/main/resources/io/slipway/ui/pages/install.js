@@ -6,6 +6,7 @@ import { useData } from '../core/data.js';
 import { count, mebibytes, number, sentence } from '../core/format.js';
 import { parse, pretty, same, valueAt } from '../core/json.js';
 import { go, here, links } from '../core/router.js';
+import { session } from '../core/session.js';
 import { drafts } from '../core/store.js';
 import { useTrial } from '../forms/document.js';
 import { countProblems, Fields, ProblemCount } from '../forms/field.js';
@@ -61,7 +62,14 @@ function Review({ definition, sections, before, options, spec }) {
     { name: before ? 'Now' : 'Default', cell: field => html`<${Value} of=${value(before ?? {}, field)} kind="bad" />` },
     { name: 'Yours', cell: field => html`<${Value} of=${value(options, field)} kind="ok" />` },
   ];
+  const { auth, tls } = session.get().about.features;
+  const needsToken = spec && appsOf(spec).some(app => app.labels?.SLIPWAY_SERVICE_PLANS && !app.env?.SLIPWAY_TOKEN);
   return html`
+    ${auth && !tls && needsToken && html`
+      <${Note} kind="bad">
+        It cannot start on this cluster. Its nodes find each other through the API, and with logins tasks only get a token for
+        that with TLS. Set <code>tls-folder</code> on all nodes, or use a cluster without logins.
+      <//>`}
     ${definition.preInstallNotes && html`<${Note} kind="go"><span class="lines">${definition.preInstallNotes}</span><//>`}
     <div class="columns">
       <${Card} title=${count(changed.length, 'changed option')} aside=${html`<${Copy} text=${pretty(options)} label="Copy as JSON" />`}>

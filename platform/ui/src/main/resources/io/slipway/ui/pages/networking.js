@@ -1,9 +1,9 @@
 // How services are reached: virtual IPs, the routes of the edge load balancer, and names.
 import { html } from 'htm/preact';
-import { OVERVIEW, withQuery } from '../core/api.js';
+import { get, OVERVIEW, withQuery } from '../core/api.js';
 import { useData } from '../core/data.js';
-import { number } from '../core/format.js';
-import { links } from '../core/router.js';
+import { duration, number } from '../core/format.js';
+import { go, here, links } from '../core/router.js';
 import { Address, Card, Empty, Heading, Loaded, Note, Status, Tabs } from '../parts/basics.js';
 import { List, QueryInput, Table, useList } from '../parts/table.js';
 import { edgeHosts } from '../service/endpoints.js';
@@ -64,20 +64,41 @@ function Edge() {
 }
 
 const ANSWERS = [
-  { name: 'Name', cell: one => one.host },
-  { name: 'Address', cell: one => html`<code>${one.ip}${one.port && `:${one.port}`}</code>` },
+  { name: 'Name', cell: one => one.name },
+  { name: 'Type', cell: one => one.type },
+  { name: 'Answer', cell: one => html`<code>${one.value}</code>` },
+  { name: 'Valid for', numeric: true, minor: true, cell: one => duration(one.ttl) },
 ];
 
-function Names({ query }) {
-  const name = (query.name ?? '').trim();
-  const path = name ? `/mesos_dns/v1/${name.startsWith('_') ? 'services' : 'hosts'}/${encodeURIComponent(name)}` : null;
-  const state = useData(path, { watch: { services: '*' }, keep: true });
+const NO_ANSWER = {
+  NOERROR: 'The name exists, but has no record of this type.',
+  NXDOMAIN: 'There is no such name.',
+  SERVFAIL: 'The node cannot answer: it reaches no master, or no server for other names.',
+};
+
+/** Others than the first nodes are chosen on their own page. */
+function NodeChoice({ node }) {
+  const first = useData(`${OVERVIEW}/nodes?limit=200`).data?.items ?? [];
+  const chosen = useData(node ? `${OVERVIEW}/nodes/${encodeURIComponent(node)}` : null).data;
   return html`
-    <div class="toolbar"><${QueryInput} name="name" label="Name to resolve" /></div>
+    <select aria-label="Resolve on" value=${node} onChange=${event => go(here({ node: event.target.value }))}>
+      <option value="">On this master</option>
+      ${node && !first.some(one => one.id === node) && html`<option value=${node}>On ${chosen?.host ?? node}</option>`}
+      ${first.map(one => html`<option key=${one.id} value=${one.id}>On ${one.host}</option>`)}
+    </select>`;
+}
+
+function Names({ query: { name: typed = '', node = '' } }) {
+  const name = typed.trim();
+  const path = withQuery(`${node && `/agent/${encodeURIComponent(node)}`}/mesos_dns/v1/resolve`, { name });
+  const load = signal => Promise.all((name.startsWith('_') ? ['SRV'] : ['A', 'AAAA']).map(type => get(`${path}&type=${type}`, signal)));
+  const state = useData(name ? path : null, { load, watch: { services: '*' }, keep: true });
+  return html`
+    <div class="toolbar"><${QueryInput} name="name" label="Name to resolve" /><${NodeChoice} node=${node} /></div>
     ${!name ? html`<${Empty}>Type a name, such as leader.mesos, cart.shop.marathon.mesos or _cart-shop._tcp.marathon.mesos.<//>` : html`
-      <${Loaded} state=${state}>${answers => html`
-        <${Table} label="Answers" columns=${ANSWERS} rows=${answers.filter(one => one.ip).slice(0, 200)}
-          none="The cluster has no address for this name." />`}
+      <${Loaded} state=${state}>${responses => html`
+        <${Table} label="Answers" columns=${ANSWERS} rows=${responses.flatMap(one => one.answers).slice(0, 200)}
+          none=${NO_ANSWER[responses[0].status] ?? `The server answers ${responses[0].status}.`} />`}
       <//>`}`;
 }
 

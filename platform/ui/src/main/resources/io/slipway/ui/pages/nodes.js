@@ -1,13 +1,16 @@
 // The agents of the cluster, and one of them with its tasks.
 import { html } from 'htm/preact';
-import { get, operate, OVERVIEW, send } from '../core/api.js';
+import { useState } from 'preact/hooks';
+import { get, operate, OVERVIEW, send, withQuery } from '../core/api.js';
 import { useData } from '../core/data.js';
 import { amount, bytes, count, mebibytes, number, RESOURCES, sentence } from '../core/format.js';
 import { go, here, links } from '../core/router.js';
 import { may, session } from '../core/session.js';
 import { Action, Input } from '../parts/actions.js';
-import { Bar, Card, Facts, Heading, load, Loaded, Meter, Note, Status } from '../parts/basics.js';
+import { announce, Bar, Card, Facts, Heading, load, Loaded, Meter, Note, Status, Tabs } from '../parts/basics.js';
+import { DiskUse } from '../parts/disk.js';
 import { LastEvents } from '../parts/events.js';
+import { Log } from '../parts/log.js';
 import { List, Table, useList } from '../parts/table.js';
 
 const attributes = node => Object.entries(node.attributes).map(pair => pair.join(':')).join(' · ');
@@ -90,7 +93,11 @@ function Tasks({ node }) {
   const list = useList('tasks', { parameters: { node: node.id }, sort: 'name', watch: { nodes: node.id, jobs: '*' } });
   const name = task => (task.service ? html`<a href=${links.service(task.service)}>${task.service}</a>` : task.name);
   const log = task => may.readFiles(task.service ?? '/')
-    && html`<a class="button small" href=${links.task(node.id, task.frameworkId, task.id)}>Log</a>`;
+    && html`
+      <span class="row">
+        <a class="button small" href=${links.task(node.id, task.frameworkId, task.id)}>Log</a>
+        <a class="button small" href="${links.task(node.id, task.frameworkId, task.id)}&tab=files">Files</a>
+      </span>`;
   const columns = [
     { name: 'Task', sort: 'name', cell: name },
     { name: 'Status', cell: task => html`<${Status} is=${task.status} />` },
@@ -118,9 +125,27 @@ function Health({ node }) {
     <//>`;
 }
 
+function Images({ node }) {
+  const path = `/agent/${encodeURIComponent(node.id)}/images`;
+  const [cleanups, setCleanups] = useState(0);
+  const { data, error } = useData(`${path} ${cleanups}`, { load: signal => get(path, signal), keep: true });
+  const clean = async () => {
+    const { deleted } = await send('POST', `${path}/prune`);
+    announce(`Deleted ${count(deleted.length, 'image')}.`);
+    setCleanups(cleanups + 1);
+  };
+  return !data ? html`<small>${error ? sentence(error.message) : 'Loading…'}</small>` : html`
+    <span class="row">
+      ${count(data.images.length, 'image')}, ${bytes(data.images.reduce((all, image) => all + image.bytes, 0))}
+      ${may.operate() && html`
+        <${Action} label="Clean images" title="Delete unused images on ${node.host}" confirm="Delete" kind="small" run=${clean}>
+          <p>Images that this agent has pulled and that no container has are deleted. They are pulled again when needed.</p>
+        <//>`}
+    </span>`;
+}
+
 function About({ node }) {
   const hasEngine = (node.attributes['container-engine'] ?? 'none') !== 'none';
-  const images = useData(hasEngine ? `/agent/${encodeURIComponent(node.id)}/images` : null).data?.images;
   const roles = [
     { name: 'Role', cell: row => (row.role === '*' ? 'Not reserved' : row.role) },
     meter('cpus'), meter('mem'), meter('disk', true),
@@ -130,27 +155,32 @@ function About({ node }) {
       <${Table} label="Resources by role" columns=${roles} rows=${node.roles} />
       <${Facts} of=${[
         ['GPUs', node.total.gpus > 0 && `${amount('gpus', node.used.gpus)} of ${amount('gpus', node.total.gpus)}`],
-        ['Images', images && `${images.length}, ${bytes(images.reduce((all, image) => all + image.bytes, 0))}`],
+        ['Sandboxes', html`<${DiskUse} agent=${node.id} />`], ['Images', hasEngine && html`<${Images} node=${node} />`],
+        ['DNS', html`<a href=${withQuery('/ui/networking/dns', { node: node.id })}>Resolve a name on this node</a>`],
         ['Attributes', attributes(node)], ['Version', node.version], ['Id', html`<code>${node.id}</code>`],
       ]} />
     <//>`;
 }
 
-function Node({ id }) {
+function Node({ id, tab }) {
   const state = useData(`${OVERVIEW}/nodes/${encodeURIComponent(id)}`, { watch: { nodes: '*' }, every: 10000 });
   const node = state.data;
+  const tabs = [{ id: '', name: 'Overview', to: links.node(id) }, { id: 'log', name: "Agent's log", to: `${links.node(id)}/-/log` }];
   return html`
     <${Heading} title=${node?.host ?? 'Node'} status=${node?.status} crumbs=${[['Nodes', '/ui/nodes']]}>
       ${node && may.operate() && html`<${NodeActions} node=${node} />`}
     <//>
     <${Loaded} state=${state}>${() => html`
       ${node.reason && html`<${Note} kind="wait">${sentence(node.reason)}<//>`}
-      <${Tasks} node=${node} />
-      <div class="columns">
-        <div class="stack"><${About} node=${node} /><${Card} title="Events"><${LastEvents} about=${node.id} /><//></div>
-        <${Health} node=${node} />
-      </div>`}
+      ${may.readFiles('/') && html`<${Tabs} of=${tabs} current=${tab} />`}
+      ${tab === 'log' ? html`<${Card}><${Log} tasks=${[{ agent: node.id }]} /><//>` : html`
+        <${Tasks} node=${node} />
+        <div class="columns">
+          <div class="stack"><${About} node=${node} /><${Card} title="Events"><${LastEvents} about=${node.id} /><//></div>
+          <${Health} node=${node} />
+        </div>`}`}
     <//>`;
 }
 
-export const Page = ({ parts: [id], query }) => (id ? html`<${Node} id=${id} />` : html`<${Nodes} query=${query} />`);
+export const Page = ({ parts: [id, , tab = ''], query }) =>
+  (id ? html`<${Node} id=${id} tab=${tab} />` : html`<${Nodes} query=${query} />`);

@@ -77,6 +77,7 @@ function Cluster() {
           ['Version', about.version], ['Id', html`<code>${about.cluster_id}</code>`],
           ['Logins', about.features.auth ? 'Required' : 'Off'], ['TLS', about.features.tls ? 'On' : 'Off'],
           ['Certificate', about.certificate_expires && html`That of this master expires <${Time} at=${about.certificate_expires} />`],
+          ['Last backup', state.data && (state.data.last_backup ? html`<${Time} at=${state.data.last_backup} />` : 'None recorded')],
           ['Backup', may.administer() && html`
             <a href="/system/v1/backup" download="slipway.backup">Download the state</a>
             <small>It has keys and secrets, and not the data of services.</small>`],

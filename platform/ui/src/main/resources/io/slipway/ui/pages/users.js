@@ -70,6 +70,7 @@ function Users() {
 const TOKEN_COLUMNS = [
   { name: 'Token', sort: 'name', cell: token => html`${token.name}<small>${token.uid}</small>` },
   { name: 'Created', sort: '-created', minor: true, cell: token => html`<${Time} at=${token.created} />` },
+  { name: 'Last used', sort: '-used', cell: token => html`<${Time} at=${token.used} />` },
   { name: 'Expires', sort: 'expires', cell: token => html`<${Time} at=${token.expires} />` },
   {
     name: 'Actions',

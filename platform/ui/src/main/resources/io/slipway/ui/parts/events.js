@@ -10,7 +10,7 @@ import { List, useList } from './table.js';
 const SERIOUS = /failed|unreachable|agent-disconnected|lost|gone|refused|damaged|pressure$|late/;
 /** These are shown as links, or say nothing to a person. */
 const NOT_AS_TEXT = new Set(
-  'id number time kind status reason app apps appCount job agent host task framework deployment release run master'.split(' '));
+  'id number time kind status reason app apps appCount job agent host task framework deployment release run master who'.split(' '));
 /** Agents of `slipway up` log what the master logs too. */
 const OF_AGENTS = new Set(['task-taken', 'task-ended', 'session-opened', 'agent-started']);
 
@@ -42,6 +42,7 @@ function Line({ event }) {
     <li>
       <div>
         <b class=${SERIOUS.test(event.kind) && 'bad'}>${words(event.kind)}</b> <${Subject} event=${event} />
+        ${event.who && ` by ${event.who}`}
         ${text && html`<small><${Folded} text=${text} /></small>`}
       </div>
       <${Time} at=${event.time} />

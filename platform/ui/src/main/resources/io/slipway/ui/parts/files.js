@@ -9,10 +9,10 @@ import { Table } from './table.js';
 
 const SHOWN_MAX = 500;
 
-/** @param verb `browse`, `read` or `download` */
+/** Without a task it is the agent's own log. @param verb `browse`, `read` or `download` */
 export const filePath = ({ agent, framework, task }, verb, name, more = {}) => withQuery(
   `/agent/${encodeURIComponent(agent)}/files/${verb}`,
-  { path: `/framework/${framework}/executor/${task}/latest${name && `/${name}`}`, ...more });
+  { path: task === undefined ? '/slave/log' : `/framework/${framework}/executor/${task}/latest${name && `/${name}`}`, ...more });
 
 export function Files({ task, folder = '', tools }) {
   const names = folder.split('/').filter(Boolean);

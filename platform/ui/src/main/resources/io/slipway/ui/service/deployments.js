@@ -4,7 +4,7 @@ import { escaped, get, send, withQuery } from '../core/api.js';
 import { useData } from '../core/data.js';
 import { sentence } from '../core/format.js';
 import { links } from '../core/router.js';
-import { may, session } from '../core/session.js';
+import { may } from '../core/session.js';
 import { ReleaseList } from '../pages/releases.js';
 import { Action } from '../parts/actions.js';
 import { Bar, Card, Empty, Loaded, ServiceLinks, Status, Time } from '../parts/basics.js';
@@ -61,9 +61,7 @@ export const Deployments = ({ service, spec }) => html`
   ${service.deployments.length === 0 && html`<${Card}><${Empty}>No deployment is running.<//><//>`}
   ${spec.labels?.SLIPWAY_SERVICE_PLANS && html`<${Plans} service=${service} />`}
   <${Card} title="Earlier deployments"
-    aside=${html`
-      <a href=${links.service(service.id, 'configuration')}>What they changed</a>
-      ${session.get().user && may.administer() && html`<a href=${withQuery('/ui/users/audit', { q: service.id })}>Who</a>`}`}>
-    <${LastEvents} about=${service.id} kinds="deployment-started,deployment-finished,deployment-failed" />
+    aside=${html`<a href=${links.service(service.id, 'configuration')}>What they changed</a>`}>
+    <${LastEvents} about=${service.id} kinds="release-deploying,deployment-started,deployment-finished,deployment-failed" />
   <//>
   <${Card} title="Releases"><${ReleaseList} service=${service.id} /><//>`;

@@ -8,6 +8,7 @@ import { links } from '../core/router.js';
 import { may } from '../core/session.js';
 import { Action, Input } from '../parts/actions.js';
 import { Card, Folded, Meter, Status, Time } from '../parts/basics.js';
+import { DiskUse } from '../parts/disk.js';
 import { List, useList } from '../parts/table.js';
 import { kill } from './operations.js';
 
@@ -98,8 +99,11 @@ export function Volumes({ service }) {
     <//>`;
   const volumes = row => (row.volumes ?? []).map(volume => html`
     <div><code>${volume.path}</code>, ${mebibytes(volume.size)}<small>${volume.id}</small></div>`);
+  const use = row => row.agent && row.status !== 'unreachable' && (row.volumes ?? []).map(volume => html`
+    <div key=${volume.id}><${DiskUse} agent=${row.agent} volume=${volume.id} /></div>`);
   const columns = [
-    INDEX, STATUS, NODE, { name: 'Volumes', cell: volumes }, { name: 'Actions', unnamed: true, cell: release },
+    INDEX, STATUS, NODE, { name: 'Volumes', cell: volumes }, { name: 'Use', cell: use },
+    { name: 'Actions', unnamed: true, cell: release },
   ];
   return html`
     <${Card}>

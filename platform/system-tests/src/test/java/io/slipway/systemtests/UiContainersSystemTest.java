@@ -1,0 +1,100 @@
+package io.slipway.systemtests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.assertions.PlaywrightAssertions;
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the web UI does with a real container engine, and with an agent in a process of its own. */
+@EnabledIf(value = "io.slipway.systemtests.UiSystemTest#hasDriver", disabledReason = "no chromium; see ./slipway test")
+@DisabledIfSystemProperty(named = "slipway.skip.images", matches = "true", disabledReason = "no engine or registry")
+@EnabledIfSystemProperty(named = "slipway.long", matches = "true")
+class UiContainersSystemTest {
+    private static final Duration SOON = Duration.ofMinutes(2);
+
+    private Slipway slipway;
+    private UiBrowser ui;
+
+    @Test
+    void aShellImagesNamesAndTheVolumeOfALostNode(@TempDir Path folder) throws IOException {
+        try (ContainerCluster cluster = new ContainerCluster(folder);
+                UiBrowser browser = new UiBrowser(cluster.slipway.url())) {
+            slipway = cluster.slipway;
+            ui = browser;
+            String node = "/ui/nodes/" + cluster.network.address("node");
+            add(
+                    "{'id':'web','cpus':0.1,'mem':64,'cmd':'sleep 3600','taskKillGracePeriodSeconds':1,'container':{'docker':{'image':'nginx:1.9.14'}}}");
+            runAShell();
+            resolveAName(node);
+
+            cleanImages(node, "Deleted 0 images");
+            slipway.send("DELETE", "/v2/apps/web", "");
+            Slipway.await(
+                    "the container to be removed",
+                    SOON,
+                    () -> cluster.engine.docker("ps", "-aq").isBlank() ? true : null);
+            cleanImages(node, "Deleted 1 image");
+            assertThat(cluster.engine.docker("images")).doesNotContain("nginx");
+
+            add(
+                    "{'id':'db','cpus':0.1,'mem':32,'cmd':'sleep 3600','container':{'type':'MESOS','volumes':[{'containerPath':'data','mode':'RW','persistent':{'size':10}}]}}");
+            ui.open("/ui/service/db/-/volumes");
+            ui.sees("free on that disk");
+            cluster.agent.kill();
+            giveUpTheVolume(cluster.network.address("node"));
+            assertThat(ui.takeFaults()).isEmpty();
+        }
+    }
+
+    private void add(String app) {
+        HttpResponse<String> response = slipway.send("POST", "/v2/apps", app.replace('\'', '"'));
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(201);
+    }
+
+    private void runAShell() {
+        ui.open("/ui/service/web/-/terminal");
+        ui.seesStatus("Running");
+        ui.click("Start a shell");
+        PlaywrightAssertions.assertThat(ui.page().locator(".xterm-accessibility-tree"))
+                .containsText(Pattern.compile("[$#]"));
+        ui.page().keyboard().type("test -f /.dockerenv && echo in a container $((6*7))\n");
+        ui.sees("in a container 42");
+    }
+
+    private void resolveAName(String node) {
+        ui.open(node);
+        ui.click("Resolve a name on this node");
+        ui.fill("Name to resolve", "web.marathon.mesos");
+        ui.sees("web.marathon.mesos.");
+    }
+
+    private void cleanImages(String node, String outcome) {
+        ui.open(node);
+        ui.ask("Clean images");
+        ui.confirm("Delete");
+        ui.sees(outcome);
+        ui.inspect("node-images");
+    }
+
+    private void giveUpTheVolume(String host) {
+        String volume = ui.page().locator("tbody code + small").textContent();
+        Slipway.await(
+                "the node to be unreachable",
+                Duration.ofMinutes(4),
+                () -> ui.control("Give up").count() > 0 ? true : null);
+        ui.ask("Give up");
+        ui.fill("Type " + host, host);
+        ui.confirm("Give up");
+        ui.seesNo(volume);
+        ui.seesStatus("Waiting");
+    }
+}
