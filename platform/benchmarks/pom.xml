@@ -148,12 +148,6 @@
         <profile>
             <!-- Playwright's driver has 200 MB, which only a run in a browser downloads. -->
             <id>browser</id>
-            <activation>
-                <property>
-                    <name>slipway.skip.browser</name>
-                    <value>false</value>
-                </property>
-            </activation>
             <dependencies>
                 <dependency>
                     <groupId>com.microsoft.playwright</groupId>
