@@ -15,16 +15,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import mesosphere.client.common.ModelUtils;
-import mesosphere.marathon.client.Marathon;
-import mesosphere.marathon.client.MarathonClient;
-import mesosphere.marathon.client.model.v2.App;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
@@ -489,61 +483,14 @@ class ContainersSystemTest {
                 .contains("device driver", "gpu");
     }
 
-    private static String forClients(String id) {
-        return ("{'id':'" + id
-                        + "','cpus':0.1,'mem':32,'instances':1,'env':{'STEP':'one'},'taskKillGracePeriodSeconds':0,"
-                        + "'container':{'type':'DOCKER','docker':{" + NGINX + "}},'cmd':'sleep 1000'}")
-                .replace('\'', '"');
-    }
-
-    private static void awaitState(Marathon marathon, String step, int running) {
-        Slipway.await("the deployment", SOON, () -> marathon.getDeployments().isEmpty() ? true : null);
-        App app = marathon.getApp("java").getApp();
-        assertThat(app.getEnv()).containsEntry("STEP", step);
-        assertThat(app.getTasksRunning()).isEqualTo(running);
-    }
-
     @Test
     void marathonsJavaClientRunsAContainerThroughItsLife() {
-        Marathon marathon = MarathonClient.getInstance(slipway.url());
-        App app = ModelUtils.GSON.fromJson(forClients("/java"), App.class);
-        String version = marathon.createApp(app).getVersion();
-        awaitState(marathon, "one", 1);
-        app.setEnv(Map.of("STEP", "two"));
-        marathon.updateApp("java", app, false);
-        awaitState(marathon, "two", 1);
-        app.setInstances(2);
-        marathon.updateApp("java", app, false);
-        awaitState(marathon, "two", 2);
-        marathon.updateApp("java", marathon.getAppVersion("java", version), false);
-        awaitState(marathon, "one", 1);
-        marathon.deleteApp("java");
-        assertThat(marathon.getApps().getApps()).isEmpty();
+        MarathonClients.runJavaClient(slipway);
     }
 
     @Test
     void marathonsNodeClientRunsAContainerThroughItsLife() throws IOException {
-        Assumptions.assumeTrue(
-                !Commands.run("sh", "-c", "command -v npm || true").isBlank(), "no npm");
-        Path project = Files.createDirectory(folder.resolve("marathon-node"));
-        Files.copy(getClass().getResourceAsStream("/marathon-node/life.js"), project.resolve("life.js"));
-        Commands.run(
-                "npm",
-                "install",
-                "--prefix",
-                project.toString(),
-                "--ignore-scripts",
-                "--no-audit",
-                "--no-fund",
-                "marathon-node@1.1.0");
-        assertThat(Commands.run(
-                        "env",
-                        "NO_PROXY=*",
-                        "node",
-                        project.resolve("life.js").toString(),
-                        slipway.url(),
-                        forClients("/node")))
-                .contains("apps left: 0");
+        MarathonClients.runNodeClient(slipway, folder);
     }
 
     @Test
