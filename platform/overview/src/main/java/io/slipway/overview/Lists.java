@@ -15,8 +15,8 @@ import io.slipway.overview.rows.JobRows;
 import io.slipway.overview.rows.JsonRows;
 import io.slipway.overview.rows.NodeRows;
 import io.slipway.overview.rows.ReleaseRows;
-import io.slipway.overview.rows.Requests;
 import io.slipway.overview.rows.ServiceRows;
+import io.slipway.overview.rows.WhoDeployed;
 import io.slipway.scheduler.http.LabelSelector;
 import java.util.HashMap;
 import java.util.List;
@@ -170,10 +170,10 @@ final class Lists {
                 .read(
                         since,
                         EVENTS,
-                        event -> !Requests.isRequest(event) && (about.isEmpty() || JsonRows.isAbout(event, about)))
+                        event -> !WhoDeployed.isRequest(event) && (about.isEmpty() || JsonRows.isAbout(event, about)))
                 .thenCompose(events -> sources.events()
-                        .read(since, EVENTS, Requests.forAnyOf(events))
-                        .thenApplyAsync(requests -> JsonRows.events(Requests.join(events, requests))));
+                        .read(since, EVENTS, WhoDeployed.forAnyOf(events))
+                        .thenApplyAsync(requests -> JsonRows.events(WhoDeployed.join(events, requests))));
     }
 
     private static PathId path(Query query, String name) {

@@ -121,7 +121,7 @@ public final class DnsServer implements AutoCloseable {
      * @throws IllegalArgumentException for an invalid name or type; the message is for users
      */
     public CompletableFuture<JsonNode> resolve(String name, String type) {
-        return Trial.ask(responder(), name, type);
+        return LocalQuery.ask(responder(), name, type);
     }
 
     /** Created by the first query, so that a node starts without loading the library. */

@@ -81,7 +81,7 @@ record EngineCleanup(Engine engine, DockerSettings settings, ImageRecords images
     List<String> deleteUnusedImages() throws EngineException {
         Set<String> used = Set.copyOf(engine.get("/containers/json?all=1").findValuesAsText("ImageID"));
         List<String> deleted = new ArrayList<>();
-        for (String image : images.unusedSince(Instant.ofEpochMilli(Long.MAX_VALUE))) {
+        for (String image : images.names()) {
             // Of an image with several names, the engine would remove all but one, even while a container has it.
             Optional<String> id = engine.find("/images/" + image + "/json")
                     .map(found -> found.path("Id").asText());

@@ -72,6 +72,10 @@ final class ImageRecords {
         }
     }
 
+    synchronized List<String> names() {
+        return images.properties().stream().map(Map.Entry::getKey).toList();
+    }
+
     /** The images that were last used before {@code limit}, the oldest first. */
     synchronized List<String> unusedSince(Instant limit) {
         return images.properties().stream()

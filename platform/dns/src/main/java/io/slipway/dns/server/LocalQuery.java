@@ -17,10 +17,10 @@ import org.xbill.DNS.TextParseException;
 import org.xbill.DNS.Type;
 
 /** Sends one query to a server as a process on its machine would, and describes the response. */
-final class Trial {
+final class LocalQuery {
     private static final List<String> TYPES = List.of("A", "AAAA", "SRV");
 
-    private Trial() {}
+    private LocalQuery() {}
 
     /** @throws IllegalArgumentException for an invalid name or type; the message is for users */
     static CompletableFuture<JsonNode> ask(Responder responder, String name, String type) {
@@ -29,7 +29,7 @@ final class Trial {
         }
         byte[] query = Message.newQuery(Record.newRecord(name(name), Type.value(type), DClass.IN))
                 .toWire();
-        return responder.respond(query, InetAddress.getLoopbackAddress(), true).thenApply(Trial::describe);
+        return responder.respond(query, InetAddress.getLoopbackAddress(), true).thenApply(LocalQuery::describe);
     }
 
     private static Name name(String text) {

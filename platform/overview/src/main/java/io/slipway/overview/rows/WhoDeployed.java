@@ -10,10 +10,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** The events that say who has requested a deployment or a release. Lists show that in the event of its start. */
-public final class Requests {
+public final class WhoDeployed {
     private static final Set<String> STARTS = Set.of("deployment-started", "release-deploying");
 
-    private Requests() {}
+    private WhoDeployed() {}
 
     /** Whether the event is one of them. */
     public static boolean isRequest(JsonNode event) {
@@ -22,8 +22,10 @@ public final class Requests {
 
     /** Selects the requests for the starts among these events. */
     public static Predicate<JsonNode> forAnyOf(List<JsonNode> events) {
-        Set<String> ids =
-                events.stream().filter(Requests::isStart).map(Requests::subject).collect(Collectors.toSet());
+        Set<String> ids = events.stream()
+                .filter(WhoDeployed::isStart)
+                .map(WhoDeployed::subject)
+                .collect(Collectors.toSet());
         return event -> isRequest(event) && ids.contains(subject(event));
     }
 
