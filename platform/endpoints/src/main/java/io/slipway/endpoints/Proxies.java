@@ -25,6 +25,9 @@ public final class Proxies {
     /** A proxy that has had its answer for this long, and has not asked again, counts as gone. */
     public static final Duration SILENCE = Duration.ofSeconds(5);
 
+    /** How long a stop or a release waits for proxies to acknowledge a change. */
+    public static final Duration ACKNOWLEDGEMENT = Duration.ofSeconds(10);
+
     private final LongSupplier nanos;
     private final Map<String, List<Watch>> byOwner = new HashMap<>();
     private final Map<ProxyKind, List<Watch>> byKind = new EnumMap<>(ProxyKind.class);

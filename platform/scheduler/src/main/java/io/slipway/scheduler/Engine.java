@@ -128,8 +128,8 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
         this.published = new SnapshotPublisher(SchedulerSnapshot.of(core, Map.of(), Map.of(), gateway, loop.clock()));
         this.masterConnection = new MasterConnection(loop, gateway, ids, this);
         this.taskKiller = new TaskKiller(loop, core, proxies, masterConnection::call, events, context.events());
-        this.masterResync = new MasterResync(
-                loop, core, this::decide, () -> leading && masterConnection.isSubscribed(), taskKiller::isLater);
+        this.masterResync =
+                new MasterResync(loop, core, this::decide, () -> leading && masterConnection.isSubscribed());
         this.offerProcessor = new OfferProcessor(loop, this::plan, this::launch);
         this.observer = new ReleaseObserver(core, published.endpoints(), proxies);
         this.releaseLoop = new ReleaseLoop(core, ids, observer, decider -> decideNow(decider, false));
@@ -139,8 +139,8 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
         this.launchQueue = new LaunchQueue(loop, core, roles, offerDemand, this::isLeading);
         this.reconcileLoop =
                 new ReconcileLoop(loop, core, launchQueue, this::reconcileRound, publishing, this::isLeading);
-        EffectRunner effects = new EffectRunner(
-                masterConnection::call, taskKiller, events, context.events(), metrics, this::updateSnapshot);
+        EffectRunner effects =
+                new EffectRunner(taskKiller::send, taskKiller, events, context.events(), metrics, this::updateSnapshot);
         this.shell = new Shell<>(loop, log, "scheduler", core, effects::run, this);
         EventLoop.Timer unusedKills = loop.every(KILL_RETRY_INTERVAL, this::repeatKills);
         EventLoop.Timer unusedDrains = loop.every(DRAIN_CHECK_INTERVAL, this::checkDrains);

@@ -80,6 +80,18 @@ class TaskKillerTest {
     }
 
     @Test
+    void repeatingKillsWhileTheDecisionIsWrittenDoesNotShortenTheDelay() {
+        Duration longerThanTheIntervalOfRepetitions = Duration.ofSeconds(11);
+        cluster.slowDisk(longerThanTheIntervalOfRepetitions);
+        CompletableFuture<?> killed =
+                cluster.api().killTasks(Set.of(tasks().get(0).id()), KillMode.RESTART, PLAIN);
+        cluster.advance(Duration.ofSeconds(1));
+        cluster.slowDisk(Duration.ZERO);
+        cluster.until(killed::isDone, longerThanTheIntervalOfRepetitions);
+        assertEndsAfterNotice(1);
+    }
+
+    @Test
     void theNextLeaderSendsDelayedKills() {
         cluster.put("/web", "{'instances':0}");
         cluster.crashAndRestart();

@@ -20,8 +20,6 @@ import java.util.Optional;
  * then does the rollback remove the new instances. Every phase has a time limit.
  */
 public final class StageMachine {
-    /** An abort does not wait longer for proxies. */
-    private static final Duration ACKNOWLEDGEMENT = Duration.ofSeconds(10);
 
     /** A step that lacks data is this much longer before it asks a person: reports of proxies take seconds. */
     private static final Duration LATE_DATA = Duration.ofSeconds(10);
@@ -157,7 +155,7 @@ public final class StageMachine {
                             now)
                     : status.with(stage.withNote(broken.get()));
         }
-        return seen.behind().isEmpty() || isOver(ACKNOWLEDGEMENT) ? status.rollingBack(why, now) : status;
+        return seen.behind().isEmpty() || isOver(Proxies.ACKNOWLEDGEMENT) ? status.rollingBack(why, now) : status;
     }
 
     /** A person has aborted it. Without the old instances, it is a rolling rollback. */

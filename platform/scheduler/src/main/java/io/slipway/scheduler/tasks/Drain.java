@@ -21,9 +21,6 @@ record Drain(Duration notice, Set<ProxyKind> kinds, Duration limit) {
     /** Followers read new log records every 200 ms, and computing the routes of many apps takes a while. */
     static final Duration NOTICE = Duration.ofSeconds(1);
 
-    /** How long proxies may take to acknowledge. */
-    static final Duration ACKNOWLEDGEMENT = Duration.ofSeconds(10);
-
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
     /**

@@ -2,7 +2,6 @@ package io.slipway.scheduler.tasks;
 
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Call;
-import io.slipway.mesosapi.TaskId;
 import io.slipway.replication.Decision;
 import io.slipway.runtime.loop.EventLoop;
 import io.slipway.scheduler.decision.DecisionBuilder;
@@ -21,7 +20,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +38,6 @@ public final class MasterResync {
     private final SchedulerCore core;
     private final Decider decider;
     private final BooleanSupplier connected;
-    private final Predicate<TaskId> killDelayed;
     private final TaskReconciler taskReconciler;
     /** The last repetition of kills. The next one starts only after it has completed. */
     private CompletableFuture<Integer> repeatedKills = CompletableFuture.completedFuture(0);
@@ -52,21 +49,13 @@ public final class MasterResync {
         CompletableFuture<Integer> decide(Function<DecisionBuilder, Decision<Entry, Effect, Integer>> decider);
     }
 
-    /**
-     * @param connected whether this process leads and is connected to the master
-     * @param killDelayed whether the kill of a task is delayed
-     */
-    public MasterResync(
-            EventLoop loop,
-            SchedulerCore core,
-            Decider decider,
-            BooleanSupplier connected,
-            Predicate<TaskId> killDelayed) {
+    /** @param connected whether this process leads and is connected to the master */
+    public MasterResync(EventLoop loop, SchedulerCore core, Decider decider, BooleanSupplier connected) {
         this.loop = loop;
         this.core = core;
         this.decider = decider;
         this.connected = connected;
-        this.killDelayed = killDelayed;
+
         this.taskReconciler = new TaskReconciler(loop, question -> {
             CompletableFuture<Integer> unused = send(List.of(question));
         });
@@ -103,15 +92,14 @@ public final class MasterResync {
         taskReconciler.answered(task);
     }
 
-    /** Repeats all kills of tasks that have not ended. */
+    /** Repeats all kills of tasks that have not ended. {@link TaskKiller#send} leaves out those that it delays. */
     public void kill() {
         if (!connected.getAsBoolean() || !repeatedKills.isDone()) {
             return;
         }
         List<Call> kills = new ArrayList<>();
         for (Instance instance : core.instances().ending()) {
-            instance.taskIds().stream()
-                    .filter(task -> !killDelayed.test(task))
+            instance.taskIds()
                     .forEach(task ->
                             kills.add(new Call.Kill(task, instance.placed().agentId(), null)));
         }

@@ -66,12 +66,12 @@ public final class TaskKiller {
             this.drain = drain;
             this.watches = instance.taskIds().stream().map(drain::watch).toList();
             this.earliest = begin + Math.max(least.toNanos(), drain.notice().toNanos());
-            this.limit = begin + Drain.ACKNOWLEDGEMENT.toNanos();
+            this.limit = begin + Proxies.ACKNOWLEDGEMENT.toNanos();
         }
     }
 
     /**
-     * @param master receives the kill calls
+     * @param master receives the calls
      * @param events receives an event for each task that is being killed
      * @param eventLog receives an entry when a limit ends the waiting
      */
@@ -153,9 +153,14 @@ public final class TaskKiller {
         return others ? Set.of(ProxyKind.values()) : Set.of();
     }
 
-    /** Whether the kill of this task is delayed. */
-    public boolean isLater(TaskId task) {
-        return waiting.containsKey(task);
+    /**
+     * Sends a call of a durable decision, unless it repeats a kill that is delayed. That cannot be told while deciding:
+     * the delay begins only when the decision to kill has become durable.
+     */
+    public void send(Call call) {
+        if (!(call instanceof Call.Kill kill && waiting.containsKey(kill.taskId()))) {
+            master.accept(call);
+        }
     }
 
     /** Sends all delayed kills, and delays no others, because this process is about to stop. */
@@ -210,7 +215,7 @@ public final class TaskKiller {
             } else if (!sending.isEmpty()) {
                 log(
                         task,
-                        "not acknowledged within " + Drain.ACKNOWLEDGEMENT.toSeconds() + " s by "
+                        "not acknowledged within " + Proxies.ACKNOWLEDGEMENT.toSeconds() + " s by "
                                 + Proxies.listed(sending));
             }
             task.acknowledged = true;
