@@ -4,29 +4,29 @@ import io.slipway.resources.PortRange;
 import io.slipway.resources.Value;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.IntPredicate;
 
 /**
- * Selects ports of an offer, starting at a different one each time: a port that was released a moment ago may still be
- * in use by closing connections.
+ * Selects ports of an offer. It starts at a different one each time, because a port that was released a moment ago may
+ * still be in use by closing connections.
+ *
+ * @param seed where the search starts, any number
+ * @param resting ports that are only taken if there are too few others
  */
-final class FreePorts {
-    private FreePorts() {}
-
+record FreePorts(int seed, Set<Integer> resting) {
     /** Up to {@code wanted} ports of {@code free} that are not kept for others. */
-    static List<Integer> find(Value.Ranges free, int wanted, IntPredicate promised, int seed) {
+    List<Integer> find(Value.Ranges free, int wanted, IntPredicate promised) {
         List<Integer> found = new ArrayList<>();
+        List<Integer> last = new ArrayList<>();
         long size = free.size();
-        if (size == 0) {
-            return found;
-        }
-        long start = Math.floorMod((long) seed, size);
         for (long step = 0; step < size && found.size() < wanted; step++) {
-            int port = (int) nth(free, (start + step) % size);
+            int port = (int) nth(free, Math.floorMod(seed + step, size));
             if (!promised.test(port)) {
-                found.add(port);
+                (resting.contains(port) ? last : found).add(port);
             }
         }
+        found.addAll(last.subList(0, Math.min(last.size(), wanted - found.size())));
         return found;
     }
 

@@ -44,7 +44,7 @@ final class Matcher {
     private final Disks disks;
     private final Map<String, ValueCounts> valueCounts;
     private final IntPredicate promised;
-    private final int portSeed;
+    private final FreePorts freePorts;
     private final List<Rejection> rejections = new ArrayList<>();
     private @Nullable RejectReason first;
     private boolean wordless;
@@ -55,7 +55,7 @@ final class Matcher {
      * @param offer the agent and its free resources
      * @param valueCounts the distribution of the app's other instances, for each field of its constraints
      * @param promised host ports of this agent that are kept for instances with data here
-     * @param portSeed where the search for free ports starts, any number
+     * @param freePorts selects the ports that have no fixed number
      */
     Matcher(
             Requirements requirements,
@@ -63,7 +63,7 @@ final class Matcher {
             OfferCapacity offer,
             Map<String, ValueCounts> valueCounts,
             IntPredicate promised,
-            int portSeed) {
+            FreePorts freePorts) {
         this.requirements = requirements;
         this.dataLocation = dataLocation;
         this.node = offer.node();
@@ -83,7 +83,7 @@ final class Matcher {
         }
         this.valueCounts = valueCounts;
         this.promised = promised;
-        this.portSeed = portSeed;
+        this.freePorts = freePorts;
     }
 
     /** Whether it is part of the instance's own claim, or neither claimed nor a volume. */
@@ -317,7 +317,7 @@ final class Matcher {
         if (wanted == 0) {
             return chosen;
         }
-        List<Integer> found = FreePorts.find(open, wanted, promised, portSeed);
+        List<Integer> found = freePorts.find(open, wanted, promised);
         if (found.size() < wanted) {
             reject(
                     RejectReason.InsufficientPorts,

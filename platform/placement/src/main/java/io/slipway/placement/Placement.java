@@ -190,7 +190,7 @@ public final class Placement {
                 offered.with(left.get(offer)),
                 app.spread.valueCounts(),
                 input.keptFromOthers(offered.node().agentId(), pending),
-                input.portSeed() + tasks[offer]);
+                input.freePorts(offered.node().agentId(), tasks[offer]));
     }
 
     private void take(App app, Plan.Assignment assignment) {

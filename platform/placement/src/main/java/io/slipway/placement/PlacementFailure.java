@@ -44,7 +44,7 @@ public final class PlacementFailure {
                 offered.with(left.get(offer)),
                 valueCounts,
                 input.keptFromOthers(offered.node().agentId(), pending),
-                input.portSeed());
+                input.freePorts(offered.node().agentId(), 0));
         return matcher.match() instanceof Match.NoFit noFit ? noFit.rejections() : List.of();
     }
 }

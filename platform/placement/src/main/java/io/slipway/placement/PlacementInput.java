@@ -15,18 +15,31 @@ import java.util.function.IntPredicate;
  * @param kept host ports of each agent that are kept for instances with data there
  * @param strategy how to choose between several agents
  * @param portSeed where the search for free ports starts, any number
+ * @param resting host ports of each agent that are only taken if there are too few others
  */
 public record PlacementInput(
         List<OfferCapacity> offers,
         Map<PathId, List<Node>> placed,
         Map<AgentId, List<KeptPorts>> kept,
         Strategy strategy,
-        int portSeed) {
+        int portSeed,
+        Map<AgentId, Set<Integer>> resting) {
     /** Copies the collections. */
     public PlacementInput {
         offers = List.copyOf(offers);
         placed = Map.copyOf(placed);
         kept = Map.copyOf(kept);
+        resting = Map.copyOf(resting);
+    }
+
+    /** Without resting ports. */
+    public PlacementInput(
+            List<OfferCapacity> offers,
+            Map<PathId, List<Node>> placed,
+            Map<AgentId, List<KeptPorts>> kept,
+            Strategy strategy,
+            int portSeed) {
+        this(offers, placed, kept, strategy, portSeed, Map.of());
     }
 
     /**
@@ -41,6 +54,11 @@ public record PlacementInput(
         public KeptPorts {
             ports = Set.copyOf(ports);
         }
+    }
+
+    /** Selects ports for an instance on an agent that has got {@code tasks} others in this plan. */
+    FreePorts freePorts(AgentId agent, int tasks) {
+        return new FreePorts(portSeed + tasks, resting.getOrDefault(agent, Set.of()));
     }
 
     /** The ports of an agent that {@code pending} must not use. */

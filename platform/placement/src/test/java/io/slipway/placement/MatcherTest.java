@@ -138,7 +138,7 @@ class MatcherTest {
                                 Resources.parse("cpus:4;mem:2048;ports:[31000-31002]")),
                         Map.of(),
                         port -> port != 31001,
-                        0)
+                        new FreePorts(0, Set.of()))
                 .match();
         assertThat(((Match.NoFit) match).rejections().get(0).sentence()).contains("has 1 free ports, the app needs 2");
     }
@@ -181,7 +181,7 @@ class MatcherTest {
                         new Node(AGENT, "host1", Attributes.parse(attributes)), offeredTo, Resources.parse(free)),
                 ValueCounts.of(requirements.constraints(), List.of()),
                 port -> false,
-                seed);
+                new FreePorts(seed, Set.of()));
         return matcher.match();
     }
 }

@@ -226,7 +226,7 @@ class PlacementOracleTest {
                                 offered.with(left.get(offer)),
                                 ValueCounts.of(requirements.constraints(), others),
                                 input.keptFromOthers(offered.node().agentId(), pending),
-                                input.portSeed() + tasks[offer])
+                                input.freePorts(offered.node().agentId(), tasks[offer]))
                         .match();
                 if (match instanceof Match.Fit found
                         && (best < 0

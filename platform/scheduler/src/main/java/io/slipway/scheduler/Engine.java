@@ -29,6 +29,7 @@ import io.slipway.scheduler.journal.Entry;
 import io.slipway.scheduler.launch.LaunchPlan;
 import io.slipway.scheduler.launch.LaunchQueue;
 import io.slipway.scheduler.launch.OfferProcessor;
+import io.slipway.scheduler.launch.RestingPorts;
 import io.slipway.scheduler.offers.OfferDemand;
 import io.slipway.scheduler.offers.OfferRoles;
 import io.slipway.scheduler.reconcile.DeploymentReconciler;
@@ -99,6 +100,7 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
     private final Throttle releases;
     private final OfferDemand offerDemand;
     private final LaunchQueue launchQueue;
+    private final RestingPorts restingPorts;
     private final ReconcileLoop reconcileLoop;
     private final SnapshotPublisher published;
     private final Proxies proxies;
@@ -130,6 +132,7 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
         this.taskKiller = new TaskKiller(loop, core, proxies, masterConnection::call, events, context.events());
         this.masterResync =
                 new MasterResync(loop, core, this::decide, () -> leading && masterConnection.isSubscribed());
+        this.restingPorts = new RestingPorts(loop.clock());
         this.offerProcessor = new OfferProcessor(loop, this::plan, this::launch);
         this.observer = new ReleaseObserver(core, published.endpoints(), proxies);
         this.releaseLoop = new ReleaseLoop(core, ids, observer, decider -> decideNow(decider, false));
@@ -505,6 +508,7 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
                 config.placement(),
                 launchQueue::isDelayed,
                 ids.random().nextInt(Integer.MAX_VALUE / 2),
+                restingPorts,
                 launchQueue.stats(),
                 metrics);
         LaunchPlan launchPlan = LaunchPlan.plan(core, offers, loop.clock().now(), context);
@@ -528,6 +532,7 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
     private void onUpdates(List<StatusUpdates.Report> reports) {
         reports.forEach(report -> {
             report.ref().ifPresent(masterResync::statusReceived);
+            report.ending(core).ifPresent(run -> restingPorts.add(run.agentId(), run.ports()));
             GoneAgents.connectedAgent(report.status()).ifPresent(masterResync::agentConnected);
         });
         for (int begin = 0; begin < reports.size(); ) {

@@ -88,6 +88,7 @@ public final class LaunchPlan {
             Strategy strategy,
             Predicate<RunSpec> delayed,
             int portSeed,
+            RestingPorts resting,
             Map<PathId, OfferStats> stats,
             Metrics metrics) {}
 
@@ -157,8 +158,13 @@ public final class LaunchPlan {
         if (waiting.isEmpty()) {
             return;
         }
-        PlacementInput input =
-                new PlacementInput(capacities(), placed, reservedPorts(), context.strategy(), context.portSeed());
+        PlacementInput input = new PlacementInput(
+                capacities(),
+                placed,
+                reservedPorts(),
+                context.strategy(),
+                context.portSeed(),
+                context.resting().of(offers.stream().map(Offer::agentId).toList()));
         Plan plan =
                 Placement.plan(input, new Candidates(waiting, core.instances().waiting()));
         plan.assignments()

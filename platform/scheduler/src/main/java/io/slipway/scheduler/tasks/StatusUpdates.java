@@ -18,6 +18,7 @@ import io.slipway.scheduler.instance.InstanceMachine;
 import io.slipway.scheduler.instance.InstanceMachine.Outcome;
 import io.slipway.scheduler.instance.Run;
 import io.slipway.scheduler.journal.Entry;
+import io.slipway.scheduler.state.SchedulerCore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -59,6 +60,15 @@ public final class StatusUpdates {
         /** Parses a received status update. */
         public static Report of(TaskStatus status) {
             return new Report(GoneAgents.ended(status), InstanceId.ofTask(status.taskId()));
+        }
+
+        /** Where the task ran, if this update ends it. Before the update is processed. */
+        public Optional<Run> ending(SchedulerCore core) {
+            return ref.filter(any -> status.state().terminal())
+                    .flatMap(task -> core.instances().get(task.instance()))
+                    .filter(instance ->
+                            instance.isActive() && instance.taskIds().contains(status.taskId()))
+                    .map(Instance::placed);
         }
     }
 
