@@ -113,7 +113,7 @@ class PauseTest {
         cluster.advance(Duration.ofMinutes(10));
         assertThat(cluster.snapshot().deployments()).hasSize(1);
         assertThat(cluster.snapshot().deployments().get(0).reasonsInWords().toString())
-                .contains("1 are paused until somebody resumes them");
+                .contains("1 is paused until somebody resumes it");
         pause(0, false);
         cluster.untilDone();
         assertThat(List.of(command(node(0)), command(node(1)))).containsOnly("run-db --new");

@@ -49,7 +49,7 @@ class ReadinessTest {
         assertThat(live("new")).hasSize(1);
         DeploymentInfo waiting = cluster.snapshot().deployments().get(0);
         assertThat(waiting.reasonsInWords())
-                .anyMatch(reason -> reason.contains("1 run but do not pass their readiness check yet (answered 503)"));
+                .anyMatch(reason -> reason.contains("1 runs but does not pass its readiness check yet (answered 503)"));
         assertThat(waiting.currentActions().get(0).readinessCheckResults())
                 .containsExactly(new ReadinessResult(
                         "warm", live("new").get(0).info.taskId().value(), false, null));

@@ -171,30 +171,39 @@ final class WaitReasons {
         }
         List<String> parts = new ArrayList<>();
         parts.add(serving + " of " + app.instances() + " instances serve");
-        add(parts, unhealthy, "run but do not pass their health check yet");
+        add(
+                parts,
+                unhealthy,
+                "runs but does not pass its health check yet",
+                "run but do not pass their health check yet");
         if (!unready.isEmpty()) {
-            add(parts, unready.size(), "run but do not pass their readiness check yet (" + unready.get(0) + ")");
+            String check = " readiness check yet (" + unready.get(0) + ")";
+            add(parts, unready.size(), "runs but does not pass its" + check, "run but do not pass their" + check);
         }
-        others.forEach((condition, count) -> add(parts, count, phrase(condition)));
-        boolean byPlan = ServiceLabels.isUpdatedByPlan(app);
-        add(parts, old, "run an older version" + (byPlan ? " until the service's plan 'update' restarts them" : ""));
-        add(parts, paused, "are paused until somebody resumes them");
-        add(parts, leaving, "are ending");
+        others.forEach((condition, count) -> add(parts, count, condition));
+        if (ServiceLabels.isUpdatedByPlan(app)) {
+            String until = " an older version until the service's plan 'update' restarts ";
+            add(parts, old, "runs" + until + "it", "run" + until + "them");
+        } else {
+            add(parts, old, "runs an older version", "run an older version");
+        }
+        add(parts, paused, "is paused until somebody resumes it", "are paused until somebody resumes them");
+        add(parts, leaving, "is ending", "are ending");
         return String.join(", ", parts);
     }
 
-    private static String phrase(Condition condition) {
-        return switch (condition) {
-            case SCHEDULED -> "wait to be launched";
-            case PROVISIONED, STAGING -> "are being launched";
-            case STARTING -> "are starting";
-            default -> "are " + condition.text();
-        };
+    private static void add(List<String> parts, int count, Condition condition) {
+        switch (condition) {
+            case SCHEDULED -> add(parts, count, "waits to be launched", "wait to be launched");
+            case PROVISIONED, STAGING -> add(parts, count, "is being launched", "are being launched");
+            case STARTING -> add(parts, count, "is starting", "are starting");
+            default -> add(parts, count, "is " + condition.text(), "are " + condition.text());
+        }
     }
 
-    private static void add(List<String> parts, int count, String phrase) {
+    private static void add(List<String> parts, int count, String one, String several) {
         if (count > 0) {
-            parts.add(count + " " + phrase);
+            parts.add(count + " " + (count == 1 ? one : several));
         }
     }
 
