@@ -87,8 +87,9 @@ function Description({ definition, versions }) {
         ${notes('Before you install', definition.preInstallNotes)}${notes('Afterwards', definition.postInstallNotes)}
       <//>
       <${Card} title="What it takes with its defaults">
-        ${rendered.data && html`<${Needs} spec=${rendered.data.marathonJson} />`}
-        ${rendered.error && html`<${Empty}>That depends on options without a default.<//>`}
+        ${rendered.error
+          ? html`<${Empty}>That depends on options without a default.<//>`
+          : html`<${Loaded} state=${rendered}>${data => html`<${Needs} spec=${data.marathonJson} />`}<//>`}
       <//>
     </div>`;
 }

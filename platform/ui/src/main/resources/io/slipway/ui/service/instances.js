@@ -102,7 +102,7 @@ export function Volumes({ service }) {
   const use = row => row.agent && row.status !== 'unreachable' && (row.volumes ?? []).map(volume => html`
     <div key=${volume.id}><${DiskUse} agent=${row.agent} volume=${volume.id} /></div>`);
   const columns = [
-    INDEX, STATUS, NODE, { name: 'Volumes', cell: volumes }, { name: 'Use', cell: use },
+    INDEX, { ...STATUS, minor: true }, { ...NODE, minor: true }, { name: 'Volumes', cell: volumes }, { name: 'Use', cell: use },
     { name: 'Actions', unnamed: true, cell: release },
   ];
   return html`
