@@ -40,6 +40,22 @@ class PackageTest {
     }
 
     @Test
+    void warnsOfAServiceWhoseNodesWouldGetNoToken() {
+        door.on("POST /package/install", 200, "{\"appId\":\"/kafka\"}")
+                .on(
+                        "GET /v2/apps/kafka",
+                        200,
+                        "{\"app\":{\"id\":\"/kafka\",\"labels\":{\"SLIPWAY_SERVICE_PLANS\":\"true\"}}}")
+                .on("GET /system/v1/about", 200, "{\"features\":{\"auth\":true,\"tls\":false}}");
+        CommandRun run = CommandRun.of(door, "package", "install", "kafka");
+        assertThat(run.exitCode()).isZero();
+        assertThat(run.err()).contains("kafka cannot start on this cluster", "tls-folder");
+
+        door.on("GET /system/v1/about", 200, "{\"features\":{\"auth\":true,\"tls\":true}}");
+        assertThat(CommandRun.of(door, "package", "install", "kafka").err()).isEmpty();
+    }
+
+    @Test
     void reinstallsAPackageAfterItsRemoval() {
         String removed = "{\"id\":\"d\",\"affectedApps\":[\"/kafka/broker\"]}";
         AtomicInteger looks = new AtomicInteger();

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class PodTest {
     private static final String STATUS = """
-        [{"id":"/cart","spec":{"id":"/cart","scaling":{"kind":"fixed","instances":2},"containers":[
+        [{"id":"/cart","spec":{"id":"/cart","version":"2025-12-31T23:50:00.000Z","scaling":{"kind":"fixed","instances":2},"containers":[
            {"name":"web","resources":{"cpus":0.1,"mem":32}},{"name":"log","resources":{"cpus":0.3,"mem":64}}]},
           "instances":[{"id":"cart.instance-2","status":"PENDING"},
            {"id":"cart.instance-1","status":"STABLE","agentId":"a1","agentHostname":"node1","containers":[
@@ -56,6 +56,9 @@ class PodTest {
         Json sent = Json.parse(door.bodies("PUT /v2/pods/cart").get(0));
         assertThat(sent.at("scaling", "instances").number(0)).isEqualTo(5);
         assertThat(sent.get("containers").items()).hasSize(2);
+        assertThat(door.asked.get(door.asked.size() - 1).headers().all("If-Match"))
+                .as("so that it does not undo a change by somebody else")
+                .containsExactly("\"2025-12-31T23:50:00.000Z\"");
     }
 
     @Test

@@ -99,23 +99,30 @@ final class ApiClient {
 
     /** @param retry whether to continue when the usual retries are used up, or the cluster cannot be reached at all */
     Json change(String method, String path, Json body, BooleanSupplier retry) {
-        return json(changed(method, path, body, retry), path);
+        return json(changed(method, path, body, "", retry), path);
     }
 
-    /** A change whose deployment is only named in a header of the response. */
-    Change deploy(String method, String path, Json body) {
-        HttpResponse.Full response = changed(method, path, body, () -> false);
+    /**
+     * A change whose deployment is only named in a header of the response.
+     *
+     * @param version the version that it changes, which must still be the present one; empty for any
+     */
+    Change deploy(String method, String path, Json body, String version) {
+        HttpResponse.Full response = changed(method, path, body, version, () -> false);
         return new Change(
                 response.headers().first("Marathon-Deployment-Id").orElse(""),
                 json(response, path).get("version").text(""));
     }
 
-    private HttpResponse.Full changed(String method, String path, Json body, BooleanSupplier retry) {
+    private HttpResponse.Full changed(String method, String path, Json body, String version, BooleanSupplier retry) {
         Headers headers = Headers.of(
                 "Accept",
                 "application/json",
                 IDEMPOTENCY_KEY,
                 Ids.secure().uuid().toString());
+        if (!version.isEmpty()) {
+            headers = headers.with("If-Match", '"' + version + '"');
+        }
         byte[] bytes = body.isMissing() ? NO_BODY : body.toString().getBytes(StandardCharsets.UTF_8);
         HttpRequest request = request(
                 method, path, bytes.length > 0 ? headers.with("Content-Type", "application/json") : headers, bytes);

@@ -34,12 +34,22 @@ public final class Pods {
 
     /** Creates a pod. */
     public Change create(Json definition) {
-        return api.deploy("POST", PODS, definition);
+        return api.deploy("POST", PODS, definition, "");
     }
 
     /** Replaces the definition of a pod. */
     public Change replace(String id, Json definition, boolean force) {
-        return api.deploy("PUT", Paths.below(PODS, id) + "?force=" + force, definition);
+        return api.deploy("PUT", Paths.below(PODS, id) + "?force=" + force, definition, "");
+    }
+
+    /** Changes the number of instances. It is refused if somebody else has changed the pod since it was read. */
+    public Change scale(Pod pod, int instances, boolean force) {
+        Json scaling = Json.object().with("kind", "fixed").with("instances", instances);
+        return api.deploy(
+                "PUT",
+                Paths.below(PODS, pod.id()) + "?force=" + force,
+                pod.definition().with("scaling", scaling),
+                pod.definition().get("version").text(""));
     }
 
     /** Deletes a pod. */

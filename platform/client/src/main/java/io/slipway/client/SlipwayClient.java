@@ -213,6 +213,11 @@ public final class SlipwayClient {
         return new Files(api);
     }
 
+    /** Whether the cluster has a feature, such as {@code auth} or {@code tls}. */
+    public boolean hasFeature(String name) {
+        return api.get("/system/v1/about").at("features", name).flag(false);
+    }
+
     /** Information about the scheduler, such as its version and the leader. */
     public SchedulerInfo info() {
         return new SchedulerInfo(api.get("/v2/info"));

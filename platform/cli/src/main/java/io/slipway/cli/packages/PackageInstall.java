@@ -58,6 +58,7 @@ final class PackageInstall extends ApiCommand {
         Json installed = PackageErrors.explained(client(), name, () -> packageRemoval.install(order));
         String id = installed.get("appId").text("");
         List<String> apps = id.isEmpty() ? List.of() : InstalledApps.of(client(), id);
+        warnWithoutTokens(apps);
         if (waitOptions.waits() && !id.isEmpty()) {
             new Rollout(context(), client()).await(InstalledApps.deployment(client(), apps), apps, waitOptions.limit());
         }
@@ -84,5 +85,18 @@ final class PackageInstall extends ApiCommand {
                         .orElse("Hosts and ports: slipway app tasks " + app.id()))
                 .forEach(terminal()::line);
         installed.get("postInstallNotes").text().ifPresent(terminal()::line);
+    }
+
+    private void warnWithoutTokens(List<String> apps) {
+        boolean needsToken = apps.stream()
+                .flatMap(app -> client().apps().find(app).stream())
+                .anyMatch(app -> app.labels().containsKey("SLIPWAY_SERVICE_PLANS")
+                        && app.json().at("env", "SLIPWAY_TOKEN").isMissing());
+        if (needsToken && client().hasFeature("auth") && !client().hasFeature("tls")) {
+            String warning = name + " cannot start on this cluster. Its nodes find each other through the API, and with"
+                    + " logins tasks only get a token for that with TLS. Set tls-folder on all nodes, or use a cluster"
+                    + " without logins.";
+            terminal().note("slipway: warning: " + warning);
+        }
     }
 }

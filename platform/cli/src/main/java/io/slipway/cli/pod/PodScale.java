@@ -4,7 +4,6 @@ import io.slipway.cli.app.ChangeCommand;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.Pod;
-import io.slipway.client.json.Json;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -35,10 +34,8 @@ final class PodScale extends ChangeCommand {
             throw CommandException.usage("INSTANCES " + instances + ": expected 0 or more");
         }
         Pod pod = PodLookup.get(client(), id);
-        Json scaled = pod.definition()
-                .with("scaling", Json.object().with("kind", "fixed").with("instances", instances));
         report(
-                client().pods().replace(pod.id(), scaled, force),
+                client().pods().scale(pod, instances, force),
                 List.of(pod.id()),
                 "Scaled pod " + pod.id() + " to " + instances);
     }
