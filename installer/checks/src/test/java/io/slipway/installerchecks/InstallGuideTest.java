@@ -45,7 +45,7 @@ class InstallGuideTest {
     @BeforeEach
     void prepare() throws IOException {
         site = HostSite.shared();
-        site.boot("m1", "a1", "a2", "p1", "a3");
+        site.boot("m1", "a1", "a2", "p1", "a3").forEach(TestHost::compileQuickly);
         release = Release.unpacked();
         folder = site.folder("guide");
         home = site.folder("home");

@@ -114,6 +114,12 @@ final class TestHost {
                 + " 2>/dev/null; true");
     }
 
+    /** Its daemons do without the optimizing compiler, which takes most of the processor time of a short life. */
+    void compileQuickly() {
+        root("mkdir -p /etc/systemd/system/service.d && printf '[Service]\\nEnvironment=%s\\n'"
+                + " SLIPWAY_JAVA_OPTS=-XX:TieredStopAtLevel=1 >/etc/systemd/system/service.d/quick-compiler.conf");
+    }
+
     /** Reserves a part of a core for this host. */
     void share(double cores) {
         engine.docker("update", "--cpus", String.valueOf(cores), name);

@@ -239,6 +239,7 @@ class SparkSystemTest {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "slipway.long", matches = "true", disabledReason = "only with --long")
     void anApplicationEndsWithTheReasonIfItsExecutorsDoNotStart() throws IOException {
         String id =
                 submit(folder.resolve("never"), "--conf", "spark.executor.extraJavaOptions=-agentlib:no-such-agent");

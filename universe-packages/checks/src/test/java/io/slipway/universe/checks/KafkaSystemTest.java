@@ -29,6 +29,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real Kafka nodes from the package's template. */
@@ -164,6 +165,7 @@ class KafkaSystemTest {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "slipway.long", matches = "true", disabledReason = "only with --long")
     void threeNodesSurviveTheLossOfTheirLeaderAndOfItsData() throws Exception {
         try (Cluster cluster = new Cluster(folder)) {
             List<PackagedNode> nodes = cluster.install("kafka", "{'node':{'count':3," + SMALL + "}}");
