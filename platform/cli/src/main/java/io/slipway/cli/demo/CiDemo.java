@@ -120,10 +120,10 @@ final class CiDemo {
                                             + (last.number() > before
                                                             && !last.builtOn().isEmpty()
                                                     ? " is running on " + last.builtOn()
-                                                    : " is waiting. " + jobs.waitReason(job)))
+                                                    : " is waiting. " + BuildWait.reason(client, job)))
                                     .strip());
                         },
-                        () -> "'slipway ci status' shows what is waiting. " + jobs.waitReason(job));
+                        () -> "'slipway ci status' shows what is waiting. " + BuildWait.reason(client, job));
         JobServer.Build last = jobs.last(job);
         return new Built(last, Math.max(0, last.startMs() - queued));
     }

@@ -34,7 +34,7 @@ final class CiResources {
     static final String APP = "/demo/greeting";
 
     private static final String GROUP = "/demo";
-    private static final String AGENTS = "jenkins-agents";
+    static final String AGENTS = "jenkins-agents";
     private static final List<String> CONTROLLERS = List.of("jenkins", "hudson");
 
     /** In installation order. */

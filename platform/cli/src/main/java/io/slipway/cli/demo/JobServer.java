@@ -137,19 +137,6 @@ record JobServer(HttpTransport transport, String prefix, String token) {
                 json.get("timestamp").number(0));
     }
 
-    /** Why a job waits; empty if it does not, or the reason is not known yet. */
-    String waitReason(String job) {
-        HttpResponse.Full answer = ask("GET", "/queue/api/json", new byte[0]);
-        return answer.status() != 200
-                ? ""
-                : parsed(answer).get("items").items().stream()
-                        .filter(item -> item.at("task", "name").text("").equals(job))
-                        .map(item -> item.get("why").text(""))
-                        .filter(reason -> !reason.equals("???")) // Hudson's answer for a build that is about to start
-                        .findFirst()
-                        .orElse("");
-    }
-
     /** The last lines of a build's output. */
     List<String> console(String job, int number, int lines) {
         List<String> all = ask("GET", "/job/" + job + "/" + number + "/consoleText", new byte[0])
