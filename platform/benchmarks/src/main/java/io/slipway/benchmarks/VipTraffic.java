@@ -26,7 +26,10 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-/** Both data paths of virtual IPs, beside HAProxy and direct connections. Needs a network namespace of its own. */
+/**
+ * Both data paths of virtual IPs, beside HAProxy, direct connections, and the least that nftables needs to translate an
+ * address. Needs a network namespace of its own.
+ */
 public final class VipTraffic {
     private static final String VIP = "11.1.1.1";
     private static final int BACKEND_PORT = 8000;
@@ -45,10 +48,20 @@ public final class VipTraffic {
               server one %s:%d
             """;
 
+    private static final String ONE_RULE = """
+        table ip plain {
+            chain out { type nat hook output priority -100; ip daddr %s tcp dport %d dnat to 192.0.2.7:%d; }
+        }
+        """.formatted(VIP, PORT + 1, BACKEND_PORT);
+
     private VipTraffic() {}
 
     /** Where clients connect, after the kernel's rules have become these. */
-    private record Way(String name, String host, int port, VipTable rules) {}
+    private record Way(String name, String host, int port, VipTable rules, String otherRules) {
+        Way(String name, String host, int port, VipTable rules) {
+            this(name, host, port, rules, "");
+        }
+    }
 
     /** Each way has an address of the backend to itself: the closed connections of one would hinder the others. */
     private static VipTable table(String backend) {
@@ -85,6 +98,12 @@ public final class VipTraffic {
             compare(
                     new Way("nftables", VIP, PORT, table("192.0.2.4")),
                     new Way("direct", "192.0.2.5", BACKEND_PORT, VipTable.EMPTY),
+                    kernel,
+                    threads,
+                    given);
+            compare(
+                    new Way("nftables-rules", VIP, PORT, table("192.0.2.6")),
+                    new Way("one DNAT rule", VIP, PORT + 1, VipTable.EMPTY, ONE_RULE),
                     kernel,
                     threads,
                     given);
@@ -132,6 +151,7 @@ public final class VipTraffic {
     private static double round(Way way, boolean bulk, DataPath kernel, ExecutorService threads)
             throws IOException, InterruptedException, ExecutionException {
         kernel.apply(way.rules());
+        Programs.SYSTEM.run("add table ip plain\ndelete table ip plain\n" + way.otherRules(), "nft", "-f", "-");
         InetSocketAddress address = new InetSocketAddress(way.host(), way.port());
         long begin = System.nanoTime();
         Callable<Long> client = () -> bulk ? download(address, begin) : connections(address, begin);
