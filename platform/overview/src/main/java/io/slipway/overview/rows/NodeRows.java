@@ -19,7 +19,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
@@ -154,23 +153,30 @@ public final class NodeRows {
 
     /** The resources of all registered agents, and the most that one active agent has free. */
     public ObjectNode capacity() {
+        long[] total = new long[RESOURCES.size()];
+        long[] used = new long[total.length];
+        long[] reserved = new long[total.length];
+        long[] largestFree = new long[total.length];
+        for (AgentView agent : view.agents()) { // in one pass: ten thousand agents do not fit into a processor's cache
+            Resources kept = reserved(agent.info().resources());
+            for (int i = 0; i < total.length; i++) {
+                long all = agent.info().resources().milli(RESOURCES.get(i));
+                long taken = agent.used().milli(RESOURCES.get(i));
+                total[i] += all;
+                used[i] += taken;
+                reserved[i] += kept.milli(RESOURCES.get(i));
+                largestFree[i] = Math.max(largestFree[i], agent.active() ? all - taken : 0);
+            }
+        }
         ObjectNode json = Json.object();
-        json.set("total", sum(agent -> agent.info().resources()));
-        json.set("used", sum(AgentView::used));
-        json.set("reserved", sum(agent -> reserved(agent.info().resources())));
-        return json.set(
-                "largestFree",
-                amounts(name -> view.agents().stream()
-                                .filter(AgentView::active)
-                                .mapToLong(agent -> free(agent, name))
-                                .max()
-                                .orElse(0)
-                        / 1000.0));
+        json.set("total", ofThousandths(total));
+        json.set("used", ofThousandths(used));
+        json.set("reserved", ofThousandths(reserved));
+        return json.set("largestFree", ofThousandths(largestFree));
     }
 
-    private ObjectNode sum(Function<AgentView, Resources> part) {
-        List<Resources> parts = view.agents().stream().map(part).toList();
-        return amounts(name -> parts.stream().mapToLong(one -> one.milli(name)).sum() / 1000.0);
+    private static ObjectNode ofThousandths(long[] sums) {
+        return amounts(name -> sums[RESOURCES.indexOf(name)] / 1000.0);
     }
 
     /** The tasks of all frameworks on one agent. */
