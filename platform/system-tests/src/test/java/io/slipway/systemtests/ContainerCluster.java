@@ -22,6 +22,7 @@ final class ContainerCluster implements AutoCloseable {
     ContainerCluster(Path folder) throws IOException {
         network = new HostNetwork(Files.createDirectory(folder.resolve("hosts")));
         Host host = network.host("node");
+        host.run("ip", "route", "add", "11.0.0.0/8", "dev", "eth0"); // for virtual IPs; it has no default route
         TestImages.registry(host, folder, 5000, false);
         TestImages.registry(host, folder, 5001, true);
         engine = DockerEngine.inNetworkOf(host.pid(), "--live-restore", "--registry-mirror", "http://127.0.0.1:5000");

@@ -244,14 +244,22 @@ class ContainersSystemTest {
     }
 
     @Test
-    void aContainerOnTheBridgeFindsAnotherAppByItsName() {
+    void aContainerOnTheBridgeFindsAnotherAppByItsNameAndItsVirtualIp() {
         String bridge = "'networks':[{'mode':'container/bridge'}],'container':{'docker':{" + NGINX + "}";
-        add("site", bridge + ",'portMappings':[{'containerPort':80,'hostPort':31998}]}");
+        add(
+                "site",
+                bridge + ",'portMappings':[{'containerPort':80,'hostPort':31998,'labels':{'VIP_0':'/site:8080'}}]}");
         add(
                 "visitor",
                 "'cmd':'until wget -qO- site.marathon.mesos:31998; do sleep 1; done; sleep 1000'," + bridge + "}");
 
+        add(
+                "client",
+                "'cmd':'until timeout 2 wget -qO- site.marathon.l4lb.thisdcos.directory:8080; do sleep 1; done; sleep 1000',"
+                        + bridge + "}");
+
         awaitOutput("visitor", "in the image");
+        awaitOutput("client", "in the image");
     }
 
     @Test

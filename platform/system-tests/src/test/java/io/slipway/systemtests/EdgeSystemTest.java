@@ -33,6 +33,8 @@ class EdgeSystemTest {
     private final int http = RoleProcess.freePort(LOOPBACK);
     private final int https = RoleProcess.freePort(LOOPBACK);
     private final int acme = RoleProcess.freePort(LOOPBACK);
+    private static final String CERTIFICATE = "edge/certificates/acme-localhost";
+
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
@@ -58,10 +60,7 @@ class EdgeSystemTest {
                     .contains(
                             "Problem: /another does not get localhost: /web has it",
                             "Problem: /broken is left out: HAPROXY_0_BACKEND_WEIGHT is 'x': expected a whole number");
-            Slipway.await(
-                    "a certificate",
-                    SOON,
-                    () -> cli("edge", "list").contains("Certificate acme-localhost: localhost, until") ? true : null);
+            String first = awaitCertificate();
             assertThat(Commands.attempt(
                                     List.of(
                                             "openssl",
@@ -75,13 +74,25 @@ class EdgeSystemTest {
                             .said())
                     .contains("issuer=CN", "Pebble");
 
+            cli("secret", "delete", CERTIFICATE);
             killTheProgram();
             assertThat(cli("edge", "list")).contains("/another does not get localhost");
+            assertThat(awaitCertificate())
+                    .as("a further order with the stored account")
+                    .isNotEqualTo(first);
             cli("package", "uninstall", "edge");
             Slipway.await("the end of HAProxy", SOON, () -> get().contains("ConnectException") ? true : null);
         } finally {
             pebble.destroy();
         }
+    }
+
+    private String awaitCertificate() {
+        Slipway.await(
+                "a certificate",
+                SOON,
+                () -> cli("edge", "list").contains("Certificate acme-localhost: localhost, until") ? true : null);
+        return cli("secret", "get", CERTIFICATE);
     }
 
     private void install() {

@@ -1,0 +1,92 @@
+package io.slipway.universe.edge.tls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+import io.slipway.universe.edge.SecretFolder;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** When certificates are ordered. The server refuses every order; EdgeSystemTest has a real one. */
+class AcmeTest {
+    private static final String HOST = "shop.example";
+    private static final Instant BEGIN = Instant.parse("2026-01-01T00:00:00Z");
+
+    private final AtomicInteger requests = new AtomicInteger();
+    private HttpServer server;
+    private Acme acme;
+
+    private record Secrets(Map<String, String> values) implements SecretFolder {
+        @Override
+        public List<String> list(String folder) {
+            return values.keySet().stream()
+                    .filter(name -> name.startsWith(folder + "/"))
+                    .toList();
+        }
+
+        @Override
+        public Optional<String> find(String name) {
+            return Optional.ofNullable(values.get(name));
+        }
+
+        @Override
+        public void put(String name, String value) {
+            values.put(name, value);
+        }
+    }
+
+    @BeforeEach
+    void start() throws IOException {
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            requests.incrementAndGet();
+            exchange.sendResponseHeaders(403, -1);
+            exchange.close();
+        });
+        server.start();
+        String directory = "http://localhost:" + server.getAddress().getPort() + "/dir";
+        acme = new Acme(new Acme.Settings(directory, "", true), new Secrets(new HashMap<>()));
+        assertThat(acme.thumbprint()).isNotEmpty();
+    }
+
+    @AfterEach
+    void stop() {
+        server.stop(0);
+    }
+
+    @Test
+    void itsOwnIsRenewedInItsLastThirdAndAFailureIsRepeatedAfterAPause() throws InterruptedException {
+        String own = "acme-" + HOST;
+        assertThat(orders(own, Duration.ofDays(59))).isFalse();
+        assertThat(orders(own, Duration.ofDays(61))).isTrue();
+        assertThat(acme.problems()).singleElement().asString().contains(HOST, "next try at 2026-03-03T00:15:00Z");
+        assertThat(orders(own, Duration.ofDays(61).plusMinutes(14))).isFalse();
+        assertThat(orders(own, Duration.ofDays(61).plusMinutes(16))).isTrue();
+    }
+
+    @Test
+    void thatOfAUserIsOnlyReplacedWhenItHasExpired() throws InterruptedException {
+        assertThat(orders("bought", Duration.ofDays(89))).isFalse();
+        assertThat(orders("bought", Duration.ofDays(91))).isTrue();
+    }
+
+    /** Whether it asks the server when a certificate for 90 days has this age. */
+    private boolean orders(String secret, Duration age) throws InterruptedException {
+        int before = requests.get();
+        Certificate present = new Certificate(secret, "a.pem", List.of(HOST), BEGIN, BEGIN.plus(Duration.ofDays(90)));
+        acme.renew(Set.of(HOST), List.of(present), BEGIN.plus(age));
+        return requests.get() > before;
+    }
+}
