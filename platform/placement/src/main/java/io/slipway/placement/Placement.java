@@ -8,10 +8,12 @@ import io.slipway.resources.Resources;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +40,9 @@ public final class Placement {
     private final Map<PathId, App> apps = new HashMap<>();
     private final Map<PathId, PendingInstance> failed = new HashMap<>();
 
+    /** The indexes of the instances for which ports are kept. */
+    private final Map<PathId, Set<Integer>> withKeptPorts = new HashMap<>();
+
     /**
      * What is known about the offers for one {@link Shape}.
      *
@@ -54,6 +59,11 @@ public final class Placement {
         this.tasks = new int[offers];
         this.used = new Bits(offers);
         this.unused = Bits.full(offers);
+        input.kept().values().stream()
+                .flatMap(List::stream)
+                .forEach(kept -> withKeptPorts
+                        .computeIfAbsent(kept.app(), any -> new HashSet<>())
+                        .add(kept.index()));
         for (int offer = 0; offer < offers; offer++) {
             left.add(input.offers().get(offer).free());
             int number = offer;
@@ -117,8 +127,9 @@ public final class Placement {
             return null; // no offer fits another instance of the app
         }
         App app = apps.computeIfAbsent(id, unused -> open(pending.requirements()));
-        Plan.Assignment assignment =
-                pending.dataLocation() == null ? anywhere(app, pending, number) : atData(app, pending, number);
+        Plan.Assignment assignment = pending.dataLocation() == null
+                ? anywhere(seenBy(app, pending), pending, number)
+                : atData(app, pending, number);
         if (assignment == null) {
             if (before == null || before.dataLocation() != null) {
                 failed.put(id, pending);
@@ -141,6 +152,13 @@ public final class Placement {
         Known rough = known.computeIfAbsent(Shape.of(requirements), this::known);
         Resources indexed = requirements.scalarsWithout(volume -> volume.type() != Volume.DiskType.ROOT);
         return new App(requirements, spread, rough, index, FreeIndex.scalars(indexed));
+    }
+
+    /** An offer that was ruled out for others can fit an instance for which ports are kept. */
+    private App seenBy(App app, PendingInstance pending) {
+        return withKeptPorts.getOrDefault(app.requirements.app(), Set.of()).contains(pending.index())
+                ? new App(app.requirements, app.spread, known(Shape.of(app.requirements)), app.index, app.scalars)
+                : app;
     }
 
     private ConstraintColumn column(String name) {

@@ -37,10 +37,13 @@ class PlacementOracleTest {
 
     private static final int SAME = 60;
 
-    /** Sixty fixed seeds and twenty random ones; the failure names the seed. */
+    /** An instance without data needs a port that is kept for it, on an agent that does not fit its siblings. */
+    private static final long OWN_KEPT_PORT = 1839832698541842571L;
+
+    /** Fixed seeds and twenty random ones; the failure names the seed. */
     static LongStream seeds() {
         return LongStream.concat(
-                LongStream.range(0, SAME),
+                LongStream.concat(LongStream.range(0, SAME), LongStream.of(OWN_KEPT_PORT)),
                 LongStream.generate(() -> ThreadLocalRandom.current().nextLong())
                         .limit(20));
     }
