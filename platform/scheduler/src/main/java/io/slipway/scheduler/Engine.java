@@ -41,6 +41,7 @@ import io.slipway.scheduler.state.SchedulerCore;
 import io.slipway.scheduler.tasks.DrainedAgents;
 import io.slipway.scheduler.tasks.GoneAgents;
 import io.slipway.scheduler.tasks.MasterResync;
+import io.slipway.scheduler.tasks.Reactivations;
 import io.slipway.scheduler.tasks.StatusUpdates;
 import io.slipway.scheduler.tasks.TaskKiller;
 import java.time.Duration;
@@ -101,6 +102,7 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
     private final OfferDemand offerDemand;
     private final LaunchQueue launchQueue;
     private final RestingPorts restingPorts;
+    private final Reactivations reactivations = new Reactivations();
     private final ReconcileLoop reconcileLoop;
     private final SnapshotPublisher published;
     private final Proxies proxies;
@@ -408,7 +410,9 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
 
     private void checkDrains() {
         if (leading) {
-            gateway.agentsNotOffered().ifPresent(away -> cancelMoves(agent -> !away.containsKey(agent)));
+            gateway.agentsNotOffered()
+                    .map(away -> reactivations.check(core.instances().moving(), away.keySet()))
+                    .ifPresent(active -> cancelMoves(active::contains));
         }
     }
 

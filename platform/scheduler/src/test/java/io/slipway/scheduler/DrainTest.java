@@ -39,6 +39,19 @@ class DrainTest {
 
     /** All agents are full, so they are not even offered again. */
     @Test
+    void aListFromBeforeTheDrainDoesNotCancelIt() {
+        cluster.put("/web", "{'cmd':'sleep 100','cpus':1,'mem':32,'instances':4}");
+        cluster.untilDone();
+        cluster.master.listsNoDrains = true;
+        cluster.master.drain("a1");
+        cluster.master.drain("a2");
+        cluster.advance(Duration.ofMillis(1500));
+        cluster.master.listsNoDrains = false;
+        cluster.advance(Duration.ofSeconds(10));
+        assertThat(cluster.snapshot().queue()).as("replacements wait").isNotEmpty();
+    }
+
+    @Test
     void keepsInstancesWhenTheirAgentsAreReactivated() {
         Set<String> before = begin();
         cluster.master.activate("a1");

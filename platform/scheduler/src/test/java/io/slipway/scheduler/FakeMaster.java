@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A master and its agents as a framework sees them. Tests can break the connection and lose agents. */
 final class FakeMaster implements SchedulerGateway {
+    /** As in the second before the real master updates its list of agents that are not offered. */
+    boolean listsNoDrains;
+
     private static final Duration NETWORK = Duration.ofMillis(2);
 
     private final SimulatedLoop loop;
@@ -76,7 +79,7 @@ final class FakeMaster implements SchedulerGateway {
     @Override
     public Optional<Map<AgentId, String>> agentsNotOffered() {
         return Optional.of(agents.values().stream()
-                .filter(agent -> agent.drained)
+                .filter(agent -> agent.drained && !listsNoDrains)
                 .collect(Collectors.toMap(
                         agent -> agent.id, agent -> "agent " + agent.hostname + " is draining by an operator")));
     }
