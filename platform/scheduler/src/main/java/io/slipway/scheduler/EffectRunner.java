@@ -1,7 +1,6 @@
 package io.slipway.scheduler;
 
 import io.slipway.marathonapi.ApiEvent;
-import io.slipway.mesosapi.Call;
 import io.slipway.runtime.events.EventLog;
 import io.slipway.runtime.metrics.Metrics;
 import io.slipway.scheduler.decision.Effect;
@@ -17,7 +16,6 @@ import org.slf4j.LoggerFactory;
 final class EffectRunner {
     private static final Logger LOG = LoggerFactory.getLogger(EffectRunner.class);
 
-    private final Consumer<Call> master;
     private final TaskKiller taskKiller;
     private final Consumer<ApiEvent> events;
     private final EventLog eventLog;
@@ -25,13 +23,11 @@ final class EffectRunner {
     private final Consumer<SchedulerSnapshot> readers;
 
     EffectRunner(
-            Consumer<Call> master,
             TaskKiller taskKiller,
             Consumer<ApiEvent> events,
             EventLog eventLog,
             Metrics metrics,
             Consumer<SchedulerSnapshot> readers) {
-        this.master = master;
         this.taskKiller = taskKiller;
         this.events = events;
         this.eventLog = eventLog;
@@ -41,7 +37,7 @@ final class EffectRunner {
 
     void run(Effect effect) {
         if (effect instanceof Effect.Send send) {
-            master.accept(send.call());
+            taskKiller.send(send.call());
         } else if (effect instanceof Effect.Kill kill) {
             eventLog.log("task-kill", "task", kill.task().value(), "reason", kill.reason());
             taskKiller.end(kill);

@@ -144,8 +144,7 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
         this.launchQueue = new LaunchQueue(loop, core, roles, offerDemand, this::isLeading);
         this.reconcileLoop =
                 new ReconcileLoop(loop, core, launchQueue, this::reconcileRound, publishing, this::isLeading);
-        EffectRunner effects =
-                new EffectRunner(taskKiller::send, taskKiller, events, context.events(), metrics, this::updateSnapshot);
+        EffectRunner effects = new EffectRunner(taskKiller, events, context.events(), metrics, this::updateSnapshot);
         this.shell = new Shell<>(loop, log, "scheduler", core, effects::run, this);
         EventLoop.Timer unusedKills = loop.every(KILL_RETRY_INTERVAL, this::repeatKills);
         EventLoop.Timer unusedDrains = loop.every(DRAIN_CHECK_INTERVAL, this::checkDrains);

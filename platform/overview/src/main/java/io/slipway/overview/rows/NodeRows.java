@@ -157,7 +157,7 @@ public final class NodeRows {
         long[] used = new long[total.length];
         long[] reserved = new long[total.length];
         long[] largestFree = new long[total.length];
-        for (AgentView agent : view.agents()) { // in one pass: ten thousand agents do not fit into a processor's cache
+        for (AgentView agent : view.agents()) {
             Resources kept = reserved(agent.info().resources());
             for (int i = 0; i < total.length; i++) {
                 long all = agent.info().resources().milli(RESOURCES.get(i));
