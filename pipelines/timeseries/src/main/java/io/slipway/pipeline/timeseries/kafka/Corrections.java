@@ -16,6 +16,7 @@ import org.slf4j.LoggerFactory;
 final class Corrections {
     private static final Logger LOG = LoggerFactory.getLogger(Corrections.class);
     private static final long POLL_INTERVAL_MS = 200;
+    private static final long PAUSE_MS = 1000;
     private static final long RETRY_INTERVAL_MS = 5000;
 
     private final PointStore store;
@@ -23,7 +24,7 @@ final class Corrections {
     private final PendingChecks pending = new PendingChecks();
     private final LongAdder removed = new LongAdder();
     private final Thread thread = new Thread(this::run, "corrections");
-    private volatile boolean busy;
+    private volatile long busyUntilMs;
 
     Corrections(PointStore store, InstantSource clock) {
         this.store = store;
@@ -39,9 +40,9 @@ final class Corrections {
         thread.interrupt();
     }
 
-    /** Pauses checks while the sink is busy. */
-    void setBusy(boolean isBusy) {
-        busy = isBusy;
+    /** Pauses checks for a moment, in which the sink's backlog may still be on its way to the store. */
+    void pause() {
+        busyUntilMs = clock.millis() + PAUSE_MS;
     }
 
     /** Whether points of {@code metric} may correct earlier ones. */
@@ -79,7 +80,8 @@ final class Corrections {
     private void run() {
         try {
             while (true) {
-                PendingChecks.Key place = busy ? null : pending.due(clock.millis());
+                long now = clock.millis();
+                PendingChecks.Key place = now < busyUntilMs ? null : pending.due(now);
                 if (place == null) {
                     Thread.sleep(POLL_INTERVAL_MS);
                 } else {

@@ -278,7 +278,9 @@ public final class Sink {
         for (TopicPartition partition : trackers.keySet()) {
             waiting += consumer.currentLag(partition).orElse(0);
         }
-        corrections.setBusy(waiting > (long) plan.maxInFlight() * plan.batchRows());
+        if (waiting > (long) plan.maxInFlight() * plan.batchRows()) {
+            corrections.pause();
+        }
     }
 
     private void write(Batcher.Batch batch) {
@@ -473,7 +475,8 @@ public final class Sink {
         config.put(ConsumerConfig.GROUP_ID_CONFIG, plan.group());
         config.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
         config.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
-        config.put(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, 5000);
+        // So few that they are still in the processor's cache when they are parsed.
+        config.put(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, 500);
         // Otherwise the broker is busy with requests for a few rows.
         config.put(ConsumerConfig.FETCH_MIN_BYTES_CONFIG, 256 * 1024);
         config.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, 100);

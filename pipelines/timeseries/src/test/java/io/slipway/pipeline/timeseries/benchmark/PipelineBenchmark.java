@@ -4,6 +4,7 @@ import io.slipway.pipeline.timeseries.cassandra.StoreAddress;
 import io.slipway.pipeline.timeseries.schema.Migrator;
 import io.slipway.pipeline.timeseries.settings.Settings;
 import io.slipway.pipeline.timeseries.testing.CassandraServer;
+import io.slipway.pipeline.timeseries.testing.ChildProcess;
 import io.slipway.pipeline.timeseries.testing.KafkaServer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,6 +40,7 @@ public final class PipelineBenchmark {
         int rounds = settings.number("ROUNDS", 3, 1, 99);
         Rows.Kind kind = settings.choice("KIND", Rows.Kind.CRIMES, Rows.Kind::named, "crimes or readings");
         settings.check();
+        System.setProperty(ChildProcess.OWN_SESSIONS, "true");
         Path folder = Files.createTempDirectory("pipeline-benchmark-");
         try (var cassandra = new CassandraServer(folder.resolve("cassandra"), 384);
                 var kafka = new KafkaServer(folder.resolve("kafka"), 256)) {

@@ -14,6 +14,14 @@ import java.util.concurrent.TimeUnit;
 
 /** A process of a test, with its output in a file. It is stopped with the test. */
 public final class ChildProcess implements AutoCloseable {
+    /**
+     * With this system property each JVM starts in a session of its own, as it does on an agent. Linux then shares the
+     * processors among programs instead of threads, of which Cassandra has hundreds and a sink one.
+     */
+    public static final String OWN_SESSIONS = "slipway.sessions";
+
+    private static final Path SETSID = Path.of("/usr/bin/setsid");
+
     private final Process process;
     private final Path log;
 
@@ -26,6 +34,9 @@ public final class ChildProcess implements AutoCloseable {
     /** Starts {@code java} with arguments in a folder. */
     public static ChildProcess java(Path folder, Path log, Map<String, String> environment, List<String> arguments) {
         var command = new ArrayList<String>();
+        if (Boolean.getBoolean(OWN_SESSIONS) && Files.isExecutable(SETSID)) {
+            command.add(SETSID.toString());
+        }
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         // Tests end before the optimising compiler pays off, and run without it. Benchmarks run with it.
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
