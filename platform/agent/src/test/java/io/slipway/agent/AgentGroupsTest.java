@@ -6,9 +6,12 @@ import io.slipway.agent.testing.Await;
 import io.slipway.agent.testing.RecordingMaster;
 import io.slipway.agent.testing.SwitchedFetcher;
 import io.slipway.agent.testing.TestTasks;
+import io.slipway.mesosapi.Bytes;
 import io.slipway.mesosapi.ContainerInfo;
 import io.slipway.mesosapi.ContainerInfo.Mount;
 import io.slipway.mesosapi.ContainerInfo.Source;
+import io.slipway.mesosapi.ExecutorId;
+import io.slipway.mesosapi.ExecutorInfo;
 import io.slipway.mesosapi.TaskGroup;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskInfo;
@@ -22,7 +25,10 @@ import io.slipway.runtime.metrics.Metrics;
 import io.slipway.runtime.time.Clock;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -113,6 +119,41 @@ class AgentGroupsTest {
         run(TestTasks.shell("alone", "exit 0").in(shared("data")));
         assertThat(master.report(new TaskId("alone"), TaskState.TASK_ERROR).message())
                 .contains("this task is not one of a group");
+    }
+
+    private void runByExecutor(String script, TaskId... tasks) {
+        TaskInfo plain = TestTasks.shell("any", script);
+        ExecutorInfo executor = new ExecutorInfo(
+                new ExecutorId("pair"),
+                "",
+                plain.command(),
+                plain.resources(),
+                null,
+                Bytes.NONE,
+                Map.of(),
+                Duration.ZERO);
+        run(executor.asTask(plain.agentId(), plain.role()));
+        for (TaskId task : tasks) {
+            run(TestTasks.shell(task.value(), "true").by(executor, Bytes.NONE).of(GROUP));
+        }
+    }
+
+    @Test
+    void aKillEndsAllOfAGroupThatItsExecutorHasNotGot() throws Exception {
+        runByExecutor("sleep 1000", FIRST, SECOND);
+        master.send(new ToAgent.Kill(Objects.requireNonNull(TestTasks.FRAMEWORK.id()), SECOND, null));
+
+        master.report(SECOND, TaskState.TASK_KILLED);
+        master.report(FIRST, TaskState.TASK_KILLED);
+    }
+
+    @Test
+    void aGroupFailsWithItsExecutor() throws Exception {
+        runByExecutor("until [ -e ../../../later/runs/latest ]; do sleep 0.05; done; exit 7", FIRST, SECOND);
+        run(TestTasks.shell("later", "exit 0"));
+
+        assertThat(master.report(FIRST, TaskState.TASK_FAILED).message()).contains("its executor has ended");
+        assertThat(master.report(SECOND, TaskState.TASK_FAILED).message()).contains("its executor has ended");
     }
 
     @Test

@@ -66,17 +66,8 @@ final class TaskFlow {
         for (TaskInfo asked : tasks) {
             TaskInfo task = resolved(asked, left);
             String problem = problem(framework, agent, task, left);
-            Task executor = executors.running(framework.id(), task);
-            if (problem == null && executor != null && executor.state().terminal()) {
-                TaskStatus dropped = byMaster(task.taskId(), framework.visibleState(TaskState.TASK_DROPPED), moment)
-                        .because(Reason.REASON_EXECUTOR_TERMINATED, "Its executor has just ended; launch it again")
-                        .on(agent.id());
-                state.out.send(framework, new Event.Update(dropped));
-            } else if (problem == null) {
-                Optional.ofNullable(executors.toStart(framework.id(), task))
-                        .ifPresent(first -> launch(framework, agent, first, left));
-                launch(framework, agent, task, left);
-                launched = true;
+            if (problem == null) {
+                launched |= launchValid(framework, agent, task, left, moment);
             } else {
                 refuse(framework, agent, task, Reason.REASON_TASK_INVALID, problem, moment);
             }
@@ -101,8 +92,28 @@ final class TaskFlow {
             }
             rest.computeIfPresent(task.role(), (role, free) -> free.minus(task.resources()));
         }
-        tasks.forEach(task -> launch(framework, agent, task, left));
-        return !tasks.isEmpty();
+        boolean launched = false;
+        for (TaskInfo task : tasks) {
+            launched |= launchValid(framework, agent, task, left, moment);
+        }
+        return launched;
+    }
+
+    /** Launches a task, after its executor if that does not run yet. Returns false if the executor has just ended. */
+    private boolean launchValid(
+            Framework framework, Agent agent, TaskInfo task, Map<String, Resources> left, Moment moment) {
+        Task executor = executors.running(framework.id(), task);
+        if (executor != null && executor.state().terminal()) {
+            TaskStatus dropped = byMaster(task.taskId(), framework.visibleState(TaskState.TASK_DROPPED), moment)
+                    .because(Reason.REASON_EXECUTOR_TERMINATED, "Its executor has just ended; launch it again")
+                    .on(agent.id());
+            state.out.send(framework, new Event.Update(dropped));
+            return false;
+        }
+        Optional.ofNullable(executors.toStart(framework.id(), task))
+                .ifPresent(first -> launch(framework, agent, first, left));
+        launch(framework, agent, task, left);
+        return true;
     }
 
     private @Nullable String problem(Framework framework, Agent agent, TaskInfo task, Map<String, Resources> left) {

@@ -9,12 +9,16 @@ import io.slipway.master.testing.FakeFramework;
 import io.slipway.master.view.FrameworkView;
 import io.slipway.master.view.MasterView;
 import io.slipway.mesosapi.Bytes;
+import io.slipway.mesosapi.Call;
 import io.slipway.mesosapi.CommandInfo;
 import io.slipway.mesosapi.Event;
 import io.slipway.mesosapi.ExecutorId;
 import io.slipway.mesosapi.ExecutorInfo;
+import io.slipway.mesosapi.Filters;
 import io.slipway.mesosapi.FrameworkInfo;
 import io.slipway.mesosapi.Offer;
+import io.slipway.mesosapi.TaskGroup;
+import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.TaskStatus;
@@ -24,6 +28,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The master starts an executor with its first task, charges it, and tells the framework only of its end. */
@@ -85,6 +90,42 @@ class ExecutorsTest {
                 .containsExactly(ID);
         assertThat(view().used()).isEqualTo(Resources.parse("cpus:2;mem:256"));
         assertThat(view().completed()).isEmpty();
+    }
+
+    private List<TaskInfo> launchGroup(String executorResources, String... ids) {
+        TaskGroup group =
+                new TaskGroup(ID.value(), Stream.of(ids).map(TaskId::new).toList());
+        List<TaskInfo> tasks = Stream.of(ids)
+                .map(id -> task(id, executorResources)
+                        .withCommand(
+                                FakeFramework.task(id, agent.id(), "cpus:1").command())
+                        .of(group))
+                .toList();
+        framework.call(new Call.Accept(
+                List.of(framework.takeOffer().id()),
+                List.of(new Call.Operation.LaunchGroup(tasks)),
+                new Filters(Duration.ZERO)));
+        return agent.take(ToAgent.Run.class).stream().map(ToAgent.Run::task).toList();
+    }
+
+    @Test
+    void aGroupStartsItsExecutorOnce() {
+        assertThat(launchGroup("cpus:0.5", "t1", "t2"))
+                .extracting(TaskInfo::runsExecutor)
+                .containsExactly(true, false, false);
+        assertThat(launchGroup("cpus:0.5", "t3"))
+                .extracting(TaskInfo::runsExecutor)
+                .containsExactly(false);
+        assertThat(view().used()).isEqualTo(Resources.parse("cpus:3.5;mem:384"));
+    }
+
+    @Test
+    void aGroupThatOnlyFitsWithoutItsExecutorIsRefusedAsAWhole() {
+        assertThat(launchGroup("cpus:2.5", "t1", "t2")).isEmpty();
+        assertThat(framework.takeStatuses())
+                .hasSize(2)
+                .allSatisfy(
+                        status -> assertThat(status.message()).contains("Task and its executor use more resources"));
     }
 
     @Test

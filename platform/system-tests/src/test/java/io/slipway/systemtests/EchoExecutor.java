@@ -60,6 +60,13 @@ final class EchoExecutor {
                         event.getLaunch().getTask().getTaskId(),
                         Protos.TaskState.TASK_RUNNING,
                         event.getLaunch().getTask().getData());
+            case LAUNCH_GROUP -> {
+                Protos.TaskGroupInfo group = event.getLaunchGroup().getTaskGroup();
+                for (Protos.TaskInfo task : group.getTasksList()) {
+                    String report = task.getCommand().getValue() + " among " + group.getTasksCount();
+                    update(task.getTaskId(), Protos.TaskState.TASK_RUNNING, ByteString.copyFromUtf8(report));
+                }
+            }
             case KILL -> update(event.getKill().getTaskId(), Protos.TaskState.TASK_KILLED, ByteString.EMPTY);
             case ACKNOWLEDGED -> unacknowledged.remove(event.getAcknowledged().getUuid());
             case MESSAGE -> {

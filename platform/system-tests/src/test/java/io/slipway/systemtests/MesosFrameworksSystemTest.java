@@ -120,6 +120,24 @@ class MesosFrameworksSystemTest {
     }
 
     @Test
+    void anExecutorGetsAGroupAsAWholeAndDecidesAboutItsEnd() throws Exception {
+        Protos.ExecutorInfo executor = ProtobufFramework.echo("pair");
+        Protos.Offer offer = framework.launchGroup(executor, "left", "right");
+        Protos.TaskStatus left = framework.await("left", TASK_RUNNING);
+        assertThat(left.getData().toStringUtf8()).isEqualTo("run left among 2");
+        assertThat(framework.await("right", TASK_RUNNING).getData().toStringUtf8())
+                .isEqualTo("run right among 2");
+
+        framework.send(
+                framework.call(Call.Type.KILL).setKill(Call.Kill.newBuilder().setTaskId(left.getTaskId())));
+        framework.await("left", TASK_KILLED);
+        message(offer, executor, ByteString.copyFromUtf8("exit"));
+        assertThat(framework.await("right", TASK_FAILED).getMessage())
+                .as("it was not killed")
+                .contains("its executor has ended");
+    }
+
+    @Test
     void anExecutorThatCannotStartFailsItsTasksWithTheCause() throws Exception {
         framework.launch(ProtobufFramework.executor("broken", "exit 7"), DATA, "lost");
 

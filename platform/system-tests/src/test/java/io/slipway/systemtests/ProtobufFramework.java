@@ -116,23 +116,46 @@ final class ProtobufFramework {
         Protos.Offer offer = next(Event.Type.OFFERS).getOffers().getOffers(0);
         Protos.Offer.Operation.Launch.Builder launch = Protos.Offer.Operation.Launch.newBuilder();
         for (String id : ids) {
-            launch.addTaskInfosBuilder()
-                    .setName(id)
-                    .setTaskId(Protos.TaskID.newBuilder().setValue(id))
-                    .setAgentId(offer.getAgentId())
-                    .setExecutor(executor)
-                    .setData(data)
-                    .addResources(scalar("cpus", 0.1))
-                    .addResources(scalar("mem", 128));
+            launch.addTaskInfos(task(id, offer).setExecutor(executor).setData(data));
         }
+        accept(
+                offer,
+                Protos.Offer.Operation.newBuilder()
+                        .setType(Protos.Offer.Operation.Type.LAUNCH)
+                        .setLaunch(launch));
+        return offer;
+    }
+
+    /** Launches a group on the next offer. The command of each task is {@code run} and its id. */
+    Protos.Offer launchGroup(Protos.ExecutorInfo executor, String... ids) throws IOException {
+        Protos.Offer offer = next(Event.Type.OFFERS).getOffers().getOffers(0);
+        Protos.Offer.Operation.Builder operation =
+                Protos.Offer.Operation.newBuilder().setType(Protos.Offer.Operation.Type.LAUNCH_GROUP);
+        Protos.TaskGroupInfo.Builder group =
+                operation.getLaunchGroupBuilder().setExecutor(executor).getTaskGroupBuilder();
+        for (String id : ids) {
+            group.addTasks(
+                    task(id, offer).setCommand(Protos.CommandInfo.newBuilder().setValue("run " + id)));
+        }
+        accept(offer, operation);
+        return offer;
+    }
+
+    private static Protos.TaskInfo.Builder task(String id, Protos.Offer offer) {
+        return Protos.TaskInfo.newBuilder()
+                .setName(id)
+                .setTaskId(Protos.TaskID.newBuilder().setValue(id))
+                .setAgentId(offer.getAgentId())
+                .addResources(scalar("cpus", 0.1))
+                .addResources(scalar("mem", 128));
+    }
+
+    private void accept(Protos.Offer offer, Protos.Offer.Operation.Builder operation) throws IOException {
         send(call(Call.Type.ACCEPT)
                 .setAccept(Call.Accept.newBuilder()
                         .addOfferIds(offer.getId())
                         .setFilters(Protos.Filters.newBuilder().setRefuseSeconds(0))
-                        .addOperations(Protos.Offer.Operation.newBuilder()
-                                .setType(Protos.Offer.Operation.Type.LAUNCH)
-                                .setLaunch(launch))));
-        return offer;
+                        .addOperations(operation)));
     }
 
     private static Protos.Resource scalar(String name, double value) {

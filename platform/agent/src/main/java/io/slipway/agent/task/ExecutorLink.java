@@ -4,6 +4,7 @@ import io.slipway.agent.container.Container;
 import io.slipway.agent.container.ContainerLimits;
 import io.slipway.mesosapi.Bytes;
 import io.slipway.mesosapi.ContainerId;
+import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.KillPolicy;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskInfo;
@@ -128,7 +129,9 @@ public final class ExecutorLink {
             if (call.tasks().contains(id) || task.latest().state() != TaskState.TASK_STAGING) {
                 delivered.add(id);
             }
-            task.killGrace().ifPresent(grace -> kill(task, grace));
+        }
+        for (TaskRun task : List.copyOf(tasks.values())) {
+            task.killGrace().filter(grace -> task.active()).ifPresent(grace -> kill(task, grace));
         }
         if (shuttingDown) {
             send(new ExecutorEvent.Shutdown());
@@ -157,7 +160,7 @@ public final class ExecutorLink {
     private void deliver() {
         Container container = own.container().orElse(null);
         List<TaskRun> waiting = tasks.values().stream()
-                .filter(task -> !delivered.contains(task.record().task().taskId()))
+                .filter(task -> canLaunch(task.record().task()))
                 .toList();
         if (container == null || waiting.isEmpty() || shuttingDown) {
             return;
@@ -181,9 +184,32 @@ public final class ExecutorLink {
 
     private void launch(TaskRun task) {
         TaskInfo info = task.record().task();
-        if (connection != null && task.equals(tasks.get(info.taskId())) && delivered.add(info.taskId())) {
-            send(new ExecutorEvent.Launch(task.record().frameworkId(), info));
+        if (connection == null || !task.equals(tasks.get(info.taskId())) || !canLaunch(info)) {
+            return;
         }
+        List<TaskInfo> all = together(info).stream()
+                .map(id -> Objects.requireNonNull(tasks.get(id)).record().task())
+                .toList();
+        delivered.addAll(together(info));
+        FrameworkId framework = task.record().frameworkId();
+        send(
+                info.group() == null
+                        ? new ExecutorEvent.Launch(framework, info)
+                        : new ExecutorEvent.LaunchGroup(framework, all));
+    }
+
+    /** A group is sent as a whole, when all of its tasks are on disk. */
+    private boolean canLaunch(TaskInfo task) {
+        return together(task).stream().allMatch(id -> tasks.containsKey(id) && !delivered.contains(id));
+    }
+
+    private static List<TaskId> together(TaskInfo task) {
+        return task.group() == null ? List.of(task.taskId()) : task.group().tasks();
+    }
+
+    /** Whether the executor has got the task, so that it decides about its end. */
+    boolean has(TaskRun task) {
+        return delivered.contains(task.record().task().taskId());
     }
 
     /** Without a connection, the kill is sent when there is one again. */

@@ -9,9 +9,11 @@ import org.jspecify.annotations.Nullable;
 /** Starts the tasks of a {@link TaskGroup} together, and ends them together. Owner: the agent's loop. */
 final class TaskGroups {
     private final Collection<TaskRun> tasks;
+    private final TaskExecutors executors;
 
     /** @param tasks all tasks of the agent; read, never changed */
-    TaskGroups(Collection<TaskRun> tasks) {
+    TaskGroups(Collection<TaskRun> tasks, TaskExecutors executors) {
+        this.executors = executors;
         this.tasks = tasks;
     }
 
@@ -27,8 +29,18 @@ final class TaskGroups {
     /** Kills the other tasks of a group, unless the one that ended has done its work. */
     void ended(TaskRun run) {
         if (run.latest().state() != TaskState.TASK_FINISHED) {
-            members(run).stream().filter(TaskRun::active).forEach(other -> other.kill(null));
+            for (TaskRun other : members(run)) {
+                if (other.active() && !isUpToExecutor(other)) {
+                    other.kill(null);
+                }
+            }
         }
+    }
+
+    /** A framework's executor has its own rules for the groups that it has got. If it has ended, they fail with it. */
+    private boolean isUpToExecutor(TaskRun run) {
+        return run.record().task().isDelegated()
+                && executors.of(run).map(link -> link.has(run)).orElse(true);
     }
 
     /** All tasks that the agent has of the group of {@code run}; none if it is not one of a group. */

@@ -33,7 +33,7 @@ public final class TaskRegistry {
     private final TaskServices services;
     private final Consumer<FromAgent> master;
     private final Map<TaskKey, TaskRun> tasks = new LinkedHashMap<>();
-    private final TaskGroups groups = new TaskGroups(tasks.values());
+    private final TaskGroups groups;
     private final TaskExecutors executors;
     private final List<Runnable> endListeners = new ArrayList<>();
     private @Nullable Runnable onIdle;
@@ -45,6 +45,7 @@ public final class TaskRegistry {
         this.services = services;
         this.master = master;
         this.executors = new TaskExecutors(services.loop(), master);
+        this.groups = new TaskGroups(tasks.values(), executors);
     }
 
     /** The executors among the tasks. */

@@ -81,11 +81,14 @@ public final class TaskCheck {
         if (!isValid(executor.id().value())) {
             return invalid("Executor", executor.id().value());
         }
-        if (!task.command().equals(CommandInfo.NONE)) {
+        if (task.group() == null && !task.command().equals(CommandInfo.NONE)) {
             return "Task should have at least one (but not both) of CommandInfo or ExecutorInfo present";
         }
-        if (!task.volumes().isEmpty() || task.group() != null) {
-            return "A task with an executor cannot have persistent volumes or be part of a group; give it a command";
+        if (!task.volumes().isEmpty()) {
+            return "A task with an executor cannot have persistent volumes; give it a command";
+        }
+        if (!task.command().secrets().isEmpty()) {
+            return "A task with an executor cannot have secrets; give them to the executor";
         }
         ContainerInfo container = executor.container();
         if (container != null

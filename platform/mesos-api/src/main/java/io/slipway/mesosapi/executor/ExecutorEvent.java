@@ -8,6 +8,7 @@ import io.slipway.mesosapi.KillPolicy;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.mesosapi.agent.AgentInfo;
+import java.util.List;
 import java.util.UUID;
 
 /** What an agent sends to an executor. */
@@ -18,6 +19,14 @@ public sealed interface ExecutorEvent {
 
     /** A task for it. */
     record Launch(FrameworkId framework, TaskInfo task) implements ExecutorEvent {}
+
+    /** The tasks of one group, which it is to start together. */
+    record LaunchGroup(FrameworkId framework, List<TaskInfo> tasks) implements ExecutorEvent {
+        /** Copies the list. */
+        public LaunchGroup {
+            tasks = List.copyOf(tasks);
+        }
+    }
 
     /** It is to end a task, and report that. */
     record Kill(TaskId task, KillPolicy policy) implements ExecutorEvent {}

@@ -9,10 +9,7 @@ import io.slipway.mesosapi.Conversion;
 import io.slipway.mesosapi.Filters;
 import io.slipway.mesosapi.FrameworkInfo;
 import io.slipway.mesosapi.OfferId;
-import io.slipway.mesosapi.TaskGroup;
 import io.slipway.mesosapi.TaskId;
-import io.slipway.mesosapi.TaskInfo;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -178,7 +175,7 @@ final class CallJson {
         String type = part.get("type").text();
         return switch (type) {
             case "LAUNCH" -> new Call.Operation.Launch(part.get("launch").list("task_infos", TaskJson::read));
-            case "LAUNCH_GROUP" -> readLaunchGroup(part.get("launch_group"));
+            case "LAUNCH_GROUP" -> new Call.Operation.LaunchGroup(TaskGroupJson.read(part.get("launch_group")));
             case "RESERVE", "UNRESERVE", "CREATE", "DESTROY", "GROW_VOLUME", "SHRINK_VOLUME" ->
                 ConversionJson.read(Conversion.Type.valueOf(type), part);
             default ->
@@ -191,43 +188,8 @@ final class CallJson {
 
     private static ObjectNode launchGroup(Call.Operation.LaunchGroup group) {
         ObjectNode object = CommonJson.object();
-        ObjectNode body = open(object, "LAUNCH_GROUP", "launch_group");
-        TaskGroup of = group.tasks().isEmpty() ? null : group.tasks().get(0).group();
-        body.putObject("executor").put("type", "DEFAULT").set("executor_id", CommonJson.id(of == null ? "" : of.id()));
-        body.putObject("task_group").set("tasks", Json.array(group.tasks(), TaskJson::write));
+        TaskGroupJson.write(group.tasks(), open(object, "LAUNCH_GROUP", "launch_group"));
         return object;
-    }
-
-    /**
-     * The agent itself is the group's executor; resources that a framework adds for an executor are allocated to the
-     * first task.
-     */
-    private static Call.Operation readLaunchGroup(JsonPart part) {
-        JsonPart executor = part.get("executor");
-        if (!executor.get("type", JsonPart::text, "DEFAULT").equals("DEFAULT") || executor.find("command") != null) {
-            throw executor.wrong("only the DEFAULT executor can run a task group");
-        }
-        if (executor.find("container") != null) {
-            throw executor.get("container").wrong("is not supported; tasks of a group use the network of their agent");
-        }
-        List<TaskInfo> tasks = new ArrayList<>(part.get("task_group").list("tasks", TaskJson::read));
-        if (tasks.isEmpty()) {
-            throw part.get("task_group").wrong("has no tasks");
-        }
-        if (tasks.stream().anyMatch(task -> task.executor() != null)) {
-            throw part.get("task_group")
-                    .wrong("has a task with its own 'executor'; only the DEFAULT executor can run a task group");
-        }
-        JsonPart resources = executor.find("resources");
-        if (resources != null) {
-            TaskInfo first = tasks.get(0);
-            tasks.set(0, first.withResources(first.resources().plus(ResourceJson.read(resources))));
-        }
-        TaskGroup group = new TaskGroup(
-                executor.get("executor_id").as(CommonJson.id(id -> id)),
-                tasks.stream().map(TaskInfo::taskId).toList());
-        return new Call.Operation.LaunchGroup(
-                tasks.stream().map(task -> task.of(group)).toList());
     }
 
     private static void writeKill(Call.Kill kill, ObjectNode body) {

@@ -2,10 +2,12 @@ package io.slipway.mesosapi.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.json.Json;
 import io.slipway.json.JsonPart;
 import io.slipway.mesosapi.ExecutorId;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.TaskId;
+import io.slipway.mesosapi.TaskInfo;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.TaskStatus;
 import io.slipway.mesosapi.executor.ExecutorCall;
@@ -60,9 +62,13 @@ public final class ExecutorApiJson {
             return OperatorJson.typed("SUBSCRIBED", body -> subscribed(subscribed, body));
         }
         if (event instanceof ExecutorEvent.Launch launch) {
-            ObjectNode task = TaskJson.write(launch.task());
-            task.withObject("/executor").set("framework_id", CommonJson.id(launch.framework()));
-            return OperatorJson.typed("LAUNCH", body -> body.set("task", task));
+            return OperatorJson.typed("LAUNCH", body -> body.set("task", task(launch.framework(), launch.task())));
+        }
+        if (event instanceof ExecutorEvent.LaunchGroup group) {
+            return OperatorJson.typed(
+                    "LAUNCH_GROUP",
+                    body -> body.putObject("task_group")
+                            .set("tasks", Json.array(group.tasks(), task -> task(group.framework(), task))));
         }
         if (event instanceof ExecutorEvent.Kill kill) {
             return OperatorJson.typed(
@@ -81,6 +87,12 @@ public final class ExecutorApiJson {
                     "MESSAGE", body -> body.put("data", message.data().base64()));
         }
         return CommonJson.object().put("type", event instanceof ExecutorEvent.Shutdown ? "SHUTDOWN" : "HEARTBEAT");
+    }
+
+    private static ObjectNode task(FrameworkId framework, TaskInfo task) {
+        ObjectNode json = TaskJson.write(task.of(null));
+        json.withObject("/executor").set("framework_id", CommonJson.id(framework));
+        return json;
     }
 
     private static void subscribed(ExecutorEvent.Subscribed event, ObjectNode body) {

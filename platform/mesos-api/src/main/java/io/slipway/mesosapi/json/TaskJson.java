@@ -78,7 +78,13 @@ final class TaskJson {
 
     /** {@code task_group} is an addition; in Mesos the executor identifies the group. */
     static TaskInfo read(JsonPart part) {
-        ExecutorInfo executor = part.maybe("executor", ExecutorJson::read);
+        return read(part, null);
+    }
+
+    /** @param ofGroup the executor, unless the task names one itself */
+    static TaskInfo read(JsonPart part, @Nullable ExecutorInfo ofGroup) {
+        ExecutorInfo own = part.maybe("executor", ExecutorJson::read);
+        ExecutorInfo executor = own == null ? ofGroup : own;
         JsonPart resources = part.find("resources");
         List<PersistentVolume> volumes = resources == null ? List.of() : ResourceJson.readVolumes(resources);
         String role = resources == null ? null : ResourceJson.readAllocationRole(resources);

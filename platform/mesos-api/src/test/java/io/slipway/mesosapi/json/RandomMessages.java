@@ -45,6 +45,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -119,13 +120,20 @@ final class RandomMessages {
 
     private Call.Operation operation() {
         List<TaskInfo> tasks = list(this::task);
-        if (tasks.isEmpty() || tasks.stream().anyMatch(task -> task.executor() != null) || random.nextBoolean()) {
+        if (tasks.isEmpty() || random.nextBoolean()) {
             return new Call.Operation.Launch(tasks);
         }
-        TaskGroup group =
-                new TaskGroup(text(), tasks.stream().map(TaskInfo::taskId).toList());
-        return new Call.Operation.LaunchGroup(
-                tasks.stream().map(task -> task.of(group)).toList());
+        ExecutorInfo executor = tasks.stream()
+                .map(TaskInfo::executor)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
+        TaskGroup group = new TaskGroup(
+                executor == null ? text() : executor.id().value(),
+                tasks.stream().map(TaskInfo::taskId).toList());
+        return new Call.Operation.LaunchGroup(tasks.stream()
+                .map(task -> (executor == null ? task : task.by(executor, task.data())).of(group))
+                .toList());
     }
 
     private ContainerInfo container() {
