@@ -205,7 +205,12 @@ public final class SlipwayClient {
 
     /** Starts a command in a running task, with the task's user, environment and limits. */
     public TaskCommand exec(Task task, List<String> command, Optional<TaskCommand.Terminal> terminal) {
-        return TaskCommand.start(api, task.agentId(), task.id(), command, terminal);
+        return TaskCommand.start(api, task.agentId(), task.id(), command, terminal, Optional.empty());
+    }
+
+    /** Starts a command in a running task as another user. For operators. */
+    public TaskCommand execAs(String user, Task task, List<String> command, Optional<TaskCommand.Terminal> terminal) {
+        return TaskCommand.start(api, task.agentId(), task.id(), command, terminal, Optional.of(user));
     }
 
     /** The files in the sandboxes of tasks. */

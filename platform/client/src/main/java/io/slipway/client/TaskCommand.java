@@ -29,19 +29,26 @@ public final class TaskCommand {
     }
 
     static TaskCommand start(
-            ApiClient api, String agentId, String taskId, List<String> command, Optional<Terminal> terminal) {
+            ApiClient api,
+            String agentId,
+            String taskId,
+            List<String> command,
+            Optional<Terminal> terminal,
+            Optional<String> user) {
         String sessions = "/agent/" + Paths.segment(agentId) + "/exec";
         String query = "?task=" + Paths.value(taskId);
-        Json body = Json.object().with("command", Json.texts(command));
+        Json plain = Json.object().with("command", Json.texts(command));
+        Json body = user.map(name -> plain.with("user", name)).orElse(plain);
         Json sized = terminal.map(size -> body.with(
                         "terminal", Json.object().with("rows", size.rows()).with("columns", size.columns())))
                 .orElse(body);
         return new TaskCommand(
                 api,
                 sessions + "/"
-                        + Paths.segment(api.send("POST", sessions + query, sized)
+                        + Paths.segment(api.send("POST", sessions + (user.isEmpty() ? "" : "-as") + query, sized)
                                 .get("id")
-                                .text("")) + query);
+                                .text(""))
+                        + query);
     }
 
     /**

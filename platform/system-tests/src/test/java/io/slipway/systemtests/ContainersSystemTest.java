@@ -393,6 +393,9 @@ class ContainersSystemTest {
                         .strip())
                 .isEqualTo("150000 0");
         assertThat(cli("app", "exec", "tuned", "--", "df", "-k", "/dev/shm")).contains(" 7168 ");
+        assertThat(cli("app", "exec", "tuned", "--user", "4711", "--", "id", "-u")
+                        .strip())
+                .isEqualTo("4711");
         assertThat(slipway.cli("app", "exec", "tuned", "--", "sh", "-c", "cat; echo out; echo err >&2; exit 5"))
                 .isEqualTo(new Slipway.Outcome(5, "out\n", "err\n"));
         assertThat(Commands.run(

@@ -99,8 +99,13 @@ class TaskOutputSystemTest {
     }
 
     private static HttpResponse<InputStream> launch(String session, String shell) throws Exception {
+        return launch(session, "", shell);
+    }
+
+    private static HttpResponse<InputStream> launch(String session, String user, String shell) throws Exception {
         String call = "{'type':'LAUNCH_NESTED_CONTAINER_SESSION','launch_nested_container_session':{" + id(session)
-                + ",'command':{'shell':false,'value':'sh','arguments':['sh','-c','" + shell + "']}}}";
+                + ",'command':{'user':'" + user + "','shell':false,'value':'sh','arguments':['sh','-c','" + shell
+                + "']}}}";
         return HTTP.send(
                 request(
                                 "/slave/" + agentId + "/api/v1",
@@ -166,6 +171,19 @@ class TaskOutputSystemTest {
         assertThat(slipway.send("POST", "/agent/" + agentId + "/api/v1", wait.replace('\'', '"'))
                         .body())
                 .contains("\"exit_status\":768");
+    }
+
+    @Test
+    void onlyTheCallForOperatorsChoosesTheUser() throws Exception {
+        String expected =
+                System.getProperty("user.name").equals("root") ? "nobody\n" : "only an agent that runs as root";
+        assertThat(next(launch("other", "nobody", "id -un").body())).contains(expected);
+        assertThat(launch("option", "--help", "id").statusCode()).isEqualTo(400);
+
+        HttpResponse<String> refused = slipway.send(
+                "POST", "/agent/" + agentId + "/exec?task=" + task, "{\"command\":[\"id\"],\"user\":\"root\"}");
+        assertThat(refused.statusCode()).isEqualTo(400);
+        assertThat(refused.body()).contains("only operators can choose it");
     }
 
     @Test

@@ -11,10 +11,16 @@ import org.slf4j.LoggerFactory;
  * A command that somebody runs in a container.
  *
  * @param command the program and its arguments
+ * @param user null for that of the task
  * @param terminal null for none
  * @param input ends when the sender says so or the command has ended
  */
-public record Exec(List<String> command, @Nullable Terminal terminal, Input input, Output output) {
+public record Exec(
+        List<String> command,
+        @Nullable String user,
+        @Nullable Terminal terminal,
+        Input input,
+        Output output) {
     /** Copies the list. */
     public Exec {
         command = List.copyOf(command);

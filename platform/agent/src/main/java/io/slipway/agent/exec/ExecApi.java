@@ -32,7 +32,8 @@ public record ExecApi(ExecSessions sessions, Function<TaskId, CompletableFuture<
 
     /** Adds its routes. */
     public void register(Router router) {
-        router.on("POST", "/exec", (request, path) -> start(request))
+        router.on("POST", "/exec", (request, path) -> start(request, false))
+                .on("POST", "/exec-as", (request, path) -> start(request, true))
                 .on(
                         "GET",
                         "/exec/{id}",
@@ -54,13 +55,14 @@ public record ExecApi(ExecSessions sessions, Function<TaskId, CompletableFuture<
                         }));
     }
 
-    private CompletionStage<HttpResponse> start(HttpRequest request) {
+    /** @param anyUser whether the path is the one for operators, who may choose the user */
+    private CompletionStage<HttpResponse> start(HttpRequest request, boolean anyUser) {
         TaskId task = task(request);
         try {
             JsonPart body = JsonPart.root(Json.parse(request.body()));
             Function<Container, HttpResponse> starter = body.get("attach", JsonPart::bool, false)
                     ? container -> attach(task, container)
-                    : command(task, body);
+                    : command(task, body, anyUser);
             return containers
                     .apply(task)
                     .thenApply(found -> found.map(starter)
@@ -70,16 +72,27 @@ public record ExecApi(ExecSessions sessions, Function<TaskId, CompletableFuture<
         }
     }
 
-    private Function<Container, HttpResponse> command(TaskId task, JsonPart body) {
+    private Function<Container, HttpResponse> command(TaskId task, JsonPart body, boolean anyUser) {
         List<String> command = body.list("command", JsonPart::text);
         if (command.isEmpty() || command.get(0).isEmpty() || command.stream().anyMatch(word -> word.indexOf(0) >= 0)) {
             throw body.wrong("'command' must be a program with its arguments, such as [\"ls\", \"-l\"]");
         }
+        String user = body.maybe("user", ExecApi::user);
+        if (user != null && !anyUser) {
+            throw body.get("user").wrong("only operators can choose it, with POST /exec-as");
+        }
         Exec.Terminal terminal = body.maybe("terminal", ExecApi::terminal);
         return container -> started(sessions.start(
                 task,
-                "run " + command.get(0),
-                streams -> container.exec(new Exec(command, terminal, streams, streams))));
+                "run " + command.get(0) + (user == null ? "" : " as " + user),
+                streams -> container.exec(new Exec(command, user, terminal, streams, streams))));
+    }
+
+    private static String user(JsonPart name) {
+        if (!name.text().matches("\\w[\\w.@$-]{0,255}")) {
+            throw name.wrong("expected the name or number of a user, such as root");
+        }
+        return name.text();
     }
 
     private HttpResponse attach(TaskId task, Container container) {

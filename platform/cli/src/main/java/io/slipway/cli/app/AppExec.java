@@ -69,6 +69,12 @@ final class AppExec extends ApiCommand {
             description = "Give the command a terminal; implies -i.")
     private boolean tty;
 
+    @Option(
+            names = {"-u", "--user"},
+            paramLabel = "USER",
+            description = "Run it as this user; for operators. Default: the task's user.")
+    private @Nullable String user;
+
     private int exitCode;
 
     AppExec(Context context) {
@@ -114,7 +120,8 @@ final class AppExec extends ApiCommand {
     }
 
     private TaskCommand start(Task in, Optional<TaskCommand.Terminal> size) {
-        return client().exec(in, command.isEmpty() ? SHELL : command, size);
+        List<String> words = command.isEmpty() ? SHELL : command;
+        return user == null ? client().exec(in, words, size) : client().execAs(user, in, words, size);
     }
 
     /** The output is bytes, so it does not go through the terminal's writers. */

@@ -25,6 +25,7 @@ public record AgentsApi(AgentRoutes agents, NestedContainers nested) implements 
             .serves("POST", "/agent/*/images/check", Need.DEVELOP, "asking a registry for an image")
             .serves("POST", "/agent/*/images/prune", Need.OPERATE, "deleting unused images")
             .serves("", "/agent/*/exec/**", Need.EXEC, "commands in tasks")
+            .serves("POST", "/agent/*/exec-as", Need.OPERATE, "commands in tasks as another user")
             .serves("GET", "/agent/*/**", Need.VIEW, "an agent's state");
 
     private static final String PREFIX = "/agent/";

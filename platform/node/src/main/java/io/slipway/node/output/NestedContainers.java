@@ -122,7 +122,8 @@ public final class NestedContainers {
     private static CompletionStage<NestedSession> open(HttpHandler agent, String container, ObjectNode start) {
         return Polling.json(agent, HttpRequest.get("/state")).thenCompose(state -> {
             String query = new Query(Map.of("task", List.of(taskIn(container, state)))).written();
-            return Polling.json(agent, HttpRequest.json("POST", "/exec" + query, start.toString()))
+            String path = start.has("user") ? "/exec-as" : "/exec";
+            return Polling.json(agent, HttpRequest.json("POST", path + query, start.toString()))
                     .thenApply(started ->
                             new NestedSession(agent, started.path("id").asText(), query));
         });
@@ -150,9 +151,6 @@ public final class NestedContainers {
     /** The request for {@code /exec}. */
     private static ObjectNode start(JsonPart call) {
         JsonPart command = call.get("command");
-        if (!command.get("user", JsonPart::text, "").isEmpty()) {
-            throw command.get("user").wrong("is not supported; the command runs as the user of its task");
-        }
         List<String> words = new ArrayList<>(command.get(
                 "environment",
                 environment -> environment.list(
@@ -170,6 +168,10 @@ public final class NestedContainers {
         }
         ObjectNode start = Json.object();
         start.set("command", Json.texts(words));
+        String user = command.get("user", JsonPart::text, "");
+        if (!user.isEmpty()) {
+            start.put("user", user);
+        }
         JsonPart terminal = call.maybe("container", container -> container);
         terminal = terminal == null ? null : terminal.find("tty_info");
         if (terminal != null) {

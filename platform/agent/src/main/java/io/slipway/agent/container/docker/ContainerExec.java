@@ -64,6 +64,9 @@ record ContainerExec(Engine engine, Started container) {
                 .put("AttachStderr", true)
                 .put("Tty", size != null);
         request.set("Cmd", Json.texts(exec.command()));
+        if (exec.user() != null) {
+            request.put("User", exec.user());
+        }
         String path = "/exec/"
                 + engine.send(Engine.Call.post("/containers/" + container.id() + "/exec", request))
                         .path("Id")

@@ -73,13 +73,14 @@ public final class ProcessContainerizer implements Containerizer {
             System.setProperty(LAUNCH_MECHANISM, "VFORK");
         }
         this.settings = settings;
+        this.users = new TaskUsers();
         this.runtime = new ProcessRuntime(
                 loop,
                 blocking,
                 new ProcessTable(),
                 Supervisor.install(settings.work().resolve("bin")),
+                users,
                 new AtomicBoolean());
-        this.users = new TaskUsers();
         this.cgroups = settings.controlGroups()
                 ? Cgroups.discover(Path.of("/proc/self/mountinfo"), Path.of("/proc/self/cgroup"), settings.name())
                 : Cgroups.none("switched off");

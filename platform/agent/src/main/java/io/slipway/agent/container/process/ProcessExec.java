@@ -8,17 +8,18 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /** Runs somebody's command as a further process of a task. Blocks. */
 record ProcessExec(ProcessRuntime runtime, ContainerSpec spec) {
 
     int run(Exec exec) throws IOException, InterruptedException {
-        byte[] secrets = SecretVariables.of(spec).script().getBytes(StandardCharsets.UTF_8);
-        List<String> arguments = new ArrayList<>(List.of(String.valueOf(secrets.length)));
-        arguments.addAll(
-                exec.terminal() == null ? exec.command() : PseudoTerminal.around(exec.command(), exec.terminal()));
-        Process process = runtime.supervisor()
-                .builder("exec", spec.records(), arguments)
+        List<String> command =
+                exec.terminal() == null ? exec.command() : PseudoTerminal.around(exec.command(), exec.terminal());
+        String other = Objects.equals(exec.user(), spec.user()) ? null : exec.user();
+        byte[] secrets =
+                other == null ? SecretVariables.of(spec).script().getBytes(StandardCharsets.UTF_8) : new byte[0];
+        Process process = (other == null ? asTask(secrets.length, command) : as(other, command))
                 .redirectInput(ProcessBuilder.Redirect.PIPE)
                 .start();
         List<Thread> copies = List.of(
@@ -35,6 +36,23 @@ record ProcessExec(ProcessRuntime runtime, ContainerSpec spec) {
             killSession(process);
             copies.forEach(Thread::interrupt);
         }
+    }
+
+    private ProcessBuilder asTask(int secretBytes, List<String> command) {
+        List<String> arguments = new ArrayList<>(List.of(String.valueOf(secretBytes)));
+        arguments.addAll(command);
+        return runtime.supervisor().builder("exec", spec.records(), arguments);
+    }
+
+    /** Without the task's variables: with {@code PATH} or {@code LD_PRELOAD}, its owner could act as that user. */
+    private ProcessBuilder as(String user, List<String> command) throws IOException {
+        List<String> arguments = new ArrayList<>(runtime.users().exactly(user));
+        arguments.addAll(command);
+        ProcessBuilder builder = runtime.supervisor().builder("enter", spec.records(), arguments);
+        builder.environment().put("USER", user);
+        builder.environment().put("MESOS_SANDBOX", spec.sandbox().toString());
+        builder.environment().put(ProcessContainerizer.MARKER, spec.id().value());
+        return builder;
     }
 
     private static void copy(InputStream from, boolean error, Exec.Output to) throws IOException, InterruptedException {

@@ -13,10 +13,16 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * @param blocking runs work that blocks
  * @param table the machine's processes
  * @param supervisor starts the supervisor
+ * @param users the accounts of the machine
  * @param closed when true, no new work starts
  */
 record ProcessRuntime(
-        EventLoop loop, Executor blocking, ProcessTable table, Supervisor supervisor, AtomicBoolean closed) {
+        EventLoop loop,
+        Executor blocking,
+        ProcessTable table,
+        Supervisor supervisor,
+        TaskUsers users,
+        AtomicBoolean closed) {
     private static final Duration RETRY_DELAY = Duration.ofMillis(100);
 
     /** Runs {@code work} on a thread that may block. Retries while all threads are busy and their queue is full. */

@@ -69,6 +69,22 @@ final class TaskUsers {
         return Optional.of(account);
     }
 
+    /**
+     * The command to put before a program so that it runs as {@code user}, and never as another.
+     *
+     * @throws IOException if there is no such user, or this agent cannot become it
+     */
+    List<String> exactly(String user) throws IOException {
+        Account account = find(user).orElseThrow(() -> new IOException("the agent has no user '" + user + "'"));
+        if (account.uid() == ownUid) {
+            return List.of();
+        }
+        if (!canSwitch()) {
+            throw new IOException("only an agent that runs as root and has the program 'setpriv' can switch users");
+        }
+        return command(account);
+    }
+
     /** The command to put before a program so that it runs as {@code account}. */
     List<String> command(Account account) {
         return List.of(
@@ -96,13 +112,15 @@ final class TaskUsers {
     }
 
     private static Account lookUp(String user) {
-        Optional<String> uid = run("id", "-u", "--", user);
-        Optional<String> gid = run("id", "-g", "--", user);
-        if (uid.isEmpty() || gid.isEmpty()) {
-            throw new LaunchException(
-                    "user '" + user + "' does not exist on this agent; create it or run the task as another user");
-        }
-        return new Account(user, Integer.parseInt(uid.get()), Integer.parseInt(gid.get()));
+        return find(user)
+                .orElseThrow(() -> new LaunchException(
+                        "user '" + user + "' does not exist on this agent; create it or run the task as another user"));
+    }
+
+    private static Optional<Account> find(String user) {
+        return run("id", "-u", "--", user)
+                .flatMap(uid -> run("id", "-g", "--", user)
+                        .map(gid -> new Account(user, Integer.parseInt(uid), Integer.parseInt(gid))));
     }
 
     private static Optional<String> run(String... command) {

@@ -169,7 +169,7 @@ shift
 case $mode in
     pump) pump "$@" ;;
     finish) finish "$@" ;;
-    supervise | start | check | exec)
+    supervise | start | check | exec | enter)
         control=$1
         shift
         . "$control/settings"
@@ -183,6 +183,11 @@ case $mode in
                 if [ "$1" -gt 0 ]; then secrets=bytes=$1; else secrets=; fi
                 shift
                 join_cgroups && cd "$sandbox" && become "$@"
+                exit 125
+                ;;
+            enter) # PROGRAM...: only the task's limits and sandbox, neither its user nor its variables
+                unset LC_ALL
+                join_cgroups && cd "$sandbox" && exec "$@"
                 exit 125
                 ;;
             *) "$mode" "$@" ;;

@@ -8,8 +8,11 @@ import io.slipway.agent.container.CommandOutcome;
 import io.slipway.agent.container.Container;
 import io.slipway.agent.container.ContainerExit;
 import io.slipway.agent.container.ContainerSpec;
+import io.slipway.agent.container.Exec;
 import io.slipway.agent.container.LaunchException;
 import io.slipway.agent.testing.Await;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -296,6 +299,32 @@ class ProcessContainerizerTest {
         command.addAll(List.of("id", "-un"));
         Process process = new ProcessBuilder(command).start();
         assertThat(process.getInputStream()).hasContent("nobody");
+    }
+
+    private static String outputAs(Container container, String user) throws IOException, InterruptedException {
+        StringBuffer output = new StringBuffer();
+        int code = container.exec(new Exec(
+                List.of("sh", "-c", "echo $(id -un) ${COLOUR:-none} $PWD"),
+                user,
+                null,
+                (bytes, sizes) -> {},
+                (error, bytes) -> output.append(new String(bytes, StandardCharsets.UTF_8))));
+        return code + " " + output.toString().strip();
+    }
+
+    @Test
+    void aCommandOfAnotherUserDoesNotGetTheVariablesOfTheTask() throws Exception {
+        assumeTrue(new TaskUsers().canSwitch(), "only root can");
+        Files.createDirectories(work.resolve("sandboxes"));
+        ContainerSpec spec =
+                fixture.spec(List.of("sleep", "1000"), Map.of("PATH", "/usr/bin:/bin", "COLOUR", "red"), "nobody", 0);
+        Container container = fixture.launch(spec);
+
+        assertThat(outputAs(container, "nobody")).isEqualTo("0 nobody red " + spec.sandbox());
+        assertThat(outputAs(container, "root")).isEqualTo("0 root none " + spec.sandbox());
+        assertThat(outputAs(container, "daemon")).startsWith("0 daemon none");
+        assertThatThrownBy(() -> outputAs(container, "no-such-user"))
+                .hasMessage("the agent has no user 'no-such-user'");
     }
 
     @Test
