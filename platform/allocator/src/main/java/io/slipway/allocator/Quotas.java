@@ -213,12 +213,15 @@ final class Quotas {
         return false;
     }
 
-    /** Whether the role can be offered no unreserved resources. */
+    /** Whether quotas keep all unreserved resources from the role. Guarantees do not if nothing is free anyway. */
     boolean isClosed(String role) {
         Entry own = byRole.get(Quota.owner(role));
-        long cpus = Math.min(limit(own, Resources.CPUS), open(own, Resources.CPUS));
-        long mem = Math.min(limit(own, Resources.MEM), open(own, Resources.MEM));
-        return isTooLittle(cpus, mem);
+        long cpus = limit(own, Resources.CPUS);
+        long mem = limit(own, Resources.MEM);
+        if (isTooLittle(free.getOrDefault(Resources.CPUS, 0L), free.getOrDefault(Resources.MEM, 0L))) {
+            return isTooLittle(cpus, mem);
+        }
+        return isTooLittle(Math.min(cpus, open(own, Resources.CPUS)), Math.min(mem, open(own, Resources.MEM)));
     }
 
     private boolean isTooLittle(long cpus, long mem) {

@@ -90,6 +90,18 @@ class QuotaTest {
     }
 
     @Test
+    void aGuaranteeIsOnlyTheReasonToWaitWhileSomethingIsFree() {
+        agent("a1", "cpus:4;mem:4096");
+        framework("apps");
+        assertThat(offers(0)).containsExactly("apps a1 cpus:4;mem:4096");
+        allocator.setQuotas(Map.of("ci", new Quota(amounts("cpus:3"), Map.of())));
+        assertThat(allocator.quotaReasons("apps")).as("the cluster is full").isEmpty();
+
+        allocator.release(new Holder("apps", "apps"), "a1", Resources.parse("cpus:2;mem:1024"));
+        assertThat(allocator.quotaReasons("apps")).containsExactly("cpus:3 is kept for the guarantees of other roles");
+    }
+
+    @Test
     void reservationsCountForTheGuarantee() {
         allocator.setQuotas(Map.of("ci", new Quota(amounts("cpus:3"), Map.of())));
         agent("a1", "cpus:4;mem:4096;cpus(ci):2;mem(ci):100");
