@@ -156,7 +156,7 @@ public record JsonPart(JsonNode json, String path) {
     /** Bytes in base64. */
     public byte[] base64() {
         try {
-            return Base64.getDecoder().decode(text());
+            return Base64.getDecoder().decode(text().strip()); // Python ends it with a line break
         } catch (IllegalArgumentException e) {
             throw wrong("expected base64, got " + shown());
         }

@@ -19,6 +19,7 @@ import io.slipway.mesosapi.TaskStatus;
 import io.slipway.mesosapi.agent.AgentInfo;
 import io.slipway.mesosapi.agent.FromAgent;
 import io.slipway.mesosapi.agent.ToAgent;
+import io.slipway.mesosapi.executor.ExecutorCall;
 import io.slipway.resources.Attributes;
 import io.slipway.resources.Resources;
 import java.io.IOException;
@@ -170,6 +171,15 @@ class MesosJsonTest {
                 json("{'name':'t','task_id':{'value':'t'},'agent_id':{'value':'a'},'executor':{'type':'DEFAULT'}}");
         assertThatThrownBy(() -> MesosJson.task(task))
                 .hasMessageStartingWith("executor: the DEFAULT executor only runs task groups");
+    }
+
+    @Test
+    void readsAnUpdateAsPymesosSendsIt() throws JsonProcessingException {
+        ExecutorApiJson.Sent sent =
+                ExecutorApiJson.call(json("{'type':'UPDATE','executor_id':{'value':'e'},'framework_id':{'value':'f'},"
+                        + "'update':{'status':{'task_id':{'value':'t'},'state':'TASK_RUNNING','timestamp':1700000000.25,"
+                        + "'source':'SOURCE_EXECUTOR','uuid':'AAAAAAAAAAEAAAAAAAAAAg==\\n'}}}"));
+        assertThat(((ExecutorCall.Update) sent.call()).status().uuid()).isEqualTo(new UUID(1, 2));
     }
 
     @Test
