@@ -102,6 +102,12 @@ public final class VipTraffic {
                     threads,
                     given);
             compare(
+                    new Way("nftables-node", VIP, PORT, table("192.0.2.8")),
+                    new Way("direct on the same node", "192.0.2.9", BACKEND_PORT, table("192.0.2.8")),
+                    kernel,
+                    threads,
+                    given);
+            compare(
                     new Way("nftables-rules", VIP, PORT, table("192.0.2.6")),
                     new Way("one DNAT rule", VIP, PORT + 1, VipTable.EMPTY, ONE_RULE),
                     kernel,
