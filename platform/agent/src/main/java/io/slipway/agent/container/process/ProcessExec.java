@@ -16,10 +16,13 @@ record ProcessExec(ProcessRuntime runtime, ContainerSpec spec) {
     int run(Exec exec) throws IOException, InterruptedException {
         List<String> command =
                 exec.terminal() == null ? exec.command() : PseudoTerminal.around(exec.command(), exec.terminal());
-        String other = Objects.equals(exec.user(), spec.user()) ? null : exec.user();
+        String user = exec.user();
+        // Also checked for the task's own user, which an agent that is not root has ignored.
+        List<String> become = user == null ? List.of() : runtime.users().commandToBecome(user);
+        String other = Objects.equals(user, spec.user()) ? null : user;
         byte[] secrets =
                 other == null ? SecretVariables.of(spec).script().getBytes(StandardCharsets.UTF_8) : new byte[0];
-        Process process = (other == null ? asTask(secrets.length, command) : as(other, command))
+        Process process = (other == null ? asTask(secrets.length, command) : asUser(other, become, command))
                 .redirectInput(ProcessBuilder.Redirect.PIPE)
                 .start();
         List<Thread> copies = List.of(
@@ -45,8 +48,8 @@ record ProcessExec(ProcessRuntime runtime, ContainerSpec spec) {
     }
 
     /** Without the task's variables: with {@code PATH} or {@code LD_PRELOAD}, its owner could act as that user. */
-    private ProcessBuilder as(String user, List<String> command) throws IOException {
-        List<String> arguments = new ArrayList<>(runtime.users().exactly(user));
+    private ProcessBuilder asUser(String user, List<String> become, List<String> command) {
+        List<String> arguments = new ArrayList<>(become);
         arguments.addAll(command);
         ProcessBuilder builder = runtime.supervisor().builder("enter", spec.records(), arguments);
         builder.environment().put("USER", user);

@@ -74,7 +74,7 @@ final class TaskUsers {
      *
      * @throws IOException if there is no such user, or this agent cannot become it
      */
-    List<String> exactly(String user) throws IOException {
+    List<String> commandToBecome(String user) throws IOException {
         Account account = find(user).orElseThrow(() -> new IOException("the agent has no user '" + user + "'"));
         if (account.uid() == ownUid) {
             return List.of();
