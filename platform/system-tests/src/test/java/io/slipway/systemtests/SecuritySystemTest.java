@@ -2,32 +2,18 @@ package io.slipway.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.slipway.certificates.ClusterCa;
 import io.slipway.http.HttpRequest;
-import io.slipway.http.HttpResponse;
-import io.slipway.http.NetworkTransport;
-import io.slipway.http.Peer;
-import io.slipway.http.tls.NodeTls;
-import io.slipway.http.tls.TlsFolder;
-import io.slipway.runtime.time.Clock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -36,124 +22,26 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A master and an agent over TLS, two processes; the agent joins with a token. */
+/** What a cluster with TLS shows to those who have no credentials. */
 class SecuritySystemTest {
     private static final Duration SOON = Duration.ofSeconds(60);
-    private static final Duration YEAR = Duration.ofDays(365);
-    private static final String ADMIN_PASSWORD = "correct horse battery";
-    private static final String ADMIN_HASH = "$2a$04$W7csPA47Z5IMchns3jb.WeV/cSsJEzfiloB.2ehP4pbYNxu/V8ZLG";
 
     @TempDir
     Path folder;
 
-    private final List<RoleProcess> processes = new ArrayList<>();
-    private final int doorPort = RoleProcess.freePort("127.0.0.1");
-    private final int logPort = RoleProcess.freePort("127.0.0.1");
-    private final int agentPort = RoleProcess.freePort("127.0.0.1");
-    private final int taskPort = RoleProcess.freePort("127.0.0.1");
-    private ClusterCa ca;
-    private String login = "";
+    private TlsCluster cluster;
 
     @AfterEach
     void stop() {
-        processes.forEach(RoleProcess::close);
-        TaskProcesses.endAllBelow(folder);
-    }
-
-    private RoleProcess process(String role, Map<String, String> more) {
-        Map<String, String> settings = new HashMap<>(more);
-        settings.put("role", role);
-        settings.put("tls-folder", folder.resolve("tls-" + role).toString());
-        RoleProcess made = new RoleProcess(role, folder, role, settings);
-        processes.add(made);
-        return made.start();
-    }
-
-    private void startMaster() throws IOException {
-        Path admin = folder.resolve("initial-admin");
-        Files.writeString(admin, "admin:" + ADMIN_HASH + "\n");
-        ca = ClusterCa.create(folder.resolve("ca"), "prod", Clock.system());
-        ca.issueMaster("m1", List.of("127.0.0.1"), YEAR).write(folder.resolve("tls-master"));
-        Map<String, String> settings = new HashMap<>(Map.of(
-                "port",
-                String.valueOf(doorPort),
-                "cluster-id",
-                "prod",
-                "member-id",
-                "m1",
-                "members",
-                "m1@127.0.0.1:" + logPort,
-                "agent-certificate-validity",
-                "20s",
-                "initial-admin-file",
-                admin.toString()));
-        process("master", settings);
-    }
-
-    private void startAgent(String token) throws IOException {
-        Path file = folder.resolve("join-token");
-        Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        Files.writeString(file, token);
-        process(
-                "agent",
-                Map.of(
-                        "port", String.valueOf(agentPort),
-                        "task-port", String.valueOf(taskPort),
-                        "masters", door().toString(),
-                        "join-token-file", file.toString(),
-                        "ca-fingerprint", ca.fingerprint(),
-                        "resources", "cpus:2;mem:512;disk:500;ports:[21000-21100]"));
-    }
-
-    private URI door() {
-        return URI.create("https://127.0.0.1:" + doorPort);
-    }
-
-    private NodeTls node(String role) {
-        return NodeTls.open(
-                folder.resolve("tls-" + role),
-                new TlsFolder.Wanted(
-                        Peer.Role.valueOf(role.toUpperCase(java.util.Locale.ROOT)), false, Optional.empty(), List.of()),
-                Optional.empty(),
-                Clock.system());
-    }
-
-    private HttpResponse.Full ask(HttpRequest request) {
-        return new NetworkTransport(
-                        door(), SOON, SOON, Optional.of(node("master").context(Set.of(Peer.Role.MASTER))))
-                .send(
-                        login.isEmpty()
-                                ? request
-                                : request.withHeaders(request.headers().with("Authorization", "token=" + login)))
-                .orTimeout(90, TimeUnit.SECONDS)
-                .join();
-    }
-
-    /** A token; null until there is the first admin. */
-    private String logIn() {
-        String body = "{\"uid\":\"admin\",\"password\":\"" + ADMIN_PASSWORD + "\"}";
-        HttpResponse.Full answer = ask(HttpRequest.json("POST", "/acs/api/v1/auth/login", body));
-        return answer.status() == 200 ? json(answer).path("token").asText() : null;
-    }
-
-    private static JsonNode json(HttpResponse.Full answer) {
-        try {
-            return Slipway.JSON.readTree(answer.body());
-        } catch (IOException e) {
-            throw new AssertionError(answer.text(), e);
-        }
+        cluster.close();
     }
 
     @Test
     void noPortAnswersWithoutCredentialsAndNoSecretLeaks() throws Exception {
-        startMaster();
-        login = Slipway.await("the first admin", SOON, this::logIn);
-        HttpResponse.Full made = ask(HttpRequest.json("POST", "/system/v1/join-tokens", "{\"expires\":\"10m\"}"));
-        assertThat(made.status()).as(made.text()).isEqualTo(201);
-        String joinToken = json(made).path("token").asText();
-        startAgent(joinToken);
+        cluster = new TlsCluster(folder);
+        String joinToken = cluster.start("20s", "cpus:2;mem:512;disk:500;ports:[21000-21100]");
         Path environment = folder.resolve("environment");
-        ask(HttpRequest.json(
+        cluster.ask(HttpRequest.json(
                 "POST",
                 "/v2/apps",
                 "{\"id\":\"/t\",\"cmd\":\"env > " + environment + ".new; mv " + environment + ".new " + environment
@@ -168,38 +56,39 @@ class SecuritySystemTest {
         Files.delete(environment);
 
         Set<Integer> ports = new TreeSet<>();
-        processes.forEach(process -> ports.addAll(listening(process.pid())));
-        assertThat(ports).containsExactlyInAnyOrder(doorPort, logPort, agentPort, taskPort);
+        cluster.processes().forEach(process -> ports.addAll(listening(process.pid())));
+        assertThat(ports)
+                .containsExactlyInAnyOrder(cluster.doorPort, cluster.logPort, cluster.agentPort, cluster.taskPort);
         for (int port : ports) {
             assertThat(plain(port)).as("plain HTTP at %d", port).matches(answer -> isRefusal(answer, port));
             assertThat(overTls(port))
                     .as("TLS without a certificate at %d", port)
                     // Users reach the front door without one, and have to log in.
-                    .matches(answer -> port == doorPort ? answer.startsWith("HTTP/1.1 401") : answer.isEmpty());
+                    .matches(answer -> port == cluster.doorPort ? answer.startsWith("HTTP/1.1 401") : answer.isEmpty());
         }
 
         renewed();
-        assertThat(processes.get(0).output())
+        assertThat(cluster.processes().get(0).output())
                 .as("the log, which is searched next")
                 .contains("master ready at https://");
-        assertThat(processes.get(1).output()).contains("agent ready at https://");
+        assertThat(cluster.processes().get(1).output()).contains("agent ready at https://");
         assertThat(folder.resolve("join-token")).doesNotExist();
         String joinSecret = joinToken.substring(joinToken.indexOf('.') + 1);
         assertThat(open(joinSecret)).isEmpty();
         assertThat(open(taskToken)).isEmpty();
-        assertThat(open(login)).isEmpty();
-        assertThat(open(ADMIN_PASSWORD)).isEmpty();
+        assertThat(open(cluster.login())).isEmpty();
+        assertThat(open(TlsCluster.ADMIN_PASSWORD)).isEmpty();
         assertThat(open("PRIVATE KEY")).isEmpty();
         assertThat(commandLines()).noneMatch(line -> line.contains(joinSecret) || line.contains(taskToken));
     }
 
     /** A certificate that lasts for seconds is renewed again and again while both processes run. */
     private void renewed() {
-        Object before = node("agent").certificate().getSerialNumber();
+        Object before = cluster.node("agent").certificate().getSerialNumber();
         Slipway.await(
                 "the agent's certificate to be renewed",
                 SOON,
-                () -> node("agent").certificate().getSerialNumber().equals(before) ? null : true);
+                () -> cluster.node("agent").certificate().getSerialNumber().equals(before) ? null : true);
     }
 
     /** The files below the folder that contain a text and that others than their owner can read. */
@@ -276,10 +165,10 @@ class SecuritySystemTest {
     }
 
     private boolean isRefusal(String answer, int port) {
-        if (port == taskPort) {
+        if (port == cluster.taskPort) {
             return answer.startsWith("HTTP/1.1 401");
         }
-        return port == logPort
+        return port == cluster.logPort
                 ? !answer.contains("HTTP/1.1")
                 : answer.startsWith("HTTP/1.1 400") && answer.contains("requires HTTPS");
     }
