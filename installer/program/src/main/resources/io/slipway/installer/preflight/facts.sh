@@ -62,6 +62,10 @@ if have docker; then
   say docker-settings "$(within 5 docker info --format '{{.LiveRestoreEnabled}} {{.CgroupDriver}} {{.Plugins.Log}}' 2>/dev/null)"
 fi
 [ ! -e /etc/docker/daemon.json ] || cmp -s /etc/docker/daemon.json /etc/docker/daemon.json.slipway || say docker-file own
+if have resolvectl && grep -qs '^nameserver 127\.0\.0\.53' /etc/resolv.conf; then
+  within 5 resolvectl dnsovertls 2>/dev/null | grep -q '^Global: yes' && say resolved-requires DNSOverTLS
+  within 5 resolvectl dnssec 2>/dev/null | grep -q '^Global: yes' && say resolved-requires DNSSEC
+fi
 have timedatectl && say ntp "$(within 5 timedatectl show -p NTPSynchronized --value 2>/dev/null)"
 
 for tool in tar gzip sha256sum base64 stat df install mktemp readlink sed find getent useradd userdel setsid setpriv; do

@@ -156,7 +156,7 @@ look_resolver() {
   if ! [ -f "$resolv_before" ]; then
     echo absent
   elif [ -f "$resolved_drop_in" ]; then
-    sed -n 's/^DNS=//p' "$resolved_drop_in"
+    grep -qx 'DNS=' "$resolved_drop_in" && sed -n 's/^DNS=\(.\)/\1/p' "$resolved_drop_in" || echo 'other servers'
   else
     sed -n "s/^$resolv_mark//p" "$resolv" 2>/dev/null | grep . || echo 'other servers'
   fi
@@ -167,7 +167,8 @@ save_resolver() { # FILE
 make_resolver() { # SERVER...
   if [ -f "$R/run/systemd/resolve/resolv.conf" ] && grep -qs '^nameserver 127\.0\.0\.53' "$resolv"; then
     [ -f "$resolved_drop_in" ] || save_resolver "$R/run/systemd/resolve/resolv.conf" || return 1
-    printf '[Resolve]\nDNS=%s\nDomains=~mesos ~thisdcos.directory ~thisdcos.global\n' "$*" | base64 | make_file "${resolved_drop_in#"$R"}" root 644 &&
+    # The empty line drops the host's global servers, which would be asked first, also for the cluster's domains.
+    printf '[Resolve]\nDNS=\nDNS=%s\nDomains=~mesos ~thisdcos.directory ~thisdcos.global\n' "$*" | base64 | make_file "${resolved_drop_in#"$R"}" root 644 &&
       systemctl restart systemd-resolved.service
     return
   fi

@@ -195,6 +195,13 @@ class PreflightTest {
     }
 
     @Test
+    void refusesAResolverThatWouldRejectTheClustersAnswers() {
+        machine(2).facts += "resolved-requires=DNSOverTLS\n";
+        assertThat(bad(check(2, "dns: true\n"))).containsExactly("error 10.0.0.2 systemd-resolved: DNSOverTLS=yes");
+        assertThat(bad(check(2))).isEmpty();
+    }
+
+    @Test
     void queriesEveryResolverFromEveryHost() {
         machine(1).reach = "dns:10.0.0.53 ok\ndns:10.0.0.54 ok\n";
         machine(2).reach = "10.0.0.1:7070 ok\ndns:10.0.0.53 ok\ndns:10.0.0.54 failed no response\n";

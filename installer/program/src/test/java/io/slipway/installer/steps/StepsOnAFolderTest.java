@@ -337,9 +337,15 @@ class StepsOnAFolderTest {
 
         perform(plan(desired(yaml + "dns: true\n", archive)), archive);
         assertThat(host.read("/etc/systemd/resolved.conf.d/slipway.conf"))
-                .isEqualTo("[Resolve]\nDNS=10.0.0.1\nDomains=~mesos ~thisdcos.directory ~thisdcos.global\n");
+                .isEqualTo("[Resolve]\nDNS=\nDNS=10.0.0.1\nDomains=~mesos ~thisdcos.directory ~thisdcos.global\n");
         assertThat(host.read("/etc/resolv.conf.before-slipway")).isEqualTo("nameserver 10.9.9.9\n");
         assertThat(file).hasContent("nameserver 127.0.0.53\n");
+        assertThat(plan(desired(yaml + "dns: true\n", archive))).isEmpty();
+
+        Files.writeString(root.resolve("etc/systemd/resolved.conf.d/slipway.conf"), "[Resolve]\nDNS=10.0.0.1\n");
+        assertThat(plan(desired(yaml + "dns: true\n", archive)))
+                .as("a file that keeps global servers is replaced")
+                .hasSize(1);
 
         perform(plan(desired(yaml, archive)), archive);
         assertThat(root.resolve("etc/systemd/resolved.conf.d")).doesNotExist();
