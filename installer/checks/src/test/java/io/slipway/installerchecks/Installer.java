@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,6 +58,15 @@ final class Installer {
                             "ssh-user: " + HostSite.USER,
                             "ssh-key: " + key,
                             "ssh-known-hosts: known_hosts"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Adds settings to {@code cluster.yaml}, one in each line. */
+    void add(String... lines) {
+        try {
+            Files.write(folder.resolve("cluster.yaml"), List.of(lines), StandardOpenOption.APPEND);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -30,6 +30,35 @@ end_processes() { # UNIT
   return 0
 }
 
+# Containers outlast their agent, which has noted its engine and its label. Images and named volumes stay.
+remove_containers() { # FOLDER
+  [ -s "$1/engine-label" ] && [ -s "$1/engine-socket" ] || return 0
+  read -r label <"$1/engine-label"
+  read -r socket <"$1/engine-socket"
+  if command -v docker >/dev/null 2>&1; then
+    set -- docker --host "unix://$socket"
+  elif command -v podman >/dev/null 2>&1; then
+    set -- podman --url "unix://$socket"
+  elif [ -S "$socket" ]; then
+    echo "the containers with the label $label need the program docker or podman to be removed; install one" >&2
+    return 1
+  else
+    return 0 # the engine was uninstalled
+  fi
+  # More than once: Podman keeps a container until those that have joined its network are gone.
+  for _ in 1 2 3; do
+    if ! containers=$("$@" ps --all --quiet --filter "label=$label"); then
+      echo "the engine at $socket does not answer, and may still have containers of the cluster; start it" >&2
+      return 1
+    fi
+    [ -n "$containers" ] || return 0
+    # shellcheck disable=SC2086
+    said=$("$@" rm --force --volumes $containers 2>&1)
+  done
+  echo "the engine at $socket keeps containers of the cluster: $said" >&2
+  return 1
+}
+
 # The rules of virtual IPs outlast their agent. Those of other nodes on this host have other ports, and stay.
 remove_vip_rules() { # CONFIGURATION
   port=$(sed -n 's/^port = \([0-9][0-9]*\)$/\1/p' "$1" 2>/dev/null)
@@ -48,6 +77,7 @@ remove_all() {
     systemctl stop "$unit" 2>/dev/null
     end_processes "$unit"
   done
+  remove_containers "$R/var/lib/slipway/agent/agents/0/meta" || return 1
   [ -n "$R" ] || remove_vip_rules /etc/slipway/agent.conf
   listed file | while read -r path; do rm -f "$R$path"; done
   listed link | while read -r path; do rm -f "$R$path" "$R${path%/*}/previous"; done

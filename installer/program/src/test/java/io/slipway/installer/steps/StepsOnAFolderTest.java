@@ -293,6 +293,24 @@ class StepsOnAFolderTest {
     }
 
     @Test
+    void removesTheAgentsContainersOnceTheirEngineRuns() throws IOException {
+        perform(plan(desired), archive);
+        Path meta = Files.createDirectories(root.resolve("var/lib/slipway/agent/agents/0/meta"));
+        Files.writeString(meta.resolve("engine-socket"), folder.resolve("engine.sock") + "\n");
+        Files.writeString(meta.resolve("engine-label"), "slipway.agent=0a1b2c3d\n");
+        Path own = Files.writeString(host.known().resolve("container-1"), "slipway.agent=0a1b2c3d\n");
+        Path foreign = Files.writeString(host.known().resolve("container-2"), "slipway.agent=ffffffff\n");
+        assertThatThrownBy(() -> Removal.from(host, OURS, root.toString(), TIMEOUT))
+                .isInstanceOf(HostException.class)
+                .hasMessageContaining("engine.sock does not answer");
+
+        Files.createFile(host.known().resolve("active-docker.service"));
+        assertThat(Removal.from(host, OURS, root.toString(), TIMEOUT)).isTrue();
+        assertThat(own).doesNotExist();
+        assertThat(foreign).exists();
+    }
+
+    @Test
     void keepsAnExistingUser() throws IOException {
         Files.createFile(folder.resolve("known/passwd-slipway"));
         Files.createFile(folder.resolve("known/group-slipway"));

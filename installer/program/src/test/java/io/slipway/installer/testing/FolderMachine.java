@@ -47,6 +47,7 @@ public final class FolderMachine extends FakeHost {
             tool(tools, "userdel", "rm " + known + "/passwd-$1 " + known + "/group-$1");
 
             tool(tools, "dockerd", ":");
+            tool(tools, "docker", docker());
             tool(tools, "sync", ":"); // the test does not depend on the disk of the test machine
             tool(tools, "journalctl", "echo 'a line of its log'; echo 'slipway daemon: why it does not start'");
             shell = new LocalHost(name, List.of(), Map.of("PATH", tools + ":" + System.getenv("PATH")));
@@ -76,6 +77,16 @@ public final class FolderMachine extends FakeHost {
                 + "show) cat status-$last ;;\n"
                 + "disable) rm -f enabled-$last ;;\n"
                 + "stop) rm -f active-$last ;;\n"
+                + "esac";
+    }
+
+    /** Each container is a file {@code container-ID} with its label. */
+    private String docker() {
+        return "last=; for last; do :; done; cd " + known + "\n"
+                + "[ -e active-docker.service ] || exit 1\n"
+                + "case $3 in\n"
+                + "ps) grep -lsx \"${last#label=}\" container-* | sed s/container-// ;;\n"
+                + "rm) rm container-$last ;;\n"
                 + "esac";
     }
 

@@ -12,6 +12,7 @@ import java.util.Optional;
 public final class EngineSockets {
     private static final String UNIX = "unix://";
     private static final String USED = "engine-socket";
+    private static final String LABEL = "engine-label";
 
     private EngineSockets() {}
 
@@ -44,11 +45,15 @@ public final class EngineSockets {
         return state.resolve(USED).toFile().length() > 0;
     }
 
+    /** The installer reads both files to remove the containers of an agent that it has stopped. */
     static synchronized void markUsed(DockerSettings settings) throws IOException {
-        Path file = settings.state().resolve(USED);
-        String socket = settings.socket() + "\n";
-        if (!wasUsed(settings.state()) || !Files.readString(file).equals(socket)) {
-            Files.writeString(file, socket);
+        writeIfDifferent(settings.state().resolve(LABEL), ContainerRequest.AGENT_LABEL + "=" + settings.agent() + "\n");
+        writeIfDifferent(settings.state().resolve(USED), settings.socket() + "\n");
+    }
+
+    private static void writeIfDifferent(Path file, String text) throws IOException {
+        if (!Files.exists(file) || !Files.readString(file).equals(text)) {
+            Files.writeString(file, text);
         }
     }
 }
