@@ -11,7 +11,6 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
@@ -28,19 +27,11 @@ public final class EventSorter implements Closeable {
      * @param number its position in the input
      * @param key the key of the message in Kafka
      */
-    public record Message(long atMs, long number, byte[] key, byte[] bytes) {
-        /** The approximate memory of a message in addition to its texts, in bytes. */
-        static final long OVERHEAD = 128;
-
-        long memoryBytes() {
-            return OVERHEAD + key.length + bytes.length;
-        }
-    }
+    public record Message(long atMs, long number, byte[] key, byte[] bytes) {}
 
     private final long maxBytes;
     private final Path folder;
-    private final List<Message> memory = new ArrayList<>();
-    private long memoryBytes;
+    private PackedMessages memory = new PackedMessages();
     private final List<Path> files = new ArrayList<>();
     private final List<Run> runs = new ArrayList<>();
 
@@ -56,38 +47,22 @@ public final class EventSorter implements Closeable {
     /** Adds a message. */
     public void add(Message message) throws IOException {
         memory.add(message);
-        memoryBytes += message.memoryBytes();
-        if (memoryBytes >= maxBytes) {
+        if (memory.memoryBytes() >= maxBytes) {
             spill();
         }
     }
 
     /** Returns all messages in order. Must be called once, after the last {@link #add}. */
     public Sorted sorted() throws IOException {
-        memory.sort(Comparator.comparingLong(Message::atMs));
+        if (files.isEmpty()) {
+            return memory.sorted();
+        }
         // Files contain earlier messages, so for equal times the run with the lower index comes first, and memory last.
-        var queue = new PriorityQueue<Run>(
-                Comparator.<Run>comparingLong(run -> run.head().atMs()).thenComparingInt(Run::index));
         for (Path file : files) {
             runs.add(new Run(runs.size(), new FileMessages(file)));
         }
-        runs.add(new Run(runs.size(), new HeldMessages(memory)));
-        for (Run run : runs) {
-            if (run.advance()) {
-                queue.add(run);
-            }
-        }
-        return () -> {
-            Run run = queue.poll();
-            if (run == null) {
-                return null;
-            }
-            Message message = run.head();
-            if (run.advance()) {
-                queue.add(run);
-            }
-            return message;
-        };
+        runs.add(new Run(runs.size(), memory.sorted()));
+        return new Merge(runs);
     }
 
     @Override
@@ -101,11 +76,11 @@ public final class EventSorter implements Closeable {
     }
 
     private void spill() throws IOException {
-        memory.sort(Comparator.comparingLong(Message::atMs));
+        Sorted sorted = memory.sorted();
         Path file = Files.createTempFile(folder, "event-order-", ".tmp");
         files.add(file);
         try (var out = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(file), 1 << 16))) {
-            for (Message message : memory) {
+            for (Message message = sorted.next(); message != null; message = sorted.next()) {
                 out.writeLong(message.atMs());
                 out.writeLong(message.number());
                 out.writeInt(message.key().length);
@@ -114,8 +89,7 @@ public final class EventSorter implements Closeable {
                 out.write(message.bytes());
             }
         }
-        memory.clear();
-        memoryBytes = 0;
+        memory = new PackedMessages();
     }
 
     /** An iterator over sorted messages. */
@@ -126,7 +100,7 @@ public final class EventSorter implements Closeable {
         Message next() throws IOException;
     }
 
-    private static final class Run implements Closeable {
+    private static final class Run implements Closeable, Comparable<Run> {
         private final int index;
         private final Sorted messages;
         private @Nullable Message head;
@@ -136,8 +110,10 @@ public final class EventSorter implements Closeable {
             this.messages = messages;
         }
 
-        int index() {
-            return index;
+        @Override
+        public int compareTo(Run other) {
+            int byTime = Long.compare(head().atMs(), other.head().atMs());
+            return byTime != 0 ? byTime : Integer.compare(index, other.index);
         }
 
         Message head() {
@@ -160,19 +136,34 @@ public final class EventSorter implements Closeable {
         }
     }
 
-    /** Releases the memory of messages that were taken. */
-    private static final class HeldMessages implements Sorted {
-        private final List<@Nullable Message> messages;
-        private int at;
+    /** Stays with a run as long as it has the earliest message: most inputs are nearly sorted. */
+    private static final class Merge implements Sorted {
+        private final PriorityQueue<Run> others = new PriorityQueue<>();
+        private @Nullable Run earliest;
 
-        HeldMessages(List<Message> messages) {
-            this.messages = new ArrayList<>(messages);
-            messages.clear();
+        Merge(List<Run> runs) throws IOException {
+            for (Run run : runs) {
+                if (run.advance()) {
+                    others.add(run);
+                }
+            }
+            earliest = others.poll();
         }
 
         @Override
-        public @Nullable Message next() {
-            return at == messages.size() ? null : messages.set(at++, null);
+        public @Nullable Message next() throws IOException {
+            Run run = earliest;
+            if (run == null) {
+                return null;
+            }
+            Message message = run.head();
+            if (!run.advance()) {
+                earliest = others.poll();
+            } else if (!others.isEmpty() && others.element().compareTo(run) < 0) {
+                earliest = others.remove();
+                others.add(run);
+            }
+            return message;
         }
     }
 

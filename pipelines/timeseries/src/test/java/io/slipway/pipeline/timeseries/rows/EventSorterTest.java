@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,21 +21,44 @@ class EventSorterTest {
     private Path folder;
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 7, 100, 999, 1000, 5000})
-    void sortsByTimeAndKeepsTheOrderOfEqualTimes(int mostInMemory) throws IOException {
-        var random = new SplittableRandom(mostInMemory);
+    @ValueSource(ints = {1, 500, 7000, 68_000, 1_000_000})
+    void sortsByTimeAndKeepsTheOrderOfEqualTimes(int memoryBytes) throws IOException {
+        var random = new SplittableRandom(memoryBytes);
+        check(memoryBytes, i -> random.nextInt(-50, 50), i -> 1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {7000, 1_000_000})
+    void sortsInputThatIsNearlySortedOrReversed(int memoryBytes) throws IOException {
+        check(memoryBytes, i -> i / 3, i -> 1);
+        check(memoryBytes, i -> i == 999 ? 0 : i, i -> 1);
+        check(memoryBytes, i -> -i / 3, i -> 1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {500_000, 100_000_000})
+    void keepsTheContentOfEmptyAndHugeMessages(int memoryBytes) throws IOException {
+        check(memoryBytes, i -> i % 7, i -> i % 400 == 1 ? 1_000_000 : i * 5);
+    }
+
+    private void check(int memoryBytes, IntUnaryOperator time, IntUnaryOperator size) throws IOException {
         var messages = new ArrayList<EventSorter.Message>();
         for (int i = 0; i < 1000; i++) {
-            messages.add(new EventSorter.Message(random.nextInt(-50, 50), i, key(i), new byte[] {(byte) i}));
+            byte[] content = new byte[size.applyAsInt(i)];
+            new SplittableRandom(i).nextBytes(content);
+            messages.add(new EventSorter.Message(time.applyAsInt(i), i, key(i), content));
         }
         var sorted = new ArrayList<Long>();
-        try (var order = new EventSorter(folder, mostInMemory * (EventSorter.Message.OVERHEAD + 5))) {
+        try (var order = new EventSorter(folder, memoryBytes)) {
             for (EventSorter.Message message : messages) {
                 order.add(message);
             }
             EventSorter.Sorted all = order.sorted();
             for (EventSorter.Message next = all.next(); next != null; next = all.next()) {
-                assertThat(next.key()).isEqualTo(key(next.number()));
+                EventSorter.Message added = messages.get((int) next.number());
+                assertThat(next.atMs()).isEqualTo(added.atMs());
+                assertThat(next.key()).isEqualTo(added.key());
+                assertThat(next.bytes()).isEqualTo(added.bytes());
                 sorted.add(next.number());
             }
         }
