@@ -1,9 +1,9 @@
 package io.slipway.pipeline.timeseries.kafka;
 
 /**
- * Decides when reading pauses: while buffered rows use too much memory, or too many dead letters are in flight. Reading
- * resumes as soon as batches are only written when they are full: otherwise buffered rows would wait while the store is
- * idle. Not thread-safe.
+ * Decides when reading pauses: while buffered rows use too much memory, enough batches are ready, or too many dead
+ * letters are in flight. A backlog is best left in Kafka, where no garbage collection copies it. Reading resumes before
+ * the ready batches run out: otherwise buffered rows would wait while the store is idle. Not thread-safe.
  */
 final class Backpressure {
     /** Reading pauses above this number of dead letters in flight. */
@@ -16,11 +16,16 @@ final class Backpressure {
     private static final long LINGER_BUSY_MS = 1000;
 
     private final long maxBytes;
+    private final int maxReady;
     private boolean paused;
 
-    /** @param maxBytes reading pauses if buffered rows use more memory */
-    Backpressure(long maxBytes) {
+    /**
+     * @param maxBytes reading pauses if buffered rows use more memory
+     * @param maxReady reading pauses if more batches are ready
+     */
+    Backpressure(long maxBytes, int maxReady) {
         this.maxBytes = maxBytes;
+        this.maxReady = maxReady;
     }
 
     /** The memory limit for {@link Batcher}, which leaves some for the rows of one more poll. */
@@ -42,8 +47,8 @@ final class Backpressure {
     /** Updates the decision. */
     boolean isPaused(Batcher batcher, int letters) {
         paused = paused
-                ? batcher.isFull() || letters > MAX_LETTERS / 2
-                : batcher.bufferedBytes() > maxBytes || letters > MAX_LETTERS;
+                ? batcher.isFull() || batcher.readyBatches() > maxReady / 2 || letters > MAX_LETTERS / 2
+                : batcher.bufferedBytes() > maxBytes || batcher.readyBatches() > maxReady || letters > MAX_LETTERS;
         return paused;
     }
 }

@@ -4,7 +4,6 @@ import io.slipway.pipeline.timeseries.core.StoredPoint;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +19,12 @@ final class Batcher {
 
     /** The approximate memory of a row in addition to its message and texts, in bytes. */
     private static final int OVERHEAD = 400;
+
+    /**
+     * How long full batches may overtake one that is not. Without a limit, one row of a rare series would keep all
+     * later offsets of its partition from being committed as long as there is a backlog.
+     */
+    private static final long MAX_WAIT_MS = 5000;
 
     /** A row with its message. */
     record Pending(StoredPoint point, Received message, OffsetTracker.Chunk chunk) {
@@ -119,12 +124,11 @@ final class Batcher {
      */
     @Nullable
     Batch next(long nowMs, long lingerMs) {
-        if (ready.isEmpty() && !open.isEmpty()) {
-            Iterator<Map.Entry<Key, Batch>> oldest = open.entrySet().iterator();
-            Map.Entry<Key, Batch> first = oldest.next();
-            if (bufferedBytes > maxBytes || nowMs - first.getValue().openedMs >= lingerMs) {
-                oldest.remove();
-                ready.add(first.getValue());
+        if (!open.isEmpty()) {
+            Map.Entry<Key, Batch> oldest = open.entrySet().iterator().next();
+            long waitedMs = nowMs - oldest.getValue().openedMs;
+            if (ready.isEmpty() ? isFull() || waitedMs >= lingerMs : waitedMs >= MAX_WAIT_MS) {
+                close(oldest.getKey(), oldest.getValue());
             }
         }
         Batch batch = ready.poll();
@@ -138,6 +142,11 @@ final class Batcher {
     /** The memory that buffered rows use. */
     long bufferedBytes() {
         return bufferedBytes;
+    }
+
+    /** The number of batches that only wait for the store. */
+    int readyBatches() {
+        return ready.size();
     }
 
     int bufferedRows() {

@@ -66,6 +66,11 @@ public final class Sink {
     /** The first dead letters are logged one by one, later ones only once per this number. */
     private static final int LOGGED_LETTERS = 100;
 
+    /** How often completed writes are handled while no messages arrive. */
+    private static final Duration BUSY_WAIT = Duration.ofMillis(2);
+
+    private static final Duration IDLE_WAIT = Duration.ofMillis(200);
+
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(15);
 
     /**
@@ -135,7 +140,7 @@ public final class Sink {
         this.clock = clock;
         this.status = status;
         batcher = new Batcher(plan.batchRows(), Backpressure.bufferLimit(plan.bufferBytes()));
-        backpressure = new Backpressure(plan.bufferBytes());
+        backpressure = new Backpressure(plan.bufferBytes(), plan.maxInFlight());
         corrections = new Corrections(store, clock);
         rate = new Rate(clock.millis());
         consumer = new KafkaConsumer<>(config(plan), new ByteArrayDeserializer(), new ByteArrayDeserializer());
@@ -148,9 +153,10 @@ public final class Sink {
             consumer.subscribe(List.of(plan.topics().topic()), new Rebalance());
             corrections.start();
             while (!stopping) {
-                poll(Duration.ofMillis(waitMs()));
+                poll(pollTimeout());
                 handleCompleted();
                 updateCorrections();
+                writeWhilePaused();
                 commitIfDue();
             }
         } catch (WakeupException e) {
@@ -385,11 +391,19 @@ public final class Sink {
         paused = shouldPause;
     }
 
+    /** Polling a paused consumer only keeps it in its group, so it is not done after each short wait. */
+    private void writeWhilePaused() {
+        for (long left = IDLE_WAIT.toMillis(); paused && left > 0; left -= BUSY_WAIT.toMillis()) {
+            LockSupport.parkNanos(BUSY_WAIT.toNanos());
+            handleCompleted();
+        }
+    }
+
     /** Short while writes are in flight, because completed ones are handled between polls. */
-    private long waitMs() {
+    private Duration pollTimeout() {
         return inFlightBatches > 0 || inFlightLetters > 0 || batcher.bufferedBytes() > 0 || !retries.isEmpty()
-                ? 2
-                : 200;
+                ? BUSY_WAIT
+                : IDLE_WAIT;
     }
 
     private void commitIfDue() {

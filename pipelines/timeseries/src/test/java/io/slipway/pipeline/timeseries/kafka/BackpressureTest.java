@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class BackpressureTest {
     private static final long MAX_BYTES = 100_000;
 
-    private final Backpressure backpressure = new Backpressure(MAX_BYTES);
+    private final Backpressure backpressure = new Backpressure(MAX_BYTES, 4);
     private final Batcher batcher = new Batcher(1000, Backpressure.bufferLimit(MAX_BYTES));
     private int rows;
 
@@ -22,6 +22,20 @@ class BackpressureTest {
         }
 
         assertThat(backpressure.isPaused(batcher, 0)).isTrue();
+    }
+
+    @Test
+    void pausesWhileEnoughBatchesAreReadyAndResumesBeforeTheyRunOut() {
+        var singleRows = new Batcher(1, MAX_BYTES);
+        while (!backpressure.isPaused(singleRows, 0)) {
+            add(singleRows);
+        }
+        assertThat(singleRows.readyBatches()).isEqualTo(5);
+
+        while (backpressure.isPaused(singleRows, 0)) {
+            assertThat(singleRows.next(0, 0)).isNotNull();
+        }
+        assertThat(singleRows.readyBatches()).isEqualTo(2);
     }
 
     @Test
@@ -57,8 +71,12 @@ class BackpressureTest {
     }
 
     private void add() {
+        add(batcher);
+    }
+
+    private void add(Batcher to) {
         StoredPoint placed = new StoredPoint("m", "s" + rows++, new Bucket(0), 5, "", 0, BigDecimal.ONE);
         var message = new Received("t", 0, 0, 0, new byte[0]);
-        batcher.add(new Batcher.Pending(placed, message, new OffsetTracker().add(1, 1)), 0);
+        to.add(new Batcher.Pending(placed, message, new OffsetTracker().add(1, 1)), 0);
     }
 }

@@ -45,6 +45,20 @@ class BatcherTest {
     }
 
     @Test
+    void writesARareSeriesAlthoughFullBatchesNeverRunOut() {
+        var batcher = new Batcher(2, 100_000);
+        add(batcher, "rare", 0, 1);
+        var written = new StringBuilder();
+        for (long now = 0; now < 8000; now += 1000) {
+            add(batcher, "a", now, 1);
+            add(batcher, "a", now, 1);
+            written.append(batcher.next(now, 1000).points().get(0).series()).append(' ');
+        }
+
+        assertThat(written).hasToString("a a a a a a rare a ");
+    }
+
+    @Test
     void isReadyWhenTheBufferIsFull() {
         var batcher = new Batcher(10, 4 * ROW);
         for (String series : new String[] {"a", "b", "c", "d"}) {
