@@ -121,6 +121,12 @@ public sealed interface HttpResponse {
             return false;
         }
 
+        /**
+         * Ends the stream within a second after the client has closed its connection. Otherwise that is noticed only
+         * when the second piece after it is sent. Needs a timer, so it is for streams whose client holds resources.
+         */
+        default void endWithClient() {}
+
         /** Ends the body after the queued pieces. */
         void close();
 

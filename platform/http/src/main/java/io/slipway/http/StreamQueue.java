@@ -43,6 +43,9 @@ public final class StreamQueue implements HttpResponse.StreamSink {
         /** Makes a write in progress fail soon. May be called during {@link #write}, from any thread. */
         void abort();
 
+        /** Runs {@code left} if the client leaves before {@link #end}. May be called at any time, from any thread. */
+        default void watchClient(Runnable left) {}
+
         /** The stream has ended; {@code failure} is empty for a regular end. Called once, after the last write. */
         void end(String failure);
     }
@@ -87,6 +90,11 @@ public final class StreamQueue implements HttpResponse.StreamSink {
         synchronized (lock) {
             return !closing && !queue.isEmpty();
         }
+    }
+
+    @Override
+    public void endWithClient() {
+        writer.watchClient(() -> fail("the client has closed its connection"));
     }
 
     /** Ends the stream immediately and drops the queue. No effect after {@link #close}. */

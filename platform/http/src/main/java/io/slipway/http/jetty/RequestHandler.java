@@ -10,14 +10,12 @@ import io.slipway.http.StreamQueue;
 import io.slipway.http.tls.Revocation;
 import io.slipway.http.tls.ServerTls;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.SeekableByteChannel;
 import java.nio.file.NoSuchFileException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpURI;
@@ -33,7 +31,6 @@ import org.eclipse.jetty.util.component.LifeCycle;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /**
  * Converts Jetty's requests and writes the responses. Thread-safe.
@@ -304,34 +301,5 @@ final class RequestHandler extends Handler.Abstract {
     void endStreams() {
         ending = true;
         streams.forEach(StreamQueue::close);
-    }
-
-    /** Writes one stream; each write is sent immediately. */
-    private record StreamWriter(Request request, Response response, Callback callback) implements StreamQueue.Writer {
-        @Override
-        public void write(byte[] bytes, Consumer<@Nullable Throwable> done) {
-            response.write(false, ByteBuffer.wrap(bytes), Callback.from(() -> done.accept(null), done));
-        }
-
-        @Override
-        public void abort() {
-            request.getConnectionMetaData().getConnection().getEndPoint().close();
-        }
-
-        @Override
-        public void end(String failure) {
-            if (failure.isEmpty()) {
-                response.write(true, null, callback);
-            } else {
-                // Each closed tab of the web UI leaves a stream.
-                LOG.atLevel(failure.startsWith(StreamQueue.WRITE_FAILED) ? Level.DEBUG : Level.INFO)
-                        .log(
-                                "stream {} to {} ended: {}",
-                                request.getHttpURI().getPath(),
-                                Request.getRemoteAddr(request),
-                                failure);
-                callback.failed(new IOException(failure));
-            }
-        }
     }
 }

@@ -275,6 +275,52 @@ class HttpServerTest {
     }
 
     @Test
+    void noticesThatAClientHasLeftWithoutSendingToIt() throws Exception {
+        CompletableFuture<Void> closed = new CompletableFuture<>();
+        try (Socket socket = new Socket("127.0.0.1", server.port())) {
+            HttpResponse.StreamSink sink = streamTo(socket);
+            sink.endWithClient();
+            sink.onClose(() -> closed.complete(null));
+            assertThat(closed).isNotDone();
+        }
+
+        closed.get(10, TimeUnit.SECONDS);
+    }
+
+    @Test
+    void theConnectionOfAWatchedStreamServesTheNextRequest() throws Exception {
+        try (Socket socket = new Socket("127.0.0.1", server.port())) {
+            for (int request = 0; request < 2; request++) {
+                HttpResponse.StreamSink sink = streamTo(socket);
+                sink.endWithClient();
+                sink.send("one".getBytes(UTF_8));
+                sink.close();
+
+                assertThat(upToEmptyLine(socket)).isEqualTo("3\r\none\r\n0\r\n\r\n");
+            }
+        }
+    }
+
+    private HttpResponse.StreamSink streamTo(Socket socket) throws Exception {
+        CompletableFuture<HttpResponse.StreamSink> sink = new CompletableFuture<>();
+        handler.set(streaming(sink));
+        socket.setSoTimeout(10_000);
+        socket.getOutputStream().write("GET / HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(US_ASCII));
+        assertThat(upToEmptyLine(socket)).startsWith("HTTP/1.1 200");
+        return sink.get(10, TimeUnit.SECONDS);
+    }
+
+    private static String upToEmptyLine(Socket socket) throws IOException {
+        StringBuilder text = new StringBuilder();
+        while (text.indexOf("\r\n\r\n") < 0) {
+            int next = socket.getInputStream().read();
+            assertThat(next).as("the byte after %s", text).isNotNegative();
+            text.append((char) next);
+        }
+        return text.toString();
+    }
+
+    @Test
     void closesConnectionsOfSlowReaders() throws Exception {
         CompletableFuture<HttpResponse.StreamSink> sink = new CompletableFuture<>();
         CompletableFuture<Void> opened = new CompletableFuture<>();

@@ -56,6 +56,7 @@ final class EventStream implements SchedulerGateway.Listener {
     void open(SchedulerGateway gateway) {
         sink.onClose(this::ended);
         subscription.complete(gateway.subscribe(subscribe.framework(), subscribe.suppressedRoles(), this));
+        sink.endWithClient(); // or a framework that has exited keeps its offers for two heartbeats
     }
 
     /** The framework has changed its capabilities. */
