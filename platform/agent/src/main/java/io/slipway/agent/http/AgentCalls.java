@@ -106,7 +106,7 @@ record AgentCalls(
                 throw new Refusal(
                         501,
                         "The agent call '" + type + "' is not supported; supported are " + SERVED
-                                + ". The masters also serve LAUNCH_NESTED_CONTAINER_SESSION, ATTACH_CONTAINER_OUTPUT"
+                                + ", LAUNCH_NESTED_CONTAINER_SESSION, ATTACH_CONTAINER_OUTPUT"
                                 + " and the calls for them");
         }
     }

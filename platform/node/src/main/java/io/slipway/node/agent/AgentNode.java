@@ -7,6 +7,7 @@ import io.slipway.events.EventsApi;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.paths.PathTable;
 import io.slipway.node.names.NodeDns;
+import io.slipway.node.output.NestedContainers;
 import io.slipway.node.process.Daemon;
 import io.slipway.node.process.Home;
 import io.slipway.node.process.Logging;
@@ -82,8 +83,8 @@ public final class AgentNode implements Node {
                 ports.vipSources());
         Optional<DnsServer> dns = NodeDns.start(
                 process, DnsSettings.of(settings.values(), settings.listen()), ports.names(), VipWiring.names(vips));
-        ports.open(NodeDns.inFrontOf(
-                VipWiring.inFrontOf(withEvents(agent.handler(), new EventsApi(events)), vips), () -> dns));
+        HttpHandler api = new NestedContainers().inFrontOf(agent.handler());
+        ports.open(NodeDns.inFrontOf(VipWiring.inFrontOf(withEvents(api, new EventsApi(events)), vips), () -> dns));
         try {
             process.announce(home, ports.url());
         } catch (NodeException e) {

@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
 
 /**
  * The calls of Mesos' agent API with which {@code dcos task exec} runs a command in a task, and {@code dcos task
- * attach} connects to its terminal. Each is a session of the agent's {@code /exec}; this master remembers which.
+ * attach} connects to its terminal. Each is a session of the agent's {@code /exec}; this node remembers which.
  * Thread-safe.
  *
  * @see <a href="https://mesos.apache.org/documentation/latest/operator-http-api/#agent-api">Mesos: agent API</a>
@@ -35,6 +35,11 @@ import java.util.regex.Pattern;
 public final class NestedContainers {
     /** How long the end of a session can be asked for. */
     private static final Duration REMEMBERED = Duration.ofMinutes(5);
+
+    /** How long input waits for the call that attaches the output: clients send both at the same time. */
+    private static final long OUTPUT_WAIT_MS = 3000;
+
+    private static final long OUTPUT_POLL_MS = 20;
 
     private static final String LAUNCH = "LAUNCH_NESTED_CONTAINER_SESSION";
     private static final Pattern OTHERS = Pattern.compile("(WAIT|KILL|REMOVE)(_NESTED)?_CONTAINER");
@@ -196,18 +201,29 @@ public final class NestedContainers {
                         .map(record -> JsonPart.root(format.read(MessageType.AGENT_CALL, record))
                                 .get("attach_container_input"))
                         .toList();
-        String id = containerId(records.get(0));
-        // All sessions at one terminal lead to the same input.
+        return receiver(containerId(records.get(0)), OUTPUT_WAIT_MS).thenCompose(session -> send(records, session));
+    }
+
+    /** All sessions at one terminal lead to the same input. */
+    private CompletionStage<NestedSession> receiver(String id, long waitMs) {
         NestedSession session = attached.entrySet().stream()
                 .filter(one -> one.getValue().equals(id))
                 .map(Map.Entry::getKey)
                 .findFirst()
                 .orElse(sessions.get(id));
-        if (session == null) {
+        if (session != null) {
+            return CompletableFuture.completedStage(session);
+        }
+        if (waitMs <= 0) {
             // Clients take this status for the end of the task, and read the rest of its output.
             throw new Refusal(
-                    500, "Container " + id + " has ended, or its output is not attached; send " + ATTACH + " first");
+                    500, "Container " + id + " has ended, or its output is not attached; send " + ATTACH + " too");
         }
+        return CompletableFuture.runAsync(() -> {}, Polling.after(OUTPUT_POLL_MS))
+                .thenCompose(unused -> receiver(id, waitMs - OUTPUT_POLL_MS));
+    }
+
+    private static CompletionStage<HttpResponse> send(List<JsonPart> records, NestedSession session) {
         CompletionStage<Void> sent = CompletableFuture.completedStage(null);
         for (JsonPart record : records.subList(1, records.size())) {
             JsonPart data = record.get("process_io").find("data");
