@@ -351,6 +351,9 @@ class ContainersSystemTest {
                 .orElseThrow();
 
         agent.kill();
+        // The installer reads this path to remove the agent's containers. Earlier versions did not write it.
+        Path noted = agent.home().resolve("agents/0/meta/engine-label");
+        Files.delete(noted);
         write("end", "");
         for (String owner : List.of(label, "another")) {
             engine.docker(("create --name of-" + owner + " --label slipway.container=x --label slipway.agent=" + owner
@@ -364,6 +367,7 @@ class ContainersSystemTest {
                 SOON,
                 () -> engine.attempt("inspect", "of-" + label).exitCode() == 0 ? null : true);
         engine.docker("rm", "of-another");
+        assertThat(noted).hasContent("slipway.agent=" + label);
 
         engine.stopDaemon();
         agent.kill();
@@ -435,6 +439,23 @@ class ContainersSystemTest {
                         : null);
         slipway.send("DELETE", session, "");
         assertThat(cli("app", "exec", "shell", "--", "echo", "still there")).contains("still there");
+    }
+
+    @Test
+    void theAgentsOwnPortRunsSessionsOnlyWithTheJoinToken() {
+        add("direct", "'cmd':'sleep 1000','container':{'docker':{" + NGINX + "}}");
+        slipway.awaitRunning("direct", 1, SOON);
+        String parent = engine.docker("ps", "--latest", "--format", "{{.Label \"slipway.container\"}}")
+                .strip();
+        String call = """
+            {"type":"LAUNCH_NESTED_CONTAINER_SESSION","launch_nested_container_session":{
+             "container_id":{"value":"s","parent":{"value":"%s"}},"command":{"value":"echo hello"}}}""".formatted(parent);
+        Slipway port = Slipway.at(slipway.url().replace(":7070", ":5051"));
+
+        assertThat(port.send("POST", "/api/v1", call).statusCode()).isEqualTo(401);
+        assertThat(port.send("POST", "/api/v1", call, "Authorization", "Bearer " + MasterFleet.TOKEN)
+                        .body())
+                .contains(Base64.getEncoder().encodeToString("hello\n".getBytes(StandardCharsets.UTF_8)));
     }
 
     @Test

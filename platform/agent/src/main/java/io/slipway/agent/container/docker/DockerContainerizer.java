@@ -260,6 +260,7 @@ public final class DockerContainerizer implements Containerizer {
             return;
         }
         try {
+            EngineSockets.markUsed(settings); // earlier versions did not note the label
             cleanup.removeOrphans(id -> wanted.contains(id) || networks.isUsed(id));
             cleanup.deleteImages(loop.clock().now());
         } catch (IOException e) {
