@@ -33,7 +33,11 @@ final class TaskUsers {
 
     /** Detects the agent's own user. */
     TaskUsers() {
-        this.ownUid = Integer.parseInt(run("id", "-u").orElse("-1"));
+        this(Integer.parseInt(run("id", "-u").orElse("-1")));
+    }
+
+    TaskUsers(int ownUid) {
+        this.ownUid = ownUid;
         this.setpriv = Programs.find("setpriv").orElse(null);
     }
 
