@@ -246,6 +246,7 @@ class StagedReleaseTest {
 
         cluster.advance(Duration.ofSeconds(9));
         assertThat(last().status().state()).isEqualTo(State.DEPLOYING);
+        assertThatThrownBy(() -> begin(CANARY)).hasMessageContaining("It is being rolled back");
         proxy.follows = true;
         assertEnds(State.ROLLED_BACK, "old", 4);
     }

@@ -63,8 +63,10 @@ final class StagedRequests {
     /** @throws ApiError 409 if a release divides the app */
     static void refuseDuringRelease(PathId app, SchedulerCore core) {
         core.releases().dividing(app).ifPresent(release -> {
-            throw new ApiError(
-                    409, "Release " + release.id() + " runs two versions of " + app + ". Promote or abort it first.");
+            String remedy = release.status().problem() == null
+                    ? "Promote or abort it first."
+                    : "It is being rolled back; try again when that has ended.";
+            throw new ApiError(409, "Release " + release.id() + " runs two versions of " + app + ". " + remedy);
         });
     }
 
