@@ -281,7 +281,6 @@ final class Checks {
     private void ports() {
         boolean installed = isInThisCluster() && !facts.all("own-unit").isEmpty();
         findings.addAll(DnsPortCheck.of(host, facts, inventory, installed));
-        findings.addAll(ResolvedCheck.of(host, facts, inventory));
         if (installed) {
             add(Severity.OK, "ports", "in use by this cluster", "free", "");
             return;
@@ -329,6 +328,7 @@ final class Checks {
     }
 
     private void network() {
+        findings.addAll(ResolvedCheck.of(host, facts, inventory));
         String own = facts.one("own-name").orElse("");
         check(
                 !own.isEmpty(),
