@@ -28,9 +28,12 @@ import java.util.stream.Stream;
  */
 public final class ContainerStart {
     private static final int WARM_UP = 30;
+    private static final String IMAGE = Objects.requireNonNullElse(System.getenv("IMAGE"), "busybox");
+    private static final String SOCKET = Objects.requireNonNullElse(
+                    System.getenv("DOCKER_HOST"), "/var/run/docker.sock")
+            .replace("unix://", "");
 
     private final HttpClient http = HttpClient.newHttpClient();
-    private final String image = Objects.requireNonNullElse(System.getenv("IMAGE"), "busybox");
     private final String url;
 
     private ContainerStart(String url) {
@@ -40,6 +43,13 @@ public final class ContainerStart {
     /** Runs it. */
     public static void main(String[] arguments) throws Exception {
         Arguments given = Arguments.of(arguments, 30, 100);
+        try {
+            engine("GET", "/images/" + IMAGE + "/json", "");
+        } catch (IOException | IllegalStateException e) {
+            System.err.println("container-start needs an engine at " + SOCKET + " that has the image " + IMAGE
+                    + "; set DOCKER_HOST and IMAGE. " + e.getMessage());
+            System.exit(2);
+        }
         Path folder = Files.createTempDirectory("slipway-benchmark");
         try (UpProcess up = UpProcess.start(folder.resolve("home"))) {
             ContainerStart benchmark = new ContainerStart(up.url());
@@ -62,7 +72,7 @@ public final class ContainerStart {
     private double start(int instances) throws Exception {
         String app = "{\"id\":\"box\",\"args\":[\"sleep\",\"600\"],\"cpus\":0.01,\"mem\":32,"
                 + "\"taskKillGracePeriodSeconds\":0," + "\"instances\":" + instances
-                + ",\"container\":{\"docker\":{\"image\":\"" + image + "\"}}}";
+                + ",\"container\":{\"docker\":{\"image\":\"" + IMAGE + "\"}}}";
         HttpRequest updates = HttpRequest.newBuilder(URI.create(url + "/v2/events?event_type=status_update_event"))
                 .header("Accept", "text/event-stream")
                 .build();
@@ -104,7 +114,7 @@ public final class ContainerStart {
     }
 
     private double alone() throws IOException {
-        String container = "{\"Image\":\"" + image + "\",\"Cmd\":[\"sleep\",\"600\"],"
+        String container = "{\"Image\":\"" + IMAGE + "\",\"Cmd\":[\"sleep\",\"600\"],"
                 + "\"HostConfig\":{\"NetworkMode\":\"host\",\"Memory\":33554432,\"CpuShares\":10}}";
         long begin = System.nanoTime();
         engine("POST", "/containers/create?name=slipway-benchmark", container);
@@ -116,9 +126,7 @@ public final class ContainerStart {
 
     /** One request with HTTP/1.0, whose response ends with its connection. */
     private static String engine(String method, String path, String body) throws IOException {
-        String socket = Objects.requireNonNullElse(System.getenv("DOCKER_HOST"), "/var/run/docker.sock")
-                .replace("unix://", "");
-        try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
+        try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(SOCKET))) {
             channel.write(StandardCharsets.UTF_8.encode(
                     method + " " + path + " HTTP/1.0\r\nContent-Type: application/json\r\nContent-Length: "
                             + body.length() + "\r\n\r\n" + body));
