@@ -255,12 +255,21 @@ public final class DockerContainerizer implements Containerizer {
         timer = loop.every(CLEANUP_PERIOD, () -> engine.run(this::cleanUp));
     }
 
+    /** An upgraded home may lack the file. A full disk must not prevent the cleanup that frees space. */
+    private void writeLabel() {
+        try {
+            EngineSockets.markUsed(settings);
+        } catch (IOException e) {
+            LOG.info("cannot write the label of this agent's containers; retrying: {}", e.getMessage());
+        }
+    }
+
     private void cleanUp() {
         if (!EngineSockets.wasUsed(settings.state()) || !cleanups.tryAcquire()) {
             return;
         }
         try {
-            EngineSockets.markUsed(settings); // earlier versions did not note the label
+            writeLabel();
             cleanup.removeOrphans(id -> wanted.contains(id) || networks.isUsed(id));
             cleanup.deleteImages(loop.clock().now());
         } catch (IOException e) {
