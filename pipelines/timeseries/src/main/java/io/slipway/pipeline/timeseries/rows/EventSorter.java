@@ -1,14 +1,7 @@
 package io.slipway.pipeline.timeseries.rows;
 
-import java.io.BufferedInputStream;
-import java.io.BufferedOutputStream;
 import java.io.Closeable;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
-import java.io.EOFException;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,8 +25,7 @@ public final class EventSorter implements Closeable {
     private final long maxBytes;
     private final Path folder;
     private PackedMessages memory = new PackedMessages();
-    private final List<Path> files = new ArrayList<>();
-    private final List<Run> runs = new ArrayList<>();
+    private final List<MessageFile> files = new ArrayList<>();
 
     /**
      * @param folder for temporary files, which {@link #close} deletes
@@ -58,8 +50,9 @@ public final class EventSorter implements Closeable {
             return memory.sorted();
         }
         // Files contain earlier messages, so for equal times the run with the lower index comes first, and memory last.
-        for (Path file : files) {
-            runs.add(new Run(runs.size(), new FileMessages(file)));
+        var runs = new ArrayList<Run>();
+        for (MessageFile file : files) {
+            runs.add(new Run(runs.size(), file));
         }
         runs.add(new Run(runs.size(), memory.sorted()));
         return new Merge(runs);
@@ -67,28 +60,15 @@ public final class EventSorter implements Closeable {
 
     @Override
     public void close() throws IOException {
-        for (Run run : runs) {
-            run.close();
-        }
-        for (Path file : files) {
-            Files.deleteIfExists(file);
+        for (MessageFile file : files) {
+            file.close();
         }
     }
 
     private void spill() throws IOException {
-        Sorted sorted = memory.sorted();
-        Path file = Files.createTempFile(folder, "event-order-", ".tmp");
+        var file = new MessageFile(folder);
         files.add(file);
-        try (var out = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(file), 1 << 16))) {
-            for (Message message = sorted.next(); message != null; message = sorted.next()) {
-                out.writeLong(message.atMs());
-                out.writeLong(message.number());
-                out.writeInt(message.key().length);
-                out.writeInt(message.bytes().length);
-                out.write(message.key());
-                out.write(message.bytes());
-            }
-        }
+        file.write(memory.sorted());
         memory = new PackedMessages();
     }
 
@@ -100,7 +80,7 @@ public final class EventSorter implements Closeable {
         Message next() throws IOException;
     }
 
-    private static final class Run implements Closeable, Comparable<Run> {
+    private static final class Run implements Comparable<Run> {
         private final int index;
         private final Sorted messages;
         private @Nullable Message head;
@@ -126,13 +106,6 @@ public final class EventSorter implements Closeable {
         boolean advance() throws IOException {
             head = messages.next();
             return head != null;
-        }
-
-        @Override
-        public void close() throws IOException {
-            if (messages instanceof FileMessages file) {
-                file.in.close();
-            }
         }
     }
 
@@ -164,32 +137,6 @@ public final class EventSorter implements Closeable {
                 others.add(run);
             }
             return message;
-        }
-    }
-
-    private static final class FileMessages implements Sorted {
-        private final DataInputStream in;
-        /** Time, number and the two lengths, read at once. */
-        private final ByteBuffer head = ByteBuffer.allocate(2 * Long.BYTES + 2 * Integer.BYTES);
-
-        FileMessages(Path file) throws IOException {
-            in = new DataInputStream(new BufferedInputStream(Files.newInputStream(file), 1 << 16));
-        }
-
-        @Override
-        public @Nullable Message next() throws IOException {
-            try {
-                in.readFully(head.clear().array());
-            } catch (EOFException e) {
-                return null;
-            }
-            long atMs = head.getLong();
-            long number = head.getLong();
-            byte[] key = new byte[head.getInt()];
-            byte[] bytes = new byte[head.getInt()];
-            in.readFully(key);
-            in.readFully(bytes);
-            return new Message(atMs, number, key, bytes);
         }
     }
 }

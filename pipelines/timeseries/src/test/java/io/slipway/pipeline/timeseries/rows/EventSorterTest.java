@@ -1,6 +1,7 @@
 package io.slipway.pipeline.timeseries.rows;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -39,6 +41,18 @@ class EventSorterTest {
     @ValueSource(ints = {500_000, 100_000_000})
     void keepsTheContentOfEmptyAndHugeMessages(int memoryBytes) throws IOException {
         check(memoryBytes, i -> i % 7, i -> i % 400 == 1 ? 1_000_000 : i * 5);
+    }
+
+    @Test
+    void failsIfATemporaryFileWasEmptied() throws IOException {
+        try (var order = new EventSorter(folder, 1)) {
+            order.add(new EventSorter.Message(1, 1, key(1), new byte[10]));
+            try (Stream<Path> files = Files.list(folder)) {
+                Files.write(files.findFirst().orElseThrow(), new byte[0]);
+            }
+
+            assertThatThrownBy(order::sorted).hasMessageContainingAll(folder.toString(), "was truncated");
+        }
     }
 
     private void check(int memoryBytes, IntUnaryOperator time, IntUnaryOperator size) throws IOException {
