@@ -7,6 +7,7 @@ final class Rate {
     private final long[] counts = new long[SECONDS];
     private final long startedSecond;
     private long second;
+    private long total;
 
     Rate(long nowMs) {
         startedSecond = Math.floorDiv(nowMs, 1000);
@@ -16,6 +17,12 @@ final class Rate {
     synchronized void count(long rows, long nowMs) {
         move(nowMs);
         counts[(int) Math.floorMod(second, (long) SECONDS)] += rows;
+        total += rows;
+    }
+
+    /** Counts the rows that were added to a running total since the last call. */
+    synchronized void countUpTo(long newTotal, long nowMs) {
+        count(newTotal - total, nowMs);
     }
 
     /** The mean of the last seconds, at most ten. */

@@ -26,12 +26,15 @@ import org.jspecify.annotations.Nullable;
  * the first is sent, because the earliest may be the last. {@link #stop} and {@link #counters} are thread-safe.
  */
 public final class Source implements AutoCloseable {
+    /** At full speed, the rate is updated after this number of rows. */
+    private static final int ROWS_PER_UPDATE = 256;
+
     private final Plan plan;
     private final InstantSource clock;
     private final KafkaProducer<byte[], byte[]> producer;
     private final LongAdder rowsRead = new LongAdder();
-    private final LongAdder rowsSent = new LongAdder();
-    private final LongAdder deadLettered = new LongAdder();
+    private final Acknowledgements rowsSent = new Acknowledgements(error -> failure = error);
+    private final Acknowledgements deadLettered = new Acknowledgements(error -> failure = error);
     private final Rate rate;
     private volatile @Nullable Exception failure;
     private volatile @Nullable String lastDeadLetter;
@@ -70,6 +73,7 @@ public final class Source implements AutoCloseable {
             replay(order.sorted());
         }
         producer.flush();
+        updateRate();
         throwFailure();
         done = !stopping;
     }
@@ -85,8 +89,8 @@ public final class Source implements AutoCloseable {
         counters.put("input", plan.name());
         counters.put("topic", plan.topics().topic());
         counters.put("rowsRead", rowsRead.sum());
-        counters.put("rowsSent", rowsSent.sum());
-        counters.put("rowsDeadLettered", deadLettered.sum());
+        counters.put("rowsSent", rowsSent.count());
+        counters.put("rowsDeadLettered", deadLettered.count());
         counters.put("lastDeadLetter", lastDeadLetter);
         counters.put("remarks", remarks);
         counters.put("rowsPerSecond", rate.perSecond(clock.millis()));
@@ -114,9 +118,10 @@ public final class Source implements AutoCloseable {
             } else if (row.parsed() instanceof Parsed.Invalid unusable) {
                 String origin = plan.name() + ":" + row.number();
                 lastDeadLetter = origin + ": " + unusable.reason();
-                transmit(
+                producer.send(
                         KafkaMessages.deadLetter(plan.topics(), "source", origin, unusable.reason(), row.bytes()),
                         deadLettered);
+                updateRate();
             }
         }
     }
@@ -131,21 +136,16 @@ public final class Source implements AutoCloseable {
             var record = new ProducerRecord<>(plan.topics().topic(), message.key(), message.bytes());
             // Of several points for the same subject, the one of the later run counts, and within a run the later row.
             KafkaMessages.setVersion(record.headers(), startMs * 1000 + message.number());
-            transmit(record, rowsSent);
-            sent++;
+            producer.send(record, rowsSent);
+            if (++sent % ROWS_PER_UPDATE == 0 || plan.perSecond() > 0) {
+                updateRate();
+            }
             throwFailure();
         }
     }
 
-    private void transmit(ProducerRecord<byte[], byte[]> message, LongAdder counter) {
-        producer.send(message, (metadata, error) -> {
-            if (error == null) {
-                counter.increment();
-                rate.count(1, clock.millis());
-            } else {
-                failure = error;
-            }
-        });
+    private void updateRate() {
+        rate.countUpTo(rowsSent.count() + deadLettered.count(), clock.millis());
     }
 
     private void waitUntil(long atMs) {

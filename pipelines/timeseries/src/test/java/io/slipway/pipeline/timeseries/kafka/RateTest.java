@@ -6,6 +6,17 @@ import org.junit.jupiter.api.Test;
 
 class RateTest {
     @Test
+    void countsOnlyWhatWasAddedToATotal() {
+        var rate = new Rate(0);
+        rate.countUpTo(100, 0);
+        rate.countUpTo(100, 500);
+        rate.countUpTo(300, 1000);
+
+        assertThat(rate.perSecond(1000)).isEqualTo(150);
+        assertThat(rate.perSecond(10_000)).isEqualTo(20);
+    }
+
+    @Test
     void isTheMeanOfTheLastTenSeconds() {
         var rate = new Rate(5_000);
         assertThat(rate.perSecond(5_000)).isZero();
