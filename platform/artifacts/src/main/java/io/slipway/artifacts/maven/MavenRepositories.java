@@ -5,6 +5,7 @@ import io.slipway.artifacts.transfer.ArtifactException.Code;
 import io.slipway.artifacts.transfer.Cancellation;
 import io.slipway.artifacts.transfer.TransferMeter;
 import io.slipway.artifacts.web.Proxies;
+import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -163,15 +164,19 @@ public final class MavenRepositories implements AutoCloseable {
                 Code.UNRESOLVED, what + ": " + message(e) + "; check the coordinates and Maven's settings", e);
     }
 
-    /** The root cause usually has the clearest message. */
-    private static String message(Throwable failure) {
+    /** The root cause usually has the clearest message. That of a failed lookup may be only the name of the host. */
+    static String message(Throwable failure) {
         Throwable inner = failure;
         while (inner.getCause() != null && inner.getCause() != inner) {
             inner = inner.getCause();
         }
         String outer = String.valueOf(failure.getMessage());
         String cause = String.valueOf(inner.getMessage());
-        return inner == failure || outer.contains(cause) ? outer : outer + " (" + cause + ")";
+        String both = outer.contains(cause) ? outer : outer + " (" + cause + ")";
+        return inner instanceof UnknownHostException
+                ? both + "; the host name cannot be resolved: check the network and DNS of this machine, or use"
+                        + " 'slipway bundle' for a cluster without internet access"
+                : both;
     }
 
     private static DefaultRepositorySystemSession session(Connected to, MeterListener listener) {
