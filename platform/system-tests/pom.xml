@@ -196,10 +196,12 @@
                                 <exclude>**/PipelineSystemTest.java</exclude>
                                 <exclude>**/CassandraLoadSystemTest.java</exclude>
                                 <exclude>**/DocumentedCommandsSystemTest.java</exclude>
+                                <exclude>**/KafkaLoadSystemTest.java</exclude>
                                 <exclude>**/KafkaPlansSystemTest.java</exclude>
                                 <exclude>**/LeaderKillsSystemTest.java</exclude>
                                 <exclude>**/NetworkFaultsSystemTest.java</exclude>
                                 <exclude>**/JenkinsSystemTest.java</exclude>
+                                <exclude>**/SparkFailuresSystemTest.java</exclude>
                                 <exclude>**/SparkSystemTest.java</exclude>
                                 <exclude>**/MixedClusterSystemTest.java</exclude>
                             </excludes>
@@ -230,9 +232,11 @@
                                 <include>**/PipelineSystemTest.java</include>
                                 <include>**/CassandraLoadSystemTest.java</include>
                                 <include>**/DocumentedCommandsSystemTest.java</include>
+                                <include>**/KafkaLoadSystemTest.java</include>
                                 <include>**/KafkaPlansSystemTest.java</include>
                                 <include>**/LeaderKillsSystemTest.java</include>
                                 <include>**/NetworkFaultsSystemTest.java</include>
+                                <include>**/SparkFailuresSystemTest.java</include>
                                 <include>**/SparkSystemTest.java</include>
                                 <include>**/MixedClusterSystemTest.java</include>
                             </includes>

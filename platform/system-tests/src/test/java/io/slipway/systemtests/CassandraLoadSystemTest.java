@@ -105,14 +105,7 @@ class CassandraLoadSystemTest {
             String now = tasks().get(0);
             return now == null || now.equals(before.get(0)) ? null : now;
         });
-        Slipway.await("its process", LIMIT, () -> {
-            try {
-                TaskProcesses.kill(task, "java");
-                return true;
-            } catch (AssertionError e) {
-                return null;
-            }
-        });
+        TaskProcesses.killOnceStarted(task, "java", LIMIT);
         String path = "/service/cassandra/v1/plans/restart";
         Slipway.await("the plan to end", LIMIT, () -> slipway.get(path).statusCode() == 202 ? null : true);
         assertThat(slipway.json(path).path("status").asText()).isEqualTo("COMPLETE");

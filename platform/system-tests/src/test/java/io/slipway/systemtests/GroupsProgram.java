@@ -1,5 +1,7 @@
 package io.slipway.systemtests;
 
+import java.io.IOException;
+import java.io.InputStream;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
@@ -8,9 +10,12 @@ import java.nio.file.StandardWatchEventKinds;
 import java.nio.file.WatchKey;
 import java.nio.file.WatchService;
 import java.util.Arrays;
+import java.util.Objects;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
 
 /**
- * A Spark program, which {@link SparkSystemTest} submits in a jar. It counts groups, once before and once after the file
+ * A Spark program, which tests submit in a jar. It counts groups, once before and once after the file
  * in its argument exists. Spark is only on the class path of the driver, so it is called by reflection.
  */
 public final class GroupsProgram {
@@ -36,6 +41,18 @@ public final class GroupsProgram {
                 }
             }
         }
+    }
+
+    /** A jar with the program. */
+    static Path jar(Path folder) throws IOException {
+        String entry = GroupsProgram.class.getName().replace('.', '/') + ".class";
+        Path jar = folder.resolve("groups.jar");
+        try (InputStream code = GroupsProgram.class.getResourceAsStream("/" + entry);
+                JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
+            out.putNextEntry(new JarEntry(entry));
+            Objects.requireNonNull(code).transferTo(out);
+        }
+        return jar;
     }
 
     private static Object call(Object target, String method) throws ReflectiveOperationException {

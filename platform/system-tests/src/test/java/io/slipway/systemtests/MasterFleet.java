@@ -1,5 +1,7 @@
 package io.slipway.systemtests;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
@@ -15,7 +17,8 @@ import java.util.stream.IntStream;
 
 /**
  * Three masters and some agents as processes, on loopback or each on its own {@link Host}. Masters are counted from 0,
- * their ids are m1 to m3; agents too, their hosts are a1 and so on.
+ * their ids are m1 to m3; agents too, their hosts are a1 and so on. The attribute {@code side} of the agents is left
+ * and right in turn.
  */
 final class MasterFleet implements AutoCloseable {
     static final String TOKEN = "0123456789abcdef0123456789abcdef";
@@ -67,6 +70,10 @@ final class MasterFleet implements AutoCloseable {
 
     /** @param more settings of the masters */
     MasterFleet(Path folder, Site site, int agentCount, Map<String, String> more) {
+        this(folder, site, agentCount, more, "cpus:2;mem:256;disk:256");
+    }
+
+    private MasterFleet(Path folder, Site site, int agentCount, Map<String, String> more, String resources) {
         this.folder = folder;
         this.site = site;
         this.more = more;
@@ -77,8 +84,13 @@ final class MasterFleet implements AutoCloseable {
             masters.add(master(index, "master-" + index, Map.of("members", members)));
         }
         for (int index = 0; index < agentCount; index++) {
-            agents.add(agent(index));
+            agents.add(agent(index, resources));
         }
+    }
+
+    /** Four agents on loopback, with room for Kafka or Spark. */
+    static MasterFleet forDataServices(Path folder) {
+        return new MasterFleet(folder, Site.LOOPBACK, 4, Map.of(), "cpus:4;mem:6144;disk:10000");
     }
 
     private List<Integer> ports(int usual) {
@@ -114,7 +126,7 @@ final class MasterFleet implements AutoCloseable {
         return new RoleProcess("master", folder, name, settings).on(Optional.ofNullable(site.host(id(index))));
     }
 
-    private RoleProcess agent(int index) {
+    private RoleProcess agent(int index, String resources) {
         String address = site.address(agentName(index));
         int firstPort = 22000 + 200 * index;
         Map<String, String> settings = new LinkedHashMap<>();
@@ -123,7 +135,8 @@ final class MasterFleet implements AutoCloseable {
         settings.put("port", String.valueOf(site.port(address, 5051)));
         settings.put("masters", String.join(",", urls()));
         settings.put("join-token", TOKEN);
-        settings.put("resources", "cpus:2;mem:256;disk:256;ports:[" + firstPort + "-" + (firstPort + 100) + "]");
+        settings.put("resources", resources + ";ports:[" + firstPort + "-" + (firstPort + 100) + "]");
+        settings.put("attributes", "side:" + (index % 2 == 0 ? "left" : "right"));
         if (site.host(agentName(index)) != null) {
             settings.put("control-groups", "false"); // the host's end would leave them behind
         }
@@ -175,6 +188,26 @@ final class MasterFleet implements AutoCloseable {
     /** Runs a command with the addresses of all masters. */
     Slipway.Outcome cli(String... arguments) {
         return Slipway.run(Map.of("SLIPWAY_URL", String.join(",", urls())), Duration.ofMinutes(4), arguments);
+    }
+
+    /** Runs a command that may take long and must succeed. */
+    Slipway.Outcome run(String... arguments) {
+        Slipway.Outcome outcome =
+                Slipway.run(Map.of("SLIPWAY_URL", String.join(",", urls())), Duration.ofMinutes(12), arguments);
+        assertThat(outcome.exitCode()).as(outcome.out() + outcome.err()).isZero();
+        return outcome;
+    }
+
+    /** Kills the leader, waits for the next one, and starts the killed master again. */
+    void failOver() {
+        int killed = awaitLeader();
+        master(killed).kill();
+        Slipway.await(
+                "another leader",
+                SOON,
+                () -> leader().filter(next -> next != killed).orElse(null));
+        master(killed).start();
+        awaitAgents();
     }
 
     List<String> masterNames() {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.http.HttpResponse;
@@ -15,7 +14,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import org.junit.jupiter.api.AfterAll;
@@ -67,24 +65,15 @@ class SparkSystemTest {
         slipway.close();
     }
 
-    /** A jar with the program. */
-    private static Path program() throws IOException {
-        String entry = GroupsProgram.class.getName().replace('.', '/') + ".class";
-        Path jar = folder.resolve("groups.jar");
-        try (InputStream code = GroupsProgram.class.getResourceAsStream("/" + entry);
-                JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
-            out.putNextEntry(new JarEntry(entry));
-            Objects.requireNonNull(code).transferTo(out);
-        }
-        return jar;
-    }
-
     /** Submits {@link GroupsProgram}. Returns the id of its driver. */
     private static String submit(Path signal, String... options) throws IOException {
         List<String> command = new ArrayList<>(List.of("spark", "submit", "--json"));
         command.addAll(List.of(options));
-        command.addAll(
-                List.of("--class", GroupsProgram.class.getName(), program().toString(), signal.toString()));
+        command.addAll(List.of(
+                "--class",
+                GroupsProgram.class.getName(),
+                GroupsProgram.jar(folder).toString(),
+                signal.toString()));
         Slipway.Outcome submitted = Slipway.run(
                 Map.of("SLIPWAY_URL", slipway.url(), "SLIPWAY_SPARK_TOKEN", TOKEN),
                 LONG,

@@ -77,6 +77,18 @@ final class TaskProcesses {
         programs.forEach(each -> each.onExit().join());
     }
 
+    /** The same for a task that may still be starting its program. */
+    static void killOnceStarted(String task, String program, Duration limit) {
+        Slipway.await(program + " in " + task, limit, () -> {
+            try {
+                kill(task, program);
+                return true;
+            } catch (AssertionError e) {
+                return null;
+            }
+        });
+    }
+
     /** The sandbox of a task that runs a program. */
     static Path sandbox(String task, String program) {
         return Path.of(variable(running(task, program).get(0).pid(), "MESOS_SANDBOX"));

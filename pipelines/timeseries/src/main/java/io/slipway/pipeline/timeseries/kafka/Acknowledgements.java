@@ -7,8 +7,8 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the messages of one producer that Kafka has acknowledged. A producer reports them all on its network thread, so
- * counting needs no lock. Any thread may read the count.
+ * Counts the messages of one producer that Kafka has acknowledged. A producer reports them all on its network thread,
+ * so counting needs no lock. Any thread may read the count.
  */
 final class Acknowledgements implements Callback {
     private final AtomicLong count = new AtomicLong();
