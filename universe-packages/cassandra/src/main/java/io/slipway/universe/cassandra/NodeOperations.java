@@ -8,6 +8,7 @@ import io.slipway.universe.cassandra.cluster.Peers;
 import io.slipway.universe.cassandra.cluster.RestartOperations;
 import io.slipway.universe.cassandra.maintenance.Maintenance;
 import io.slipway.universe.discovery.operation.NodeOperation;
+import io.slipway.universe.discovery.operation.OnceServing;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;

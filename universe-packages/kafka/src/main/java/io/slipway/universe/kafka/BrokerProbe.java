@@ -34,7 +34,7 @@ final class BrokerProbe implements Supplier<Optional<String>> {
     private final Clock clock;
     private final long startNanos;
     private volatile boolean served;
-    private boolean caughtUp;
+    private volatile boolean caughtUp;
     private @Nullable Admin admin;
 
     /**
@@ -89,6 +89,11 @@ final class BrokerProbe implements Supplier<Optional<String>> {
     /** Whether the broker was registered at any check. Thread-safe. */
     boolean hasServed() {
         return served;
+    }
+
+    /** Whether the node has passed any check. Thread-safe. */
+    boolean hasCaughtUp() {
+        return caughtUp;
     }
 
     /** The number of partitions whose replica here is not in sync. */

@@ -6,6 +6,7 @@ import io.slipway.universe.discovery.Discovery;
 import io.slipway.universe.discovery.DiscoveryException;
 import io.slipway.universe.discovery.health.HealthServer;
 import io.slipway.universe.discovery.operation.NodeOperation;
+import io.slipway.universe.discovery.operation.OnceServing;
 import io.slipway.universe.discovery.operation.OperationServer;
 import io.slipway.universe.discovery.shutdown.GracefulShutdown;
 import io.slipway.universe.kafka.access.BrokerConnection;
@@ -28,7 +29,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -87,11 +87,12 @@ public final class KafkaNode {
                         body -> file.state().json()));
         Supplier<Discovery> discovery = () -> Discovery.ofTask(environment, System.err);
         Map<String, NodeOperation> operations =
-                new LinkedHashMap<>(KafkaOperations.of(broker, node.index(), probe::hasServed));
-        operations.putAll(access.operations(broker));
+                OnceServing.all(probe::hasCaughtUp, KafkaOperations.of(broker, node.index(), probe::hasServed));
+        operations.putAll(access.operations(broker, probe::hasCaughtUp));
         operations.computeIfPresent("in-sync", (name, replicas) -> member.inSync(replicas));
         operations.put("up-to-date", member.upToDate(discovery));
-        operations.put("forget-removed-nodes", new RemovedNodes(broker, node.quorumNode(), discovery)::forget);
+        RemovedNodes removed = new RemovedNodes(broker, node.quorumNode(), discovery);
+        operations.put("forget-removed-nodes", new OnceServing(probe::hasCaughtUp, removed::forget));
         BrokerDecommission leaving = new BrokerDecommission(
                 node, broker, quorum, member, () -> discovery.get().find(node.appId()));
         operations.put("has-left", leaving::hasLeft);

@@ -3,6 +3,7 @@ package io.slipway.universe.kafka;
 import io.slipway.client.json.Json;
 import io.slipway.runtime.time.Clock;
 import io.slipway.universe.discovery.operation.NodeOperation;
+import io.slipway.universe.discovery.operation.OnceServing;
 import io.slipway.universe.kafka.access.BrokerConnection;
 import io.slipway.universe.kafka.access.CertificateRenewal;
 import io.slipway.universe.kafka.access.SecretReader;
@@ -12,10 +13,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** The users and certificates of a running node. */
 final class NodeAccess {
@@ -56,9 +57,9 @@ final class NodeAccess {
     }
 
     /** The operations and reports about users and certificates. */
-    Map<String, NodeOperation> operations(BrokerConnection broker) {
+    Map<String, NodeOperation> operations(BrokerConnection broker, BooleanSupplier serves) {
         Map<String, NodeOperation> all =
-                new LinkedHashMap<>(KafkaOperations.ofUsers(broker, security.authenticates(), secrets));
+                OnceServing.all(serves, KafkaOperations.ofUsers(broker, security.authenticates(), secrets));
         all.put("show-warnings", KafkaOperations.warnings(broker, this::warnings));
         all.put("show-client", (parameters, progress) -> client());
         all.put(
