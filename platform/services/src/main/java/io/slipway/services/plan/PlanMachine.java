@@ -218,6 +218,7 @@ public final class PlanMachine {
     private boolean preparesReplacement(StepRun step) {
         return run.steps()
                 .dropWhile(other -> !other.id().equals(step.id()))
+                .skip(1)
                 .anyMatch(later -> later.work().kind() == Work.Kind.REPLACE && later.instance() == step.instance());
     }
 
@@ -283,7 +284,7 @@ public final class PlanMachine {
                                     ? "the app has no instance " + step.instance() + " any more"
                                     : "another instance has taken its place",
                             now))
-                    : delayed(step, "the new task is not placed yet" + waiting());
+                    : delayed(step, "the new task is not placed yet" + waiting() + remedy(step));
         }
         if (step.work().kind() == Work.Kind.RUN) {
             return operate(step, node);
@@ -329,11 +330,12 @@ public final class PlanMachine {
         return switch (operation.status()) {
             case COMPLETE -> Optional.of(step.ended(State.COMPLETE, operation.result(), now));
             case FAILED -> Optional.of(step.ended(State.ERROR, operation.result() + remedy(step), now));
-            case WAITING -> delayed(step, operation.result());
+            case WAITING -> delayed(step, operation.result() + remedy(step));
             case RUNNING -> {
+                String doing = node.healthy() ? "running" : "running, but the node is not healthy" + remedy(step);
                 notes.put(
                         step.id(),
-                        new Note("running", false, operation.done(), operation.total(), operation.unit(), List.of()));
+                        new Note(doing, false, operation.done(), operation.total(), operation.unit(), List.of()));
                 yield Optional.empty();
             }
         };

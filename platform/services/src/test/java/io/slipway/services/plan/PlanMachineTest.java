@@ -136,6 +136,25 @@ class PlanMachineTest {
     }
 
     @Test
+    void aPreparationWhoseNodeBreaksSaysHowToSkipIt() {
+        ServiceState whole = resident(2, node(0, "a", true), node(1, "b", true));
+        ServiceState broken = resident(2, node(0, "a", true), node(1, "c", false));
+        PlanRun started = next(replacementBetweenOperations(whole), whole).run();
+        String skip = "plan skip replace --step 'db-1:[hand-over]'";
+        for (Reply.Status status : List.of(Reply.Status.WAITING, Reply.Status.RUNNING)) {
+            Reply reply = new Reply.Operation(status, "", 0, 0, "");
+            assertThat(reasons(PlanMachine.next(started, broken, request -> Optional.of(reply), NOW)))
+                    .singleElement()
+                    .asString()
+                    .endsWith(skip);
+        }
+        assertThat(reasons(next(started, resident(2, node(0, "a", true)))))
+                .singleElement()
+                .asString()
+                .endsWith(skip);
+    }
+
+    @Test
     void aBrokenNodeIsReplacedWithoutItsPreparation() {
         ServiceState broken = resident(2, node(0, "a", true), node(1, "b", false));
         PlanRun skipped = next(replacementBetweenOperations(broken), broken).run();

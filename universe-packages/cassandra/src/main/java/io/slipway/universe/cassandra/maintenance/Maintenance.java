@@ -29,7 +29,7 @@ public record Maintenance(StorageService storage, Tables tables, LongSupplier fr
         return Map.of(
                 "cleanup", this::cleanup,
                 "repair", this::repair,
-                "hand-over", (values, progress) -> handOver(progress),
+                "hand-over", this::handOver,
                 "flush", this::flush,
                 "compact", this::compact,
                 "snapshot", this::snapshot,
@@ -62,7 +62,9 @@ public record Maintenance(StorageService storage, Tables tables, LongSupplier fr
     }
 
     /** Gives all rows of this node to their other replicas, because its successor copies each from only one of them. */
-    private String handOver(NodeOperation.Progress progress) throws InterruptedException {
+    private String handOver(Map<String, String> values, NodeOperation.Progress progress) throws InterruptedException {
+        // These values are for the repair at the end of the plan. Wrong ones are refused before any data is deleted.
+        List<String> unused = new Parameters("replace", values, "keyspace", POD).keyspaces(tables.sharedKeyspaces());
         requireAllNodes();
         return new Repair(storage.beans(), false).run(tables.sharedKeyspaces(), progress);
     }

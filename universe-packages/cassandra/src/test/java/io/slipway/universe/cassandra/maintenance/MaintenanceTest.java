@@ -154,6 +154,14 @@ class MaintenanceTest {
     }
 
     @Test
+    void handOverRefusesValuesThatWouldFailAfterTheReplacement() {
+        assertThatThrownBy(() -> run("hand-over", Map.of("keyspce", "shop")))
+                .hasMessage("replace has no parameter keyspce; it takes keyspace, pod");
+        assertThatThrownBy(() -> run("hand-over", Map.of("keyspace", "absent"))).hasMessageContaining("absent");
+        assertThat(cassandra.calls).isEmpty();
+    }
+
+    @Test
     void repeatedSnapshotReplacesTheFirst() throws Exception {
         Map<String, String> monday = Map.of("name", "monday", "ttl", "3d");
         assertThat(run("snapshot", monday)).isEqualTo("took the snapshot monday of [shop]");
