@@ -1,5 +1,6 @@
 package io.slipway.pipeline.timeseries.kafka;
 
+import io.slipway.pipeline.timeseries.core.Bucket;
 import io.slipway.pipeline.timeseries.core.StoredPoint;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -10,8 +11,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Groups rows into batches for one partition of the store. A batch is ready when it is full, when its rows have waited
- * long enough, or when all buffered rows use too much memory; then the oldest is ready first. Not thread-safe.
+ * Groups rows into batches for one partition of the store. A batch is ready when it is full, when its series has reached
+ * the next bucket, when its rows have waited long enough, or when all buffered rows use too much memory; then the
+ * oldest is ready first. Not thread-safe.
  */
 final class Batcher {
     /** Below the 50 KiB at which Cassandra refuses a batch by default. */
@@ -40,6 +42,8 @@ final class Batcher {
         private int sizeBytes;
         private long memoryBytes;
         private int attempts;
+        private long lastAtMs = Long.MIN_VALUE;
+        private boolean sorted = true;
 
         Batch(List<Pending> rows, long openedMs) {
             this.rows = rows;
@@ -105,8 +109,11 @@ final class Batcher {
         if (batch == null) {
             batch = new Batch(new ArrayList<>(), nowMs);
             open.put(key, batch);
+            closeBucketBefore(key);
         }
         batch.rows.add(row);
+        batch.sorted &= batch.lastAtMs <= point.atMs();
+        batch.lastAtMs = point.atMs();
         batch.sizeBytes += size;
         int memory = row.memoryBytes();
         batch.memoryBytes += memory;
@@ -156,6 +163,18 @@ final class Batcher {
     /** Whether buffered rows use more than the maximum memory. */
     boolean isFull() {
         return bufferedBytes > maxBytes;
+    }
+
+    /**
+     * If rows arrive in the order of their times, that batch would wait in vain, and be copied by every garbage
+     * collection meanwhile.
+     */
+    private void closeBucketBefore(Key key) {
+        var before = new Key(key.series(), key.bucketMs() - Bucket.LENGTH_MS);
+        Batch batch = open.get(before);
+        if (batch != null && batch.sorted) {
+            close(before, batch);
+        }
     }
 
     private void close(Key key, Batch batch) {

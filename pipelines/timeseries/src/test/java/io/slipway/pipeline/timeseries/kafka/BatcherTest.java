@@ -45,6 +45,31 @@ class BatcherTest {
     }
 
     @Test
+    void isReadyWhenItsSeriesReachesTheNextBucket() {
+        var batcher = new Batcher(3, 100_000);
+        addAt(batcher, "a", 0);
+        addAt(batcher, "b", 0);
+        addAt(batcher, "a", Bucket.LENGTH_MS);
+
+        assertThat(batcher.next(0, 1000).points()).singleElement().satisfies(point -> {
+            assertThat(point.series()).isEqualTo("a");
+            assertThat(point.bucket()).isEqualTo(new Bucket(0));
+        });
+        assertThat(batcher.next(0, 1000)).isNull();
+    }
+
+    @Test
+    void keepsBatchesLargeIfRowsAreNotSortedByTime() {
+        var random = new SplittableRandom(3);
+        var batcher = new Batcher(100, Long.MAX_VALUE);
+        for (int row = 0; row < 100_000; row++) {
+            addAt(batcher, "a", random.nextLong(50 * Bucket.LENGTH_MS));
+        }
+
+        assertThat(batcher.readyBatches()).as("1000 if all were full").isLessThan(1150);
+    }
+
+    @Test
     void writesARareSeriesAlthoughFullBatchesNeverRunOut() {
         var batcher = new Batcher(2, 100_000);
         add(batcher, "rare", 0, 1);
@@ -123,6 +148,11 @@ class BatcherTest {
             assertThat(row.point().bucket()).isEqualTo(first.bucket());
             assertThat(seen.add(row.point().atMs())).isTrue();
         }
+    }
+
+    private void addAt(Batcher batcher, String series, long at) {
+        StoredPoint placed = new StoredPoint("m", series, Bucket.of(at), at, "", 0, BigDecimal.ONE);
+        batcher.add(new Batcher.Pending(placed, message(), chunk), 0);
     }
 
     private void add(Batcher batcher, String series, long now, int detail) {
