@@ -31,6 +31,9 @@ record ClusterProcess(Path home, Path note, Path log) {
     /** Start times are relative to the boot time, which is only known to the second. */
     private static final Duration START_TOLERANCE = Duration.ofSeconds(2);
 
+    /** Enough for the pipeline and its batch job. CPUs are shares, so a smaller machine can offer them, too. */
+    private static final int MIN_CPUS = 4;
+
     static ClusterProcess in(Path home) {
         return new ClusterProcess(
                 home, home.resolve("demo-cluster.json"), home.resolve("logs").resolve("demo-up.log"));
@@ -45,11 +48,13 @@ record ClusterProcess(Path home, Path note, Path log) {
                 // A separate session, so that signals for this command or its terminal do not reach the cluster.
                 // Without setsid (macOS), job control at least creates a process group.
                 "if command -v setsid >/dev/null; then s=setsid; else s=; set -m; fi; "
-                        + "$s \"$0\" up --home \"$1\" --host \"$2\" --port \"$3\" >\"$4\" 2>&1 </dev/null & echo $!",
+                        + "$s \"$0\" up --home \"$1\" --host \"$2\" --port \"$3\" --resources \"$4\""
+                        + " >\"$5\" 2>&1 </dev/null & echo $!",
                 launcher,
                 home.toString(),
                 url.getHost(),
                 String.valueOf(port),
+                "cpus:" + Math.max(MIN_CPUS, Runtime.getRuntime().availableProcessors()),
                 log.toString());
         try {
             Files.createDirectories(log.toAbsolutePath().getParent());

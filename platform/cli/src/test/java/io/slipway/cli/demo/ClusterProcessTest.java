@@ -6,7 +6,6 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,7 +27,9 @@ class ClusterProcessTest {
         while (cluster.lastLines(1).isEmpty() && process.isAlive()) {
             Thread.onSpinWait();
         }
-        assertThat(cluster.lastLines(1)).isEqualTo(List.of("up --home " + home + " --host 127.0.0.2 --port 7171"));
+        String arguments = cluster.lastLines(1).get(0);
+        assertThat(arguments).startsWith("up --home " + home + " --host 127.0.0.2 --port 7171 --resources cpus:");
+        assertThat(arguments.replaceFirst(".*cpus:", "")).asInt().isGreaterThanOrEqualTo(4);
         assertThat(cluster.stop()).isTrue();
         assertThat(process.isAlive()).isFalse();
         assertThat(cluster.note()).doesNotExist();
