@@ -7,11 +7,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The tables of this node with their files. Thread-safe. */
 public record Tables(MBeans beans) {
     private static final String COMPACTIONS = "org.apache.cassandra.db:type=CompactionManager";
+
+    /** Cassandra's keyspaces that it lists among the "non-system" ones. Clients may use similar names. */
+    private static final Set<String> OWN_KEYSPACES = Set.of("system_auth", "system_distributed", "system_traces");
 
     /** The name of a table's MBean. */
     public static String bean(Table table) {
@@ -28,7 +32,7 @@ public record Tables(MBeans beans) {
     /** Keyspaces that clients have created. */
     public List<String> clientKeyspaces() {
         return beans.texts(StorageService.NAME, "NonSystemKeyspaces").stream()
-                .filter(name -> !name.startsWith("system"))
+                .filter(name -> !OWN_KEYSPACES.contains(name))
                 .sorted()
                 .toList();
     }

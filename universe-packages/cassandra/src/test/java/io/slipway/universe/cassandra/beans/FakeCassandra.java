@@ -23,6 +23,9 @@ public final class FakeCassandra {
     /** What {@code OperationMode} returns. */
     public volatile String mode = "NORMAL";
 
+    /** The "non-system" keyspaces. */
+    public volatile List<String> keyspaces = List.of("shop", "system_auth");
+
     /** Members that do not answer. */
     public volatile List<String> unreachable = List.of();
 
@@ -196,7 +199,7 @@ public final class FakeCassandra {
 
         @Override
         public List<String> getNonSystemKeyspaces() {
-            return List.of("shop", "system_auth");
+            return keyspaces;
         }
 
         @Override

@@ -162,6 +162,14 @@ class MaintenanceTest {
     }
 
     @Test
+    void snapshotHasKeyspacesOfClientsWhoseNamesResembleThoseOfCassandra() throws Exception {
+        cassandra.keyspaces =
+                List.of("system_auth", "system_distributed", "system_metrics", "system_traces", "systems");
+        assertThat(run("snapshot", Map.of("name", "monday")))
+                .isEqualTo("took the snapshot monday of [system_metrics, systems]");
+    }
+
+    @Test
     void repeatedSnapshotReplacesTheFirst() throws Exception {
         Map<String, String> monday = Map.of("name", "monday", "ttl", "3d");
         assertThat(run("snapshot", monday)).isEqualTo("took the snapshot monday of [shop]");
