@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -16,27 +17,31 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Cassandra keeps every row, and serves all requests, while its nodes are changed under load. */
 @EnabledIfSystemProperty(named = "slipway.long", matches = "true", disabledReason = "only with --long")
+@Timeout(value = 40, unit = TimeUnit.MINUTES)
 class CassandraLoadSystemTest {
+    private static final Duration LIMIT = Duration.ofMinutes(5);
+
     @TempDir
     Path folder;
 
     private MasterFleet fleet;
 
     @BeforeEach
-    void install() {
+    void start() {
         fleet = MasterFleet.forDataServices(folder);
         fleet.start();
+    }
+
+    private void install(int replaceLostAfterSeconds) {
         fleet.run(
                 "package",
                 "install",
                 "cassandra",
                 "--wait",
-                "--set",
-                "node.count=3",
-                "--set",
-                "node.heap=192",
-                "--set",
-                "cassandra.ring-delay-ms=3000");
+                "--set=node.count=3",
+                "--set=node.heap=192",
+                "--set=node.replace-lost-after=" + replaceLostAfterSeconds,
+                "--set=cassandra.ring-delay-ms=3000");
     }
 
     @AfterEach
@@ -61,8 +66,8 @@ class CassandraLoadSystemTest {
     }
 
     @Test
-    @Timeout(value = 40, unit = TimeUnit.MINUTES)
     void noRowIsLostWhileNodesAreRestartedKilledReplacedAddedAndRemoved() throws Exception {
+        install(0);
         PlanFaults faults = new PlanFaults(fleet, "cassandra");
         try (QuorumClient client = client()) {
             client.start();
@@ -75,6 +80,18 @@ class CassandraLoadSystemTest {
             fleet.run("app", "scale", "cassandra", "4", "--wait");
             fleet.run("service", "cassandra", "plan", "start", "cleanup", "--wait");
             fleet.run("app", "scale", "cassandra", "3", "--wait");
+            assertNothingIsLost(client);
+        }
+    }
+
+    @Test
+    void aNodeWhoseMachineIsLostIsReplacedWithoutAnOperator() throws Exception {
+        install(5);
+        try (QuorumClient client = client()) {
+            client.start();
+            Slipway.await("the first rows", LIMIT, () -> client.written() > 500 ? true : null);
+            assertThat(new PlanFaults(fleet, "cassandra").loseAMachine())
+                    .contains("skipped, because the node is not healthy", "repaired ");
             assertNothingIsLost(client);
         }
     }

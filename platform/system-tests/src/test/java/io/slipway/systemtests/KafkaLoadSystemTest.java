@@ -29,11 +29,21 @@ class KafkaLoadSystemTest {
     private PlanFaults faults;
 
     @BeforeEach
-    void install() {
+    void start() {
         fleet = MasterFleet.forDataServices(folder);
         faults = new PlanFaults(fleet, "kafka");
         fleet.start();
-        fleet.run("package", "install", "kafka", "--wait", "--set", "node.count=3", "--set", "node.heap=192");
+    }
+
+    private void install(int replaceLostAfterSeconds) {
+        fleet.run(
+                "package",
+                "install",
+                "kafka",
+                "--wait",
+                "--set=node.count=3",
+                "--set=node.heap=192",
+                "--set=node.replace-lost-after=" + replaceLostAfterSeconds);
         fleet.run("service", "kafka", "topic", "create", TOPIC, "--partitions", "4", "--replicas", "3");
     }
 
@@ -45,6 +55,7 @@ class KafkaLoadSystemTest {
     @Test
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void noRecordIsLostWhileNodesAreRestartedKilledReplacedAndAdded() throws Exception {
+        install(0);
         assertThat(fleet.frontDoor(0).running("kafka"))
                 .extracting(task -> task.path("host").asText())
                 .hasSize(3)
@@ -57,6 +68,18 @@ class KafkaLoadSystemTest {
             writer.awaitProgress();
             scaleOut();
             writer.awaitProgress();
+            writer.assertNothingWasLost(brokers());
+        }
+    }
+
+    @Test
+    void aNodeWhoseMachineIsLostIsReplacedWithoutAnOperator() throws Exception {
+        install(5);
+        try (KafkaWriter writer = new KafkaWriter(brokers(), TOPIC)) {
+            writer.awaitProgress();
+            faults.loseAMachine();
+            writer.awaitProgress();
+            assertThat(brokersInSync()).containsExactlyInAnyOrder(0, 1, 2);
             writer.assertNothingWasLost(brokers());
         }
     }

@@ -161,6 +161,13 @@ final class MasterFleet implements AutoCloseable {
         return agents.get(Integer.parseInt(name.substring(1)) - 1);
     }
 
+    RoleProcess agentAt(String address) {
+        return agent(agentNames().stream()
+                .filter(name -> site.address(name).equals(address))
+                .findFirst()
+                .orElseThrow());
+    }
+
     List<String> agentNames() {
         return IntStream.range(0, agents.size())
                 .mapToObj(MasterFleet::agentName)

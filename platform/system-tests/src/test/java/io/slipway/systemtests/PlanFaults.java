@@ -41,11 +41,35 @@ record PlanFaults(MasterFleet fleet, String service) {
             before = tasks();
             change(plan, "continue", "{}");
         }
+        awaitComplete(plan);
+        return names;
+    }
+
+    private String awaitComplete(String plan) {
         String shown =
                 fleet.run("service", service, "plan", "show", plan, "--wait").out();
         System.out.println(shown);
         assertThat(shown).startsWith(plan + " (serial) COMPLETE");
-        return names;
+        return shown;
+    }
+
+    /**
+     * Kills a node with its agent, and waits until the service has replaced it by itself.
+     *
+     * @return the plan {@code replace}, as the command line shows it
+     */
+    String loseAMachine() {
+        List<JsonNode> before = leader().running(service);
+        String host = before.get(0).path("host").asText();
+        fleet.agentAt(host).kill();
+        TaskProcesses.kill(before.get(0).path("id").asText(), "java");
+        Slipway.await("a node on another machine", LIMIT, () -> {
+            long elsewhere = leader().running(service).stream()
+                    .filter(node -> !node.path("host").asText().equals(host))
+                    .count();
+            return elsewhere == before.size() ? true : null;
+        });
+        return awaitComplete("replace");
     }
 
     /** Task ids by index. */

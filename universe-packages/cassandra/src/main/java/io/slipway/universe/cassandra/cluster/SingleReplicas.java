@@ -9,12 +9,15 @@ import java.util.regex.Pattern;
 final class SingleReplicas {
     private static final Pattern REPLICAS = Pattern.compile("=(\\d+)");
 
+    /** Has one replica in every cluster, but is not used, because the package does not turn on logins. */
+    private static final String ROLES = "system_auth";
+
     private SingleReplicas() {}
 
     /** @param replication how keyspaces are replicated, such as {@code NetworkTopologyStrategy{dc=3}}, by name */
     static List<String> obstacles(Map<String, String> replication) {
         return replication.entrySet().stream()
-                .filter(keyspace -> replicas(keyspace.getValue()) < 2)
+                .filter(keyspace -> !keyspace.getKey().equals(ROLES) && replicas(keyspace.getValue()) < 2)
                 .map(keyspace -> "the keyspace " + keyspace.getKey() + " has only one replica")
                 .toList();
     }

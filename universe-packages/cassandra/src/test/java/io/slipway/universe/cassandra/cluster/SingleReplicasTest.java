@@ -11,6 +11,7 @@ class SingleReplicasTest {
         assertThat(SingleReplicas.obstacles(Map.of(
                         "shop", "NetworkTopologyStrategy{datacenter1=3}",
                         "both", "NetworkTopologyStrategy{east=1, west2=1}",
+                        "system_auth", "SimpleStrategy{replication_factor=1}",
                         "cache", "SimpleStrategy{replication_factor=1}")))
                 .containsExactly("the keyspace cache has only one replica");
     }
