@@ -11,9 +11,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Groups rows into batches for one partition of the store. A batch is ready when it is full, when its series has reached
- * the next bucket, when its rows have waited long enough, or when all buffered rows use too much memory; then the
- * oldest is ready first. Not thread-safe.
+ * Groups rows into batches for one partition of the store. A batch is ready when it is full, when its series has
+ * reached the next bucket, when its rows have waited long enough, or when all buffered rows use too much memory; then
+ * the oldest is ready first. Not thread-safe.
  */
 final class Batcher {
     /** Below the 50 KiB at which Cassandra refuses a batch by default. */
