@@ -77,7 +77,7 @@ class KafkaLoadSystemTest {
         install(5);
         try (KafkaWriter writer = new KafkaWriter(brokers(), TOPIC)) {
             writer.awaitProgress();
-            faults.loseAMachine();
+            assertThat(faults.loseAMachine()).contains("the controllers find each other");
             writer.awaitProgress();
             assertThat(brokersInSync()).containsExactlyInAnyOrder(0, 1, 2);
             writer.assertNothingWasLost(brokers());

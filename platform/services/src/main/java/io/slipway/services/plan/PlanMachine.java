@@ -173,7 +173,7 @@ public final class PlanMachine {
                     step,
                     "instance " + node.index() + " is leaving the service" + whyNot(reply(node, HAS_LEFT, "pending=")));
         }
-        if (node.lostSince() == null && parameters.containsKey(Planner.ONLY_LOST)) {
+        if (node.lostSince() == null && parameters.containsKey(Planner.ONLY_LOST) && !followsReplacement(step)) {
             return Optional.of(step.ended(State.COMPLETE, "its agent has returned", now));
         }
         Optional<String> absent = absent(node, step);
@@ -202,6 +202,14 @@ public final class PlanMachine {
             }
         }
         return onceItMayStop(node, stillPending(step, phase), step.started(node.index(), node.task(), now));
+    }
+
+    /** Whether it is a restart after this run has given up a node, which a returning agent does not undo. */
+    private boolean followsReplacement(StepRun step) {
+        return step.work().kind() == Work.Kind.RESTART
+                && run.steps()
+                        .filter(other -> other.work().kind() == Work.Kind.REPLACE)
+                        .anyMatch(other -> !other.task().isEmpty());
     }
 
     /** The started step if the node says that it may stop. */

@@ -175,6 +175,27 @@ class PlanMachineTest {
         assertThat(automatic.operationParameters()).isEqualTo(Map.of(Planner.POD, "db-1"));
     }
 
+    @Test
+    void anAutomaticReplacementRestartsTheOthersUnlessTheAgentHasReturned() {
+        ServiceSpec spec = ServiceSpec.of("/db", Map.of(ServiceSpec.LABEL, """
+            {"plans":{"replace":{"phases":[
+              {"name":"node","steps":[{"replace":true}]},
+              {"name":"others","steps":[{"restart":true,"on":"others"}]}]}}}
+            """));
+        var gone = new ServiceState.Node(1, "b", "UNREACHABLE", false, "10.0.0.1", Map.of(), true, false, NOW);
+        ServiceState lost = resident(2, node(0, "a", true), gone);
+        Map<String, String> values = Map.of(Planner.POD, "db-1", Planner.ONLY_LOST, "true");
+        PlanRun run = Planner.create("r", "replace", spec, lost, values, NOW);
+
+        ServiceState returned = resident(2, node(0, "a", true), node(1, "b", true));
+        assertThat(next(next(run, returned).run(), returned).run().steps().map(StepRun::result))
+                .containsExactly("its agent has returned", "its agent has returned");
+
+        ServiceState moved = resident(2, node(0, "a", true), node(1, "c", true));
+        PlanRun replaced = next(next(run, lost).run(), moved).run();
+        assertThat(next(next(replaced, moved).run(), moved).requests()).containsExactly(new Request.Kill("a", false));
+    }
+
     private static PlanRun replacementBetweenOperations(ServiceState state) {
         ServiceSpec spec = ServiceSpec.of("/db", Map.of(ServiceSpec.LABEL, """
             {"plans":{"replace":{"phases":[
