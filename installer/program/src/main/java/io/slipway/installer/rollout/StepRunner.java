@@ -8,6 +8,7 @@ import io.slipway.installer.inventory.HostSpec;
 import io.slipway.installer.plan.Item;
 import io.slipway.installer.plan.Node;
 import io.slipway.installer.plan.Step;
+import io.slipway.installer.preflight.Probes;
 import io.slipway.installer.steps.HostSteps;
 import io.slipway.runtime.id.Ids;
 import java.time.Duration;
@@ -98,6 +99,7 @@ final class StepRunner {
 
     /** Runs all steps that do not affect daemons, on all hosts in parallel. */
     void prepare(Map<Node, List<Step>> plan) {
+        endProbes(plan.keySet());
         delivery = delivery(plan);
         try {
             on(
@@ -110,6 +112,16 @@ final class StepRunner {
         } finally {
             delivery.end(setting.fleet());
         }
+    }
+
+    /** An installer that was killed may have left its {@link ArchiveServer} on the port of the front door. */
+    private void endProbes(Collection<Node> nodes) {
+        setting.fleet()
+                .onAll(nodes.stream().map(Node::spec).toList(), (spec, host) -> {
+                    Probes.end(host, setting.inventory().clusterName());
+                    return true;
+                })
+                .forEach((spec, outcome) -> outcome.failure().ifPresent(failure -> fail(spec, failure)));
     }
 
     private ArchiveDelivery delivery(Map<Node, List<Step>> plan) {

@@ -12,7 +12,6 @@ import io.slipway.installer.plan.Step;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,7 +20,6 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -39,6 +37,7 @@ public final class HostSteps {
     private final Host host;
     private final String root;
     private final Duration timeout;
+    private final Scripts scripts;
 
     /**
      * @param root folder to use instead of {@code /}, for tests; empty for the host itself
@@ -48,10 +47,7 @@ public final class HostSteps {
         this.host = host;
         this.root = root;
         this.timeout = timeout;
-    }
-
-    private String program(String text) {
-        return "R=" + Shell.quoted(root) + "\n" + Programs.text("steps.sh") + "\n" + text + "\n";
+        this.scripts = new Scripts(root, timeout);
     }
 
     /** Reads the current state of these items without changing anything. */
@@ -67,7 +63,7 @@ public final class HostSteps {
                 .append("\ncat \"$R")
                 .append(Planner.RECORD)
                 .append("\" 2>/dev/null\ntrue");
-        Result result = host.run(program(text.toString()), timeout);
+        Result result = host.run(scripts.reading(text.toString()), timeout);
         if (!result.ok()) {
             throw failed("reading the current state", result);
         }
@@ -138,7 +134,7 @@ public final class HostSteps {
                     .append(Shell.quoted(item.fingerprint()))
                     .append(" ] || exit 1\n");
         }
-        Result result = host.run(program(text.toString()), timeout);
+        Result result = host.run(scripts.changing(text.toString()), timeout);
         List<String> seen = result.out().lines().toList();
         for (int i = 0; i < steps.size(); i++) {
             Item item = steps.get(i).item();
@@ -165,7 +161,7 @@ public final class HostSteps {
 
     /** Whether the archive has to be sent to the host. */
     public boolean needsArchive(String digest) {
-        Result result = host.run(program("look_archive " + digest), timeout);
+        Result result = host.run(scripts.plain("look_archive " + digest), timeout);
         return result.ok() && result.out().strip().equals(Item.ABSENT);
     }
 
@@ -179,7 +175,7 @@ public final class HostSteps {
     /** Sends an archive. An interrupted transfer leaves nothing behind. */
     public void sendArchive(Path archive, String digest, Sending listener) {
         try (InputStream in = new CountingInputStream(Files.newInputStream(archive), Files.size(archive), listener)) {
-            Result result = host.send(program("receive_archive " + digest), in, timeout);
+            Result result = host.send(scripts.plain("receive_archive " + digest), in, timeout);
             if (!result.ok()) {
                 throw failed("sending " + archive.getFileName(), result);
             }
@@ -195,7 +191,7 @@ public final class HostSteps {
      * @return the removed releases
      */
     public List<String> clearReleases() {
-        Result result = host.run(program("delete_releases"), timeout);
+        Result result = host.run(scripts.changing("delete_releases"), timeout);
         if (!result.ok()) {
             throw failed("removing old releases", result);
         }
@@ -213,7 +209,7 @@ public final class HostSteps {
      * @throws HostException if it is incomplete or has another digest
      */
     public void receiveArchive(String command, String digest) {
-        Result result = host.run(program(command + " | receive_archive " + digest), timeout);
+        Result result = host.run(scripts.plain(command + " | receive_archive " + digest), timeout);
         if (!result.ok()) {
             throw failed("receiving the archive", result);
         }
@@ -229,7 +225,7 @@ public final class HostSteps {
      */
     public Optional<String> refusal(String role, Optional<String> settings, String release, String javaHome) {
         Result result = host.run(
-                program("check_settings " + role + " " + Shell.quoted(release) + " " + Shell.quoted(javaHome)
+                scripts.plain("check_settings " + role + " " + Shell.quoted(release) + " " + Shell.quoted(javaHome)
                         + " <<'END'\n" + settings.map(Item::base64).orElse("") + "END"),
                 timeout);
         if (!result.ok()) {
@@ -240,7 +236,7 @@ public final class HostSteps {
 
     /** Saves the configuration of a running daemon for {@link #restoreConfiguration}. Call it before any change. */
     public void saveConfiguration(String role) {
-        Result result = host.run(program("keep_inputs " + inputs(role)), timeout);
+        Result result = host.run(scripts.changing("keep_inputs " + inputs(role)), timeout);
         if (!result.ok()) {
             throw failed("saving the configuration of " + Layout.unit(role), result);
         }
@@ -252,7 +248,7 @@ public final class HostSteps {
      * @throws HostException if it does not start
      */
     public void restoreConfiguration(String role) {
-        Result result = host.run(program("restore_inputs " + inputs(role)), timeout);
+        Result result = host.run(scripts.changing("restore_inputs " + inputs(role)), timeout);
         if (!result.ok()) {
             throw failed("restoring the configuration of " + Layout.unit(role), result);
         }
@@ -264,7 +260,7 @@ public final class HostSteps {
      * @param first false if this continues an interrupted run, which may already have written to the new home
      */
     public void resetMaster(boolean first) {
-        Result result = host.run(program("empty_master " + (first ? "first" : "again")), timeout);
+        Result result = host.run(scripts.changing("empty_master " + (first ? "first" : "again")), timeout);
         if (!result.ok()) {
             throw failed("setting aside the home of the master", result);
         }
@@ -272,7 +268,7 @@ public final class HostSteps {
 
     /** Removes the master from a host that keeps its agent. */
     public void removeMaster() {
-        Result result = host.run(program("remove_master"), timeout);
+        Result result = host.run(scripts.changing("remove_master"), timeout);
         if (!result.ok()) {
             throw failed("removing the master", result);
         }
@@ -298,18 +294,5 @@ public final class HostSteps {
                         HostException.Kind.FAILED,
                         found,
                         "fix this on the host, then run the command again; the log of the host has all details");
-    }
-
-    /** The shell scripts next to this class. */
-    static final class Programs {
-        private Programs() {}
-
-        static String text(String name) {
-            try (InputStream in = Objects.requireNonNull(HostSteps.class.getResourceAsStream(name), name)) {
-                return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
     }
 }

@@ -3,7 +3,6 @@ package io.slipway.installer.steps;
 import io.slipway.installer.host.Host;
 import io.slipway.installer.host.HostException;
 import io.slipway.installer.host.Result;
-import io.slipway.installer.host.Shell;
 import io.slipway.installer.plan.Planner;
 import java.time.Duration;
 import java.util.Optional;
@@ -21,8 +20,8 @@ public final class Removal {
      * @throws HostException if it belongs to another cluster, or something could not be removed
      */
     public static boolean from(Host host, Ownership owner, String root, Duration timeout) {
-        String functions = "R=" + Shell.quoted(root) + "\n" + HostSteps.Programs.text("steps.sh") + "\n";
-        Result looked = host.run(functions + "installed_cluster", timeout);
+        Scripts scripts = new Scripts(root, timeout);
+        Result looked = host.run(scripts.reading("installed_cluster"), timeout);
         if (!looked.ok()) {
             throw new HostException(
                     HostException.Kind.FAILED,
@@ -30,7 +29,7 @@ public final class Removal {
                     "check " + Planner.RECORD + " there, then run the command again");
         }
         owner.checkRemoval(Optional.of(looked.out().strip()).filter(id -> !id.isEmpty()));
-        Result result = host.run(functions + HostSteps.Programs.text("remove.sh"), timeout);
+        Result result = host.run(scripts.changing(Scripts.text("remove.sh")), timeout);
         if (!result.ok()) {
             throw new HostException(
                     HostException.Kind.FAILED,

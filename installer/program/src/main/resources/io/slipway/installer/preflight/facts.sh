@@ -68,7 +68,7 @@ if have resolvectl && grep -qs '^nameserver 127\.0\.0\.53' /etc/resolv.conf; the
 fi
 have timedatectl && say ntp "$(within 5 timedatectl show -p NTPSynchronized --value 2>/dev/null)"
 
-for tool in tar gzip sha256sum base64 stat df install mktemp readlink sed find getent useradd userdel setsid setpriv; do
+for tool in tar gzip sha256sum base64 stat df install mktemp readlink sed find getent useradd userdel setsid setpriv flock; do
   have "$tool" || say missing "$tool"
 done
 java_at() { # prints the Java in the folder $1 with its major version

@@ -103,4 +103,4 @@ remove_all() {
   rm -rf "$R/var/lib/slipway"
   echo "removed"
 }
-remove_all
+remove_all && rm -f "$lock"

@@ -13,6 +13,21 @@ give() { # PATH OWNER
 }
 digest() { sha256sum | while read -r sum _; do echo "$sum"; done; }
 
+# A step outlives an installer that is killed or loses its connection, and must not run beside those of the next one.
+lock=$R/run/slipway-install.lock
+wait_for_lock() { # SECONDS, with the lock file as descriptor 9
+  flock -w "$1" 9 && return 0
+  echo "a step of another or an interrupted installer still runs after $1 s; 'fuser -v $lock' shows its process" >&2
+  return 1
+}
+alone() { # SECONDS COMMAND: programs that it starts do not inherit the lock
+  mkdir -p "${lock%/*}" && (umask 077; : >>"$lock") || return 1
+  { wait_for_lock "$1" && "$2" 9<&-; } 9<"$lock"
+}
+wait_for_steps() { # SECONDS
+  [ ! -e "$lock" ] || wait_for_lock "$1" 9<"$lock"
+}
+
 installed_cluster() { # prints the id of the cluster that this host belongs to; nothing if there is none
   [ -f "$R/var/lib/slipway/installed.json" ] || return 0
   sed -n 's/.*"cluster"[^"]*"\([^"]*\)".*/\1/p' "$R/var/lib/slipway/installed.json" | sed -n 1p
@@ -55,17 +70,19 @@ archive_of() { # DIGEST
 look_archive() { # DIGEST
   if [ -f "$(archive_of "$1")" ]; then echo there; else echo absent; fi
 }
-receive_archive() { # DIGEST <ARCHIVE
+receive_archive() { # DIGEST <ARCHIVE: without the lock, because a transfer over a broken connection can hang for hours
   target=$(archive_of "$1")
   mkdir -p "${target%/*}" || return 1
-  cat >"$target.part" || { rm -f "$target.part"; return 1; }
-  sum=$(digest <"$target.part")
+  rm -f "$target".part*
+  part=$target.part$$
+  cat >"$part" || { rm -f "$part"; return 1; }
+  sum=$(digest <"$part")
   if [ "$sum" != "$1" ]; then
-    rm -f "$target.part"
+    rm -f "$part"
     echo "the received archive has the digest $sum; expected $1" >&2
     return 1
   fi
-  mv -f "$target.part" "$target"
+  mv -f "$part" "$target"
 }
 make_release() { # FOLDER DIGEST
   [ "$(look_release "$1")" = "$2" ] && return 0
@@ -90,7 +107,7 @@ forget_release() { # PATH
 }
 delete_releases() { # deletes all but the current one, the previous one, and those in use; prints the deleted ones
   [ -h "$R/opt/slipway/current" ] || return 0
-  rm -f "$R"/opt/slipway/releases/.*.tar.gz "$R"/opt/slipway/releases/.*.tar.gz.part
+  rm -f "$R"/opt/slipway/releases/.*.tar.gz "$R"/opt/slipway/releases/.*.tar.gz.part*
   for folder in "$R"/opt/slipway/releases/*; do
     path=${folder#"$R"}
     if [ ! -d "$folder" ] || [ "$path" = "$(look_link /opt/slipway/current)" ] ||
@@ -106,7 +123,7 @@ look_link() { # PATH
 make_link() { # PATH TARGET
   before=$(look_link "$1")
   if [ "$before" != absent ] && [ "$before" != "$2" ]; then
-    ln -s "$before" "$R${1%/*}/previous.slipway-new" && mv -fT "$R${1%/*}/previous.slipway-new" "$R${1%/*}/previous" || return 1
+    ln -sfn "$before" "$R${1%/*}/previous.slipway-new" && mv -fT "$R${1%/*}/previous.slipway-new" "$R${1%/*}/previous" || return 1
   fi
   rm -f "$R$1.slipway-new"
   ln -s "$2" "$R$1.slipway-new" && mv -fT "$R$1.slipway-new" "$R$1"

@@ -29,6 +29,7 @@ public final class FolderMachine extends FakeHost {
 
     private final Path root;
     private final Path known;
+    private final Path tools;
     private final Host shell;
 
     /**
@@ -40,7 +41,7 @@ public final class FolderMachine extends FakeHost {
         try {
             root = Files.createDirectories(folder.resolve("root"));
             known = Files.createDirectories(folder.resolve("known"));
-            Path tools = Files.createDirectories(folder.resolve("tools"));
+            tools = Files.createDirectories(folder.resolve("tools"));
             tool(tools, "systemctl", systemctl(starts));
             tool(tools, "getent", "[ -e " + known + "/$1-$2 ]");
             tool(tools, "useradd", "for name; do :; done; touch " + known + "/passwd-$name " + known + "/group-$name");
@@ -93,6 +94,11 @@ public final class FolderMachine extends FakeHost {
     private static void tool(Path tools, String name, String text) throws IOException {
         Path file = Files.writeString(tools.resolve(name), "#!/bin/sh\n" + text + "\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
+    }
+
+    /** Replaces a program of the machine with these shell commands. */
+    public void replaceTool(String name, String commands) throws IOException {
+        tool(tools, name, commands);
     }
 
     /** The folder that replaces {@code /}. */

@@ -1,0 +1,45 @@
+package io.slipway.installer.steps;
+
+import io.slipway.installer.host.Shell;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Objects;
+
+/**
+ * Makes scripts for a host from commands that use the functions of {@code steps.sh}.
+ *
+ * @param root folder to use instead of {@code /}, for tests; empty for the host itself
+ * @param timeout of a script, which waits for others for at most half of it
+ */
+record Scripts(String root, Duration timeout) {
+    /** A script that can run beside any other. */
+    String plain(String commands) {
+        return "R=" + Shell.quoted(root) + "\n" + text("steps.sh") + "\n" + commands + "\n";
+    }
+
+    /** A script that reads the host once no other changes it. */
+    String reading(String commands) {
+        return plain("wait_for_steps " + secondsToWait() + " || exit\n" + commands);
+    }
+
+    /** A script that changes the host while no other does. Nothing runs unless all of it has arrived. */
+    String changing(String commands) {
+        return plain("changes() {\n" + commands + "\n}\nalone " + secondsToWait() + " changes");
+    }
+
+    private long secondsToWait() {
+        return timeout.toSeconds() / 2;
+    }
+
+    /** A shell script next to this class. */
+    static String text(String name) {
+        try (InputStream in = Objects.requireNonNull(Scripts.class.getResourceAsStream(name), name)) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
