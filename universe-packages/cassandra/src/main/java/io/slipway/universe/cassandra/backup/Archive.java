@@ -42,9 +42,15 @@ record Archive(BackupStore store, String service) {
         return service + "/files/" + hostId + "/";
     }
 
+    /** Completes a node's part of a backup. If it replaces another, the files that only that one needed go. */
     void commit(Manifest manifest) {
-        store.put(manifest(manifest.name(), manifest.hostId()), manifest.bytes());
+        String key = manifest(manifest.name(), manifest.hostId());
+        boolean replaces = store.list(key).containsKey(key);
+        store.put(key, manifest.bytes());
         store.put(latestKey(manifest.hostId()), manifest.name().getBytes(StandardCharsets.UTF_8));
+        if (replaces) {
+            deleteUnneeded(manifest.hostId());
+        }
     }
 
     /** Names of all backups that have at least one node, and the ids of these nodes. */
@@ -71,11 +77,11 @@ record Archive(BackupStore store, String service) {
         return store.list(key).containsKey(key) ? Optional.of(Manifest.parse(store.get(key))) : Optional.empty();
     }
 
-    /** The names of the files that a node's other backups need. Reads one manifest at a time. */
-    private Set<String> needed(String hostId, String except) {
+    /** The names of the files that a node's backups need. Reads one manifest at a time. */
+    private Set<String> needed(String hostId) {
         Set<String> files = new HashSet<>();
         names().forEach((name, hosts) -> {
-            if (hosts.contains(hostId) && !name.equals(except)) {
+            if (hosts.contains(hostId)) {
                 Manifest.parse(store.get(manifest(name, hostId))).files().forEach(file -> files.add(file.sha256()));
             }
         });
@@ -122,7 +128,11 @@ record Archive(BackupStore store, String service) {
      */
     private long delete(String name, String hostId) {
         store.delete(manifest(name, hostId));
-        Set<String> needed = needed(hostId, name);
+        return deleteUnneeded(hostId);
+    }
+
+    private long deleteUnneeded(String hostId) {
+        Set<String> needed = needed(hostId);
         String prefix = filesOf(hostId);
         long freed = 0;
         for (Map.Entry<String, Long> file : store.list(prefix).entrySet()) {

@@ -8,7 +8,10 @@ import java.util.Map;
  * All methods throw {@link StoreException}.
  */
 public interface BackupStore extends AutoCloseable {
-    /** Sizes of all files whose key begins with {@code prefix}, by key. */
+    /**
+     * Sizes of all files whose key begins with {@code prefix}, by key. What a killed node has left of a file may be
+     * among them under a longer key, so that it can be deleted.
+     */
     Map<String, Long> list(String prefix);
 
     /** Copies a local file into the store. */

@@ -2,14 +2,16 @@ package io.slipway.universe.cassandra.backup;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** A folder that all nodes see, such as a mounted network file system. */
 public final class FolderStore implements BackupStore {
@@ -50,21 +52,24 @@ public final class FolderStore implements BackupStore {
         String folder = prefix.substring(0, prefix.lastIndexOf('/') + 1);
         return at(folder, "list", top -> {
             Map<String, Long> sizes = new TreeMap<>();
-            if (Files.notExists(top)) {
-                return sizes;
-            }
-            try (Stream<Path> files = Files.walk(top)) {
-                for (Path file : files.filter(Files::isRegularFile).toList()) {
+            Files.walkFileTree(top, new SimpleFileVisitor<>() {
+                @Override
+                public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
                     String key = root.relativize(file).toString();
-                    if (key.startsWith(prefix) && !key.endsWith(UNFINISHED)) {
-                        try {
-                            sizes.put(key, Files.size(file));
-                        } catch (NoSuchFileException e) {
-                            // Another node has just deleted it.
-                        }
+                    if (key.startsWith(prefix)) {
+                        sizes.put(key, attributes.size());
                     }
+                    return FileVisitResult.CONTINUE;
                 }
-            }
+
+                @Override
+                public FileVisitResult visitFileFailed(Path file, IOException e) throws IOException {
+                    if (e instanceof NoSuchFileException) { // other nodes rename and delete files meanwhile
+                        return FileVisitResult.CONTINUE;
+                    }
+                    throw e;
+                }
+            });
             return sizes;
         });
     }
@@ -83,11 +88,14 @@ public final class FolderStore implements BackupStore {
         Path unused = at(key, "write", file -> {
             Files.createDirectories(file.resolveSibling("."));
             Path unfinished = file.resolveSibling(file.getFileName() + UNFINISHED);
-            Path written = writer.run(unfinished);
-            try (FileChannel channel = FileChannel.open(written, StandardOpenOption.WRITE)) {
-                channel.force(true);
+            try {
+                try (FileChannel channel = FileChannel.open(writer.run(unfinished), StandardOpenOption.WRITE)) {
+                    channel.force(true);
+                }
+                return Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
+            } finally {
+                Files.deleteIfExists(unfinished);
             }
-            return Files.move(written, file, StandardCopyOption.ATOMIC_MOVE);
         });
     }
 

@@ -2,6 +2,9 @@ package io.slipway.universe.cassandra.backup;
 
 import io.slipway.universe.cassandra.maintenance.Parameters;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,11 +21,21 @@ import java.util.stream.Collectors;
  * @param space free bytes of all nodes, by host id; throws if one does not answer
  */
 record PrepareRestore(Database database, Supplier<BackupStore> stores, String service, Space space) {
+    private static final String ALLOW_MIXED = "allow_mixed";
+
+    /** Nodes take their snapshots at once; this leaves time for one that has to restart. */
+    private static final Duration SAME_RUN = Duration.ofMinutes(30);
+
     /** Free space of nodes. */
     @FunctionalInterface
     interface Space {
         /** Bytes by host id. */
         Map<String, Long> free() throws InterruptedException;
+    }
+
+    /** The parameters of the plan {@code restore}. */
+    static Parameters parameters(Map<String, String> values) {
+        return new Parameters("restore", values, "name", "service", "keyspace", ALLOW_MIXED);
     }
 
     /** The archive that a restoration reads: of the service in the parameter, or of this one. */
@@ -32,7 +45,7 @@ record PrepareRestore(Database database, Supplier<BackupStore> stores, String se
     }
 
     String run(Map<String, String> values) throws InterruptedException {
-        Parameters parameters = new Parameters("restore", values, "name", "service", "keyspace");
+        Parameters parameters = parameters(values);
         String name = parameters.name("name");
         try (BackupStore store = stores.get()) {
             Archive archive = source(store, parameters, service);
@@ -60,6 +73,9 @@ record PrepareRestore(Database database, Supplier<BackupStore> stores, String se
                     .findFirst()
                     .ifPresent(manifest -> obstacles.add("its files are of Cassandra " + manifest.cassandra()
                             + ", and this service runs " + database.version() + ": update the service first"));
+            if (!parameters.find(ALLOW_MIXED).equals(Optional.of("true"))) {
+                mixedTimes(manifests).ifPresent(obstacles::add);
+            }
             if (!obstacles.isEmpty()) {
                 throw new IllegalStateException("cannot restore '" + name + "': " + String.join("; ", obstacles));
             }
@@ -71,6 +87,21 @@ record PrepareRestore(Database database, Supplier<BackupStore> stores, String se
             return "ready to restore " + keyspaces + " from " + manifests.size() + " nodes into " + members.size()
                     + advice(wanted, members.size());
         }
+    }
+
+    /** A node on which a backup has failed still has its part of the earlier backup of that name. */
+    private static Optional<String> mixedTimes(List<Manifest> manifests) {
+        List<Instant> times = manifests.stream()
+                .map(manifest -> Instant.parse(manifest.takenAt()).truncatedTo(ChronoUnit.SECONDS))
+                .sorted()
+                .toList();
+        Instant first = times.get(0);
+        Instant last = times.get(times.size() - 1);
+        return first.plus(SAME_RUN).isBefore(last)
+                ? Optional.of("its nodes were backed up at different times, from " + first + " to " + last
+                        + ", so changes in between may be missing: restore another backup, or accept that with -p "
+                        + ALLOW_MIXED + "=true")
+                : Optional.empty();
     }
 
     private static Optional<Definition> find(List<Definition> existing, Definition wanted) {

@@ -27,7 +27,7 @@ record Restore(Database database, Supplier<BackupStore> stores, String service, 
     private static final long BATCH_BYTES = 1L << 30;
 
     String run(Map<String, String> values, NodeOperation.Progress progress) throws InterruptedException {
-        Parameters parameters = new Parameters("restore", values, "name", "service", "keyspace");
+        Parameters parameters = PrepareRestore.parameters(values);
         String name = parameters.name("name");
         try (BackupStore store = stores.get()) {
             Archive archive = PrepareRestore.source(store, parameters, service);

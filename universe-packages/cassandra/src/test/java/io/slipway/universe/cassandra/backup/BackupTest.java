@@ -97,6 +97,42 @@ class BackupTest {
         assertThat(storedFiles()).isZero();
     }
 
+    @Test
+    void aRepeatedBackupLeavesOnlyFilesThatABackupNeeds() throws Exception {
+        FakeDatabase node = nodes.get(0);
+        backup(node, "kept");
+        node.insert("shop.orders", "4");
+        backup(node, "daily");
+        Path ofAKilledNode = Files.writeString(location.resolve("cassandra/files/old0/1b3c.unfinished"), "half");
+
+        node.rows.clear();
+        backup(node, "daily");
+
+        assertThat(ofAKilledNode).doesNotExist();
+        assertThat(storedFiles()).isEqualTo(2);
+        assertThat(new Archive(new FolderStore(location), "cassandra").delete("kept", "old0", List.of("old0")))
+                .isEqualTo(8);
+    }
+
+    @Test
+    void aBackupThatWasRepeatedOnSomeNodesOnlyIsRestoredOnRequest() throws Exception {
+        for (FakeDatabase node : nodes) {
+            backup(node, "monday");
+        }
+        Path failed = location.resolve("cassandra/backups/monday/old2.json");
+        String takenAt = Manifest.parse(Files.readAllBytes(failed)).takenAt();
+        Files.writeString(failed, Files.readString(failed).replace(takenAt, "2020-01-06T03:00:00Z"));
+        nodes.forEach(node -> node.rows.clear());
+
+        assertThatThrownBy(() -> prepare(nodes.get(0), "cassandra", Map.of("name", "monday")))
+                .hasMessageContaining("backed up at different times, from 2020-01-06T03:00:00Z to ")
+                .hasMessageContaining("-p allow_mixed=true");
+        Map<String, String> accepted = Map.of("name", "monday", "allow_mixed", "true");
+        prepare(nodes.get(0), "cassandra", accepted);
+        restore(nodes.get(2), "cassandra", accepted);
+        assertThat(nodes.get(2).rows.get("shop.orders")).containsExactly("2", "3");
+    }
+
     /** It would lack the data of the other nodes. */
     @Test
     void refusesToRestoreOnOneNodeOnly() {
