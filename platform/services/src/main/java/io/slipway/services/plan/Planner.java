@@ -4,11 +4,13 @@ import io.slipway.services.plan.StepRun.State;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 
 /** Creates the steps of a plan for the present nodes of its service. */
@@ -106,7 +108,18 @@ public final class Planner {
                 Map.of(),
                 Instant.EPOCH,
                 Instant.EPOCH,
-                phases(state.app() + "/" + plan, definition, spec, state, Optional.empty()));
+                phases(state.app() + "/" + plan, definition, spec, state, Optional.empty()).stream()
+                        .map(Planner::withoutRepetitions)
+                        .toList());
+    }
+
+    /** Until a node is named, work for it and the same work for the others both have a step for each node. */
+    private static PhaseRun withoutRepetitions(PhaseRun phase) {
+        Set<String> names = new HashSet<>();
+        List<StepRun> steps = phase.steps().stream()
+                .filter(step -> names.add(step.name()) || step.work().on() != Work.On.OTHERS)
+                .toList();
+        return new PhaseRun(phase.id(), phase.name(), phase.strategy(), phase.permits(), phase.interrupted(), steps);
     }
 
     private static Optional<Integer> pod(ServiceSpec spec, ServiceState state, Map<String, String> parameters) {

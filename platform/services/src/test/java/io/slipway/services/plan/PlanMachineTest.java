@@ -196,6 +196,16 @@ class PlanMachineTest {
         assertThat(next(next(replaced, moved).run(), moved).requests()).containsExactly(new Request.Kill("a", false));
     }
 
+    @Test
+    void aPreviewListsWorkForANodeAndTheOthersOnce() {
+        ServiceSpec spec = ServiceSpec.of("/db", Map.of(ServiceSpec.LABEL, """
+            {"plans":{"mend":{"phases":[
+              {"name":"all","steps":[{"run":"repair"},{"run":"repair","on":"others"}]}]}}}
+            """));
+        PlanRun preview = Planner.preview("mend", spec, resident(2, node(0, "a", true), node(1, "b", true)));
+        assertThat(preview.steps().map(StepRun::name)).containsExactly("db-0:[repair]", "db-1:[repair]");
+    }
+
     private static PlanRun replacementBetweenOperations(ServiceState state) {
         ServiceSpec spec = ServiceSpec.of("/db", Map.of(ServiceSpec.LABEL, """
             {"plans":{"replace":{"phases":[
