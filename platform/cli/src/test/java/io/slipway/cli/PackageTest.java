@@ -90,7 +90,6 @@ class PackageTest {
         assertThat(door.bodies("POST /cosmos/service/update"))
                 .containsExactly("{\"appId\":\"/kafka\",\"options\":{\"brokers\":{\"count\":3}},\"replace\":false}");
 
-        assertThat(CommandRun.of(door, "package", "update", "kafka").exitCode()).isEqualTo(2);
         assertThat(CommandRun.of(door, "package", "update", "kafca", "--set", "a=1")
                         .err())
                 .contains("package 'kafca' is not installed. Installed packages: kafka as /kafka.");
@@ -101,6 +100,26 @@ class PackageTest {
         assertThat(CommandRun.of(door, "package", "update", "kafka", "--set", "a=1")
                         .err())
                 .contains("/a, /b", "--app-id");
+    }
+
+    @Test
+    void updatesToTheNewestDefinitionButNotToAnOlderOne() {
+        door.on("POST /package/list", 200, """
+                {"packages":[{"appId":"/kafka","packageInformation":
+                  {"packageDefinition":{"name":"kafka","version":"4"}}}]}
+                """)
+                .on("POST /cosmos/service/describe", 200, "{\"package\":{\"releaseVersion\":4}}")
+                .on("POST /cosmos/service/update", 200, "{}")
+                .on("POST /package/describe", 200, "{\"package\":{\"version\":\"3\",\"releaseVersion\":3}}");
+        assertThat(CommandRun.of(door, "package", "update", "kafka").err())
+                .contains("kafka 3, which is older than the installed 4", "--package-version 3");
+
+        door.on("POST /package/describe", 200, "{\"package\":{\"version\":\"5\",\"releaseVersion\":5}}");
+        assertThat(CommandRun.of(door, "package", "update", "kafka").exitCode()).isZero();
+        assertThat(door.bodies("POST /cosmos/service/update"))
+                .singleElement()
+                .asString()
+                .contains("\"packageVersion\":\"5\"", "\"replace\":false");
     }
 
     @Test

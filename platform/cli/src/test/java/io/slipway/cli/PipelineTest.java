@@ -185,6 +185,8 @@ class PipelineTest {
     void reportsErrors() {
         query.on("POST /api/v1/files", 404, "{\"errors\":[\"unknown path /api/v1/files; the page is at /\"]}");
         assertThat(run("load").err()).contains("'slipway package update timeseries'");
+        query.on("POST /api/v1/files", 405, "{\"errors\":[\"/api/v1/files does not take POST, expected GET\"]}");
+        assertThat(run("load").err()).contains("'slipway package update timeseries'");
         assertThat(run("load", "--service", "other").err())
                 .contains("there is no pipeline /other; install one with 'slipway package install timeseries'");
         file = folder.resolve("none.csv");

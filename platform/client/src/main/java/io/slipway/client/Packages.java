@@ -48,6 +48,16 @@ public final class Packages {
                 .toList();
     }
 
+    /** The definition from which an app or group was installed. */
+    public Json describeInstalled(String appId) {
+        return api.post(
+                        "/cosmos/service/describe",
+                        MediaTypes.ofService("describe-request", 1),
+                        MediaTypes.ofService("describe-response", 1),
+                        Json.object().with("appId", appId))
+                .get("package");
+    }
+
     /** Updates an installed package. The response contains {@code marathonDeploymentId}. */
     public Json update(Update update) {
         return api.post(

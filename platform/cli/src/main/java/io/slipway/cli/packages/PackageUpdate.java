@@ -19,15 +19,19 @@ import picocli.CommandLine.Parameters;
         name = "update",
         description = {
             "Changes the options or the version of an installed package.",
-            "Options that are not given keep their values."
+            "Options that are not given keep their values.",
+            "Without options and a version, it takes the newest definition from the repositories."
         },
         footer = {
             "%nExamples:",
+            "  slipway package update kafka --wait",
             "  slipway package update kafka --set kafka.retention-hours=24 --wait",
             "  slipway package update jenkins --options jenkins.json",
             "  slipway package update cassandra --app-id /shop/cassandra --set node.heap=320"
         })
 final class PackageUpdate extends ApiCommand {
+    private static final String RELEASE = "releaseVersion";
+
     @Parameters(paramLabel = "PACKAGE", description = "Name of the package.")
     private String name = "";
 
@@ -40,7 +44,7 @@ final class PackageUpdate extends ApiCommand {
     @Option(
             names = "--package-version",
             paramLabel = "VERSION",
-            description = "Target version. Default: the installed one.")
+            description = "Target version. Default: the installed one with options, else the newest.")
     private String version = "";
 
     @Mixin
@@ -58,14 +62,9 @@ final class PackageUpdate extends ApiCommand {
 
     @Override
     protected void run() {
-        if (given.none() && version.isEmpty() && !replace) {
-            throw CommandException.usage("nothing to change: give --set, --options or --package-version."
-                    + " 'slipway package describe " + name + "' shows the options.");
-        }
-        String id = installed();
-        Packages.Update order = new Packages.Update(id, version, given.read(context()), replace);
-        Json answer = PackageErrors.explained(
-                client(), name, () -> client().packages().update(order));
+        InstalledPackage installed = installed();
+        String id = installed.appId();
+        Json answer = PackageErrors.explained(client(), name, () -> update(installed));
         Change change = new Change(answer.get("marathonDeploymentId").text(""), "");
         if (waitOptions.waits()) {
             new Rollout(context(), client()).await(change, InstalledApps.of(client(), id), waitOptions.limit());
@@ -81,14 +80,35 @@ final class PackageUpdate extends ApiCommand {
                                 : "being updated; follow it with 'slipway app status " + id + "'."));
     }
 
-    /** The id of the installed app or group. */
-    private String installed() {
+    private Json update(InstalledPackage installed) {
+        String target = given.none() && version.isEmpty() && !replace ? newest(installed) : version;
+        return client().packages()
+                .update(new Packages.Update(installed.appId(), target, given.read(context()), replace));
+    }
+
+    /** The default version in the repositories, unless it is an earlier one. */
+    private String newest(InstalledPackage installed) {
+        Json offered = client().packages().describe(name, "");
+        String newest = offered.get("version").text("");
+        long release = client().packages()
+                .describeInstalled(installed.appId())
+                .get(RELEASE)
+                .number(0);
+        if (!newest.equals(installed.version()) && offered.get(RELEASE).number(0) < release) {
+            throw new CommandException(
+                    "the repositories have " + name + " " + newest + ", which is older than the" + " installed "
+                            + installed.version() + ". To go back to it, add --package-version " + newest + ".");
+        }
+        return newest;
+    }
+
+    private InstalledPackage installed() {
         String appPath = appId.isEmpty() || appId.startsWith("/") ? appId : "/" + appId;
-        List<String> ids = client().packages().list().stream()
+        List<InstalledPackage> found = client().packages().list().stream()
                 .filter(one -> one.name().equals(name))
-                .map(InstalledPackage::appId)
-                .filter(id -> appPath.isEmpty() || id.equals(appPath))
+                .filter(one -> appPath.isEmpty() || one.appId().equals(appPath))
                 .toList();
+        List<String> ids = found.stream().map(InstalledPackage::appId).toList();
         if (ids.isEmpty()) {
             throw new CommandException("package '" + name + "' is not installed"
                     + (appPath.isEmpty() ? "" : " as " + appPath) + "." + PackageErrors.installed(client()));
@@ -97,6 +117,6 @@ final class PackageUpdate extends ApiCommand {
             throw new CommandException(
                     "package '" + name + "' is installed as " + String.join(", ", ids) + ": select one with --app-id.");
         }
-        return ids.get(0);
+        return found.get(0);
     }
 }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -30,7 +31,10 @@ import java.util.stream.Collectors;
  */
 record QueryService(String url, HttpTransport transport, String prefix) {
     private static final String PACKAGE = "timeseries";
-    private static final int OLDER_PROGRAM = 404;
+
+    /** How earlier releases of the program refuse a path that they do not have. */
+    private static final Pattern OLDER_PROGRAM =
+            Pattern.compile("^(unknown path|there is nothing at /api/|/api/v1/files does not take POST)");
 
     /**
      * Finds the program.
@@ -95,7 +99,7 @@ record QueryService(String url, HttpTransport transport, String prefix) {
         } catch (JsonException e) {
             errors = List.of();
         }
-        if (status == OLDER_PROGRAM && errors.stream().anyMatch(error -> error.startsWith("unknown path"))) {
+        if (errors.stream().anyMatch(OLDER_PROGRAM.asPredicate())) {
             return new CommandException("the installed pipeline does not support this yet; update it with"
                     + " 'slipway package update " + PACKAGE + "'.");
         }

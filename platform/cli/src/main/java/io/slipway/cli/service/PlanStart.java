@@ -38,7 +38,8 @@ final class PlanStart extends PartCall {
 
     @Override
     String notFound() {
-        return name() + " has no plan '" + plan + "'; 'slipway service " + name() + " plan list' shows its plans";
+        return name() + " has no plan '" + plan + "'; 'slipway service " + name() + " plan list' shows its plans."
+                + " Those of a later release of its package come with 'slipway package update'";
     }
 
     @Override

@@ -28,7 +28,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The calls below {@code /service}. Open-source Cosmos refuses every change of the version. Here, a service can be
- * updated to a version that the packages declare as a valid upgrade or downgrade. Thread-safe.
+ * updated to a version that the packages declare as a valid upgrade or downgrade. An update that names the installed
+ * version gets the repository's present definition of it, which a new release of Slipway may have changed; one without
+ * a version keeps the installed definition. Thread-safe.
  */
 final class ServiceApi {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
@@ -108,11 +110,14 @@ final class ServiceApi {
         ObjectNode options = options(installed, request);
         PackageDefinition current = current(installed, catalog);
         String version = request.packageVersion();
-        if (version == null || version.equals(current.version())) {
+        boolean same = current.version().equals(version);
+        if (version == null || (same && catalog.find(current.name(), version).isEmpty())) {
             return new Plan(installed, current, current, installed.sourceUri(), options, catalog.addresses());
         }
         Catalog.Entry target = catalog.get(current.name(), version);
-        if (!matches(target.stored().upgradesFrom(), current.version()) && !matches(current.downgradesTo(), version)) {
+        if (!same
+                && !matches(target.stored().upgradesFrom(), current.version())
+                && !matches(current.downgradesTo(), version)) {
             throw new CosmosException(CosmosError.of(
                             "BadVersionUpdate",
                             "Package [" + current.name() + "] cannot be updated from version [" + current.version()

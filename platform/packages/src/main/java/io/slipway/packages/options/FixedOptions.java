@@ -22,7 +22,7 @@ public final class FixedOptions {
      * Refuses an update that changes such an option.
      *
      * @param schema the schema of the new version
-     * @param before all current options, including defaults
+     * @param before all current options, including defaults; one that the new version adds counts as its default
      * @param after all new options, including defaults
      * @throws CosmosException with all options that differ
      */
@@ -38,7 +38,8 @@ public final class FixedOptions {
             JsonNode schema, JsonNode before, JsonNode after, String pointer, List<ObjectNode> changes) {
         schema.path("properties").properties().forEach(property -> {
             String name = property.getKey();
-            JsonNode old = before.path(name);
+            JsonNode old =
+                    before.has(name) ? before.path(name) : property.getValue().path("default");
             JsonNode wanted = after.path(name);
             String here = pointer + "/" + name;
             if (!property.getValue().path(KEYWORD).asBoolean()) {
