@@ -48,14 +48,13 @@ public final class Packages {
                 .toList();
     }
 
-    /** The definition from which an app or group was installed. */
+    /** An installation, with its definition in {@code package}, and {@code userProvidedOptions}. */
     public Json describeInstalled(String appId) {
         return api.post(
-                        "/cosmos/service/describe",
-                        MediaTypes.ofService("describe-request", 1),
-                        MediaTypes.ofService("describe-response", 1),
-                        Json.object().with("appId", appId))
-                .get("package");
+                "/cosmos/service/describe",
+                MediaTypes.ofService("describe-request", 1),
+                MediaTypes.ofService("describe-response", 1),
+                Json.object().with("appId", appId));
     }
 
     /** Updates an installed package. The response contains {@code marathonDeploymentId}. */
