@@ -2,6 +2,7 @@ package io.slipway.universe.cassandra.backup;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -42,7 +43,10 @@ public final class FolderStore implements BackupStore {
         try {
             return action.run(file);
         } catch (IOException e) {
-            throw new StoreException("cannot " + verb + " " + file + ": " + e, e);
+            String reason = e instanceof FileSystemException known && known.getReason() != null
+                    ? known.getReason()
+                    : e.toString();
+            throw new StoreException("cannot " + verb + " " + file + ": " + reason, e);
         }
     }
 
