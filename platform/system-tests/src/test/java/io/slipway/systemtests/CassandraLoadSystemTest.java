@@ -24,6 +24,9 @@ class CassandraLoadSystemTest {
     @TempDir
     Path folder;
 
+    @TempDir
+    Path backups;
+
     private MasterFleet fleet;
 
     @BeforeEach
@@ -41,6 +44,7 @@ class CassandraLoadSystemTest {
                 "--set=node.count=3",
                 "--set=node.heap=192",
                 "--set=node.replace-lost-after=" + replaceLostAfterSeconds,
+                "--set=backup.location=" + backups,
                 "--set=cassandra.ring-delay-ms=3000");
     }
 
@@ -80,6 +84,36 @@ class CassandraLoadSystemTest {
             fleet.run("app", "scale", "cassandra", "4", "--wait");
             fleet.run("service", "cassandra", "plan", "start", "cleanup", "--wait");
             fleet.run("app", "scale", "cassandra", "3", "--wait");
+            assertNothingIsLost(client);
+        }
+    }
+
+    @Test
+    void aBackupIsCompleteAlthoughEachStepOfItAndOfTheRestorationFails() throws Exception {
+        install(0);
+        PlanFaults faults = new PlanFaults(fleet, "cassandra");
+        try (QuorumClient client = client()) {
+            // Only Cassandra's own keyspaces are left out of a backup, not all with such a name.
+            LargeRows rows = new LargeRows(client, "system_metrics");
+            rows.write();
+            client.start();
+            assertThat(faults.run("backup", "{\"name\":\"monday\"}")).hasSize(3);
+            client.execute("DROP KEYSPACE system_metrics");
+            assertThat(faults.run("restore", "{\"name\":\"monday\",\"keyspace\":\"system_metrics\"}"))
+                    .hasSize(4);
+            assertThat(rows.wrong()).isEmpty();
+            assertNothingIsLost(client);
+        }
+    }
+
+    @Test
+    void noRowIsLostWhileFilesAreCleanedUpAndUpgraded() throws Exception {
+        install(0);
+        PlanFaults faults = new PlanFaults(fleet, "cassandra");
+        try (QuorumClient client = client()) {
+            client.start();
+            assertThat(faults.run("cleanup", "{}")).hasSize(3);
+            assertThat(faults.run("upgrade", "{}")).hasSize(4);
             assertNothingIsLost(client);
         }
     }

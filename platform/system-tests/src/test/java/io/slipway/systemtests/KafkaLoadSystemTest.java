@@ -73,6 +73,21 @@ class KafkaLoadSystemTest {
     }
 
     @Test
+    void noRecordIsLostWhileAnUpdateIsInterruptedAtEachNode() throws Exception {
+        install(0);
+        try (KafkaWriter writer = new KafkaWriter(brokers(), TOPIC)) {
+            writer.awaitProgress();
+            assertThat(faults.update("node.heap=200"))
+                    .contains("kafka-0:[restart]", "kafka-1:[restart]", "kafka-2:[restart]");
+            for (String task : faults.tasks().values()) {
+                assertThat(TaskProcesses.commandLine(task, "java")).contains("-Xmx200m");
+            }
+            writer.awaitProgress();
+            writer.assertNothingWasLost(brokers());
+        }
+    }
+
+    @Test
     void aNodeWhoseMachineIsLostIsReplacedWithoutAnOperator() throws Exception {
         install(5);
         try (KafkaWriter writer = new KafkaWriter(brokers(), TOPIC)) {

@@ -9,9 +9,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,13 +32,16 @@ class KafkaPlansSystemTest {
     @TempDir
     Path folder;
 
-    /** What the earlier release left on each node: a list of all controllers, and storage with its features. */
-    private static String storedByAnEarlierRelease() {
-        List<String> voters = IntStream.range(0, NODES)
+    /**
+     * What the earlier release left on each node: a list of all controllers, and storage with its features. A node that
+     * replaces one of them starts empty.
+     */
+    private String storedByAnEarlierRelease(int nodes) {
+        List<String> voters = IntStream.range(0, nodes)
                 .mapToObj(node -> node + "@127.0.0.1:" + (node + 1))
                 .toList();
         return """
-            test -d data/logs || {
+            ! mkdir %s/founded-$SLIPWAY_INSTANCE_INDEX 2>/dev/null || {
               printf '%%s\\n' node.id=$SLIPWAY_INSTANCE_INDEX process.roles=broker,controller log.dirs=data/logs \
                 controller.listener.names=CONTROLLER listeners=PLAINTEXT://127.0.0.1:1,CONTROLLER://127.0.0.1:2 \
                 controller.quorum.voters=%s > earlier.properties
@@ -44,13 +49,13 @@ class KafkaPlansSystemTest {
                 --cluster-id PtuaR9j3jH3UezDkjHq2rQ --config earlier.properties
               printf '%%s\\n' %s > data/slipway-voters
             }
-            """.formatted(String.join(",", voters), String.join(" ", voters));
+            """.formatted(folder, String.join(",", voters), String.join(" ", voters));
     }
 
     @Test
     void nothingIsLostWhileTheServiceIsMigratedScaledInAndUpgraded() {
         try (Slipway slipway = Slipway.up(folder.resolve("home"))) {
-            install(slipway);
+            install(slipway, NODES, 0);
             assertThat(voters(slipway)).isEqualTo("static " + NODES);
             run(slipway, "service", "kafka", "topic", "create", TOPIC, "--partitions", "3", "--replicas", "3");
             try (KafkaWriter writer = new KafkaWriter(brokers(slipway), TOPIC)) {
@@ -82,15 +87,45 @@ class KafkaPlansSystemTest {
         }
     }
 
-    private static void install(Slipway slipway) {
+    @Test
+    @Timeout(value = 30, unit = TimeUnit.MINUTES)
+    void aStaticQuorumOutlivesALostMachineAndFailuresAtEachStepOfItsMigrationAndUpgrade() {
+        try (MasterFleet fleet = MasterFleet.forDataServices(folder)) {
+            fleet.start();
+            Slipway slipway = fleet.frontDoor(0);
+            PlanFaults faults = new PlanFaults(fleet, "kafka");
+            install(slipway, 3, 5);
+            run(slipway, "service", "kafka", "topic", "create", TOPIC, "--partitions", "3", "--replicas", "3");
+            try (KafkaWriter writer = new KafkaWriter(brokers(slipway), TOPIC)) {
+                writer.awaitProgress();
+                List<String> founders = List.copyOf(faults.tasks().values());
+                faults.loseAMachine();
+                assertThat(faults.tasks().values())
+                        .as("the others have restarted with the new address")
+                        .doesNotContainAnyElementsOf(founders);
+                assertThat(voters(slipway)).isEqualTo("static 3");
+                writer.awaitProgress();
+
+                assertThat(faults.run("migrate-quorum", "{}")).hasSize(6);
+                assertThat(voters(slipway)).isEqualTo("dynamic 3");
+                writer.awaitProgress();
+                assertThat(faults.run("upgrade", "{}")).endsWith("kafka:[upgrade-features]");
+                writer.awaitProgress();
+                writer.assertNothingWasLost(brokers(slipway));
+            }
+        }
+    }
+
+    private void install(Slipway slipway, int nodes, int replaceLostAfterSeconds) {
         List<String> command = new ArrayList<>(List.of("package", "install", "kafka", "--render"));
-        Map.of("count", NODES, "heap", 128, "mem", 384, "disk", 1024).forEach((name, value) -> {
-            command.add("--set");
-            command.add("node." + name + "=" + value);
-        });
+        Map.of("count", nodes, "heap", 128, "mem", 384, "disk", 1024, "replace-lost-after", replaceLostAfterSeconds)
+                .forEach((name, value) -> {
+                    command.add("--set");
+                    command.add("node." + name + "=" + value);
+                });
         ObjectNode app =
                 (ObjectNode) run(slipway, command.toArray(String[]::new)).json();
-        app.put("cmd", storedByAnEarlierRelease() + app.path("cmd").asText());
+        app.put("cmd", storedByAnEarlierRelease(nodes) + app.path("cmd").asText());
         assertThat(slipway.send("PUT", "/v2/apps/kafka", app.toString()).statusCode())
                 .isLessThan(300);
         Slipway.await(

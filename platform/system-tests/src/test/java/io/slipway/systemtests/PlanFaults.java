@@ -27,6 +27,18 @@ record PlanFaults(MasterFleet fleet, String service) {
     List<String> run(String plan, String parameters) {
         Map<Integer, String> before = tasks();
         change(plan, "start", parameters);
+        return follow(plan, before);
+    }
+
+    /** Changes an option of the package, and runs the plan {@code update} to its end. */
+    List<String> update(String option) {
+        Map<Integer, String> before = tasks();
+        fleet.run("package", "update", service, "--set=" + option);
+        return follow("update", before);
+    }
+
+    private List<String> follow(String plan, Map<Integer, String> tasksAtTheStart) {
+        Map<Integer, String> before = tasksAtTheStart;
         List<String> ids = new ArrayList<>();
         List<String> names = new ArrayList<>();
         for (int left = steps(plan).size(); left > 0; left--) {
@@ -54,7 +66,7 @@ record PlanFaults(MasterFleet fleet, String service) {
     }
 
     /**
-     * Kills a node with its agent, and waits until the service has replaced it by itself.
+     * Kills a node with its agent, and waits until the service has replaced it by itself. Then the agent returns.
      *
      * @return the plan {@code replace}, as the command line shows it
      */
@@ -69,7 +81,10 @@ record PlanFaults(MasterFleet fleet, String service) {
                     .count();
             return elsewhere == before.size() ? true : null;
         });
-        return awaitComplete("replace");
+        String shown = awaitComplete("replace");
+        fleet.agentAt(host).start();
+        fleet.awaitAgents();
+        return shown;
     }
 
     /** Task ids by index. */
@@ -102,15 +117,23 @@ record PlanFaults(MasterFleet fleet, String service) {
         });
     }
 
-    /** A step that has begun and is none of these; null if there is none. */
+    /** A step that has begun and is none of these; null if there is none. Lets a canary phase continue. */
     private JsonNode begun(String plan, List<String> ids) {
         List<JsonNode> steps = steps(plan);
         assertThat(steps).noneMatch(step -> step.path("status").asText().equals("ERROR"));
-        return steps.stream()
+        JsonNode begun = steps.stream()
                 .filter(step -> step.has("startedAt") || step.has("finishedAt"))
                 .filter(step -> !ids.contains(step.path("id").asText()))
                 .findFirst()
                 .orElse(null);
+        List<String> open = steps.stream()
+                .map(step -> step.path("status").asText())
+                .filter(status -> !status.equals("COMPLETE"))
+                .toList();
+        if (begun == null && !open.isEmpty() && open.stream().allMatch("WAITING"::equals)) {
+            change(plan, "continue", "{}");
+        }
+        return begun;
     }
 
     private List<JsonNode> steps(String plan) {

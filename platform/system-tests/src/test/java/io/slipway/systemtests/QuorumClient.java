@@ -13,9 +13,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -31,7 +33,7 @@ final class QuorumClient implements AutoCloseable {
     private final List<String> failures = Collections.synchronizedList(new ArrayList<>());
     private final Random random = new Random(5);
     private volatile int written;
-    private volatile int repeated;
+    private final AtomicInteger repeated = new AtomicInteger();
     private volatile boolean stopped;
 
     /** Creates a table with three copies. */
@@ -90,6 +92,11 @@ final class QuorumClient implements AutoCloseable {
         return row * 31 + 7;
     }
 
+    /** Runs another statement, which must succeed. */
+    ResultSet execute(String statement, Object... values) {
+        return Objects.requireNonNull(repeat(statement, values), failures::toString);
+    }
+
     /** The result, or null if it failed all the time. */
     private ResultSet repeat(String statement, Object... values) {
         long end = System.nanoTime() + PATIENCE.toNanos();
@@ -98,7 +105,7 @@ final class QuorumClient implements AutoCloseable {
                 return session.execute(SimpleStatement.newInstance(statement, values)
                         .setConsistencyLevel(DefaultConsistencyLevel.QUORUM));
             } catch (DriverException e) {
-                repeated++;
+                repeated.incrementAndGet();
                 if (System.nanoTime() > end) {
                     failures.add(statement + " " + List.of(values) + ": " + e);
                     return null;

@@ -89,6 +89,11 @@ final class TaskProcesses {
         });
     }
 
+    /** The command line of a task's program. */
+    static String commandLine(String task, String program) {
+        return running(task, program).get(0).info().commandLine().orElseThrow();
+    }
+
     /** The sandbox of a task that runs a program. */
     static Path sandbox(String task, String program) {
         return Path.of(variable(running(task, program).get(0).pid(), "MESOS_SANDBOX"));
