@@ -103,7 +103,7 @@ class PackageTest {
     }
 
     @Test
-    void updatesToTheNewestDefinitionUnlessItIsOlderOrHasFewerInstances() {
+    void updatesToTheNewestDefinitionButNotToAnOlderOne() {
         door.on("POST /package/list", 200, """
                 {"packages":[{"appId":"/kafka","packageInformation":
                   {"packageDefinition":{"name":"kafka","version":"4"}}}]}
@@ -115,12 +115,6 @@ class PackageTest {
                 .contains("kafka 3, which is older than the installed 4", "--package-version 3");
 
         door.on("POST /package/describe", 200, "{\"package\":{\"version\":\"5\",\"releaseVersion\":5}}");
-        door.on("GET /v2/apps/kafka", 200, "{\"app\":{\"id\":\"/kafka\",\"instances\":5}}")
-                .on("POST /package/render", 200, "{\"marathonJson\":{\"instances\":3}}");
-        assertThat(CommandRun.of(door, "package", "update", "kafka").err())
-                .contains("was scaled to 5 instances, and its options would return it to 3");
-
-        door.on("POST /package/render", 200, "{\"marathonJson\":{\"instances\":5}}");
         assertThat(CommandRun.of(door, "package", "update", "kafka").exitCode()).isZero();
         assertThat(door.bodies("POST /cosmos/service/update"))
                 .singleElement()

@@ -48,13 +48,14 @@ public final class Packages {
                 .toList();
     }
 
-    /** An installation, with its definition in {@code package}, and {@code userProvidedOptions}. */
+    /** The definition from which an app or group was installed. */
     public Json describeInstalled(String appId) {
         return api.post(
-                "/cosmos/service/describe",
-                MediaTypes.ofService("describe-request", 1),
-                MediaTypes.ofService("describe-response", 1),
-                Json.object().with("appId", appId));
+                        "/cosmos/service/describe",
+                        MediaTypes.ofService("describe-request", 1),
+                        MediaTypes.ofService("describe-response", 1),
+                        Json.object().with("appId", appId))
+                .get("package");
     }
 
     /** Updates an installed package. The response contains {@code marathonDeploymentId}. */

@@ -90,29 +90,16 @@ final class PackageUpdate extends ApiCommand {
     private String newest(InstalledPackage installed) {
         Json offered = client().packages().describe(name, "");
         String newest = offered.get("version").text("");
-        Json present = client().packages().describeInstalled(installed.appId());
-        long release = present.at("package", RELEASE).number(0);
+        long release = client().packages()
+                .describeInstalled(installed.appId())
+                .get(RELEASE)
+                .number(0);
         if (!newest.equals(installed.version()) && offered.get(RELEASE).number(0) < release) {
             throw new CommandException(
                     "the repositories have " + name + " " + newest + ", which is older than the" + " installed "
                             + installed.version() + ". To go back to it, add --package-version " + newest + ".");
         }
-        checkKeepsItsSize(
-                new Packages.Installation(name, newest, present.get("userProvidedOptions"), installed.appId()));
         return newest;
-    }
-
-    /** Who only asks for a new definition does not expect nodes to leave that {@code app scale} has added. */
-    private void checkKeepsItsSize(Packages.Installation target) {
-        client().apps().find(target.appId()).ifPresent(app -> {
-            long wanted = client().packages().render(target).get("instances").number(app.instances());
-            if (wanted < app.instances()) {
-                throw new CommandException(target.appId() + " was scaled to " + app.instances() + " instances, and its"
-                        + " options would return it to " + wanted + ". Add --package-version " + target.version()
-                        + " to accept that, and --set with the option for their number to keep them; 'slipway package"
-                        + " describe " + name + "' lists the options.");
-            }
-        });
     }
 
     private InstalledPackage installed() {

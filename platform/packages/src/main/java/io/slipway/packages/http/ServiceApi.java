@@ -104,6 +104,7 @@ final class ServiceApi {
             PackageDefinition target,
             String sourceUri,
             ObjectNode options,
+            boolean replace,
             Map<String, String> addresses) {}
 
     private static Plan plan(Installed installed, Catalog catalog, ServiceUpdateRequest request) {
@@ -112,7 +113,14 @@ final class ServiceApi {
         String version = request.packageVersion();
         boolean same = current.version().equals(version);
         if (version == null || (same && catalog.find(current.name(), version).isEmpty())) {
-            return new Plan(installed, current, current, installed.sourceUri(), options, catalog.addresses());
+            return new Plan(
+                    installed,
+                    current,
+                    current,
+                    installed.sourceUri(),
+                    options,
+                    request.replace(),
+                    catalog.addresses());
         }
         Catalog.Entry target = catalog.get(current.name(), version);
         if (!same
@@ -126,7 +134,14 @@ final class ServiceApi {
                     .with("currentVersion", current.version())
                     .with("updateVersion", version));
         }
-        return new Plan(installed, current, target.definition(), target.source().uri(), options, catalog.addresses());
+        return new Plan(
+                installed,
+                current,
+                target.definition(),
+                target.source().uri(),
+                options,
+                request.replace(),
+                catalog.addresses());
     }
 
     private static ObjectNode options(Installed installed, ServiceUpdateRequest request) {
@@ -154,6 +169,9 @@ final class ServiceApi {
         ObjectNode rendered = FetchPins.add(
                 Rendering.render(new Rendering.Order(plan.target, plan.sourceUri, plan.options, appId(plan))),
                 plan.addresses);
+        if (!plan.replace) {
+            keepAddedNodes(plan, rendered);
+        }
         return services.update(caller, plan.installed, rendered).thenApply(deploymentId -> {
             ObjectNode json = JSON.objectNode();
             json.set("package", urls.rewritten(plan.target.json()));
@@ -162,15 +180,34 @@ final class ServiceApi {
         });
     }
 
+    /** Nodes with data that were added by scaling the app stay, unless the update asks for fewer than before. */
+    private static void keepAddedNodes(Plan plan, ObjectNode rendered) {
+        if (plan.installed.group() || rendered.at("/container/volumes").findValue("persistent") == null) {
+            return;
+        }
+        int wanted = instances(rendered);
+        if (wanted >= instances(renderedBefore(plan))) {
+            rendered.put(
+                    "instances",
+                    Math.max(wanted, instances(plan.installed.apps().get(0))));
+        }
+    }
+
+    private static int instances(JsonNode app) {
+        return app.path("instances").asInt(1);
+    }
+
+    private static ObjectNode renderedBefore(Plan plan) {
+        ObjectNode before = plan.installed.options().orElseGet(JSON::objectNode);
+        return Rendering.render(new Rendering.Order(plan.current, plan.sourceUri, before, null));
+    }
+
     /**
      * The id to render with. A service that was installed with its own id keeps it. For others this is null: the
      * template sets the id, which must not change.
      */
     private static @Nullable String appId(Plan plan) {
-        ObjectNode before = plan.installed.options().orElseGet(JSON::objectNode);
-        String rendered = Rendering.render(new Rendering.Order(plan.current, plan.sourceUri, before, null))
-                .path("id")
-                .asText();
+        String rendered = renderedBefore(plan).path("id").asText();
         String absolute = rendered.startsWith("/") ? rendered : "/" + rendered;
         return absolute.equals(plan.installed.id()) ? null : plan.installed.id();
     }

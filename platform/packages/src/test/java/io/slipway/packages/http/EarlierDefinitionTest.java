@@ -4,6 +4,7 @@ import static io.slipway.packages.http.TestCosmos.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.http.HttpResponse;
 import io.slipway.replication.memory.MemoryDisk;
 import java.io.IOException;
@@ -50,7 +51,7 @@ class EarlierDefinitionTest {
         return cosmos.service("update", ("{'appId':'/kafka','replace':false," + fields + "}").replace('\'', '"'));
     }
 
-    private JsonNode app() {
+    private ObjectNode app() {
         return marathon.apps.get("/kafka");
     }
 
@@ -66,6 +67,21 @@ class EarlierDefinitionTest {
         assertThat(update("'packageVersion':'" + version + "'").status()).isEqualTo(200);
         assertThat(app().at("/labels/SLIPWAY_SERVICE_PLANS").asText()).contains("migrate-quorum");
         assertThat(app().path("instances").asInt()).isEqualTo(3);
+    }
+
+    @Test
+    void brokersThatWereAddedByScalingStayUntilFewerNodesAreAskedFor() {
+        app().put("instances", 7);
+        assertThat(update("'packageVersion':'" + version + "'").status()).isEqualTo(200);
+        assertThat(update("'options':{'node':{'count':5}}").status()).isEqualTo(200);
+        assertThat(app().path("instances").asInt()).isEqualTo(7);
+
+        update("'options':{'node':{'count':3}}");
+        assertThat(app().path("instances").asInt()).isEqualTo(3);
+
+        app().put("instances", 7);
+        cosmos.service("update", "{\"appId\":\"/kafka\",\"replace\":true}");
+        assertThat(app().path("instances").asInt()).isEqualTo(1);
     }
 
     @Test
