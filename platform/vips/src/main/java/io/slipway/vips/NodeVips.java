@@ -194,7 +194,12 @@ public final class NodeVips implements AutoCloseable {
 
     /** The weights that some tasks have in its data path, and the TCP connections to those that are to stop. */
     public CompletableFuture<Map<String, TaskTraffic>> traffic(Set<String> tasks) {
-        return CompletableFuture.supplyAsync(() -> VipTraffic.of(carried, tasks, this::usage), worker);
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    save(); // the answer lets tasks stop, so the next process must not begin with an older table
+                    return VipTraffic.of(carried, tasks, this::usage);
+                },
+                worker);
     }
 
     private List<Usage> usage() {

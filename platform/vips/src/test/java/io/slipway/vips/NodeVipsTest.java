@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,6 +65,19 @@ class NodeVipsTest {
         }
         assertThat(scripts).last().asString().endsWith("delete table ip own\n");
         assertThat(folder).isEmptyDirectory();
+    }
+
+    @Test
+    void aKilledProcessIsNotFollowedByATableFromBeforeItsLastAcknowledgement() {
+        run(NodeVips.Mode.AUTO, working, ONE);
+        VipTable later = TestTables.of("tcp", 81);
+        try (NodeVips killed = start(NodeVips.Mode.AUTO, working)) {
+            killed.offer(later);
+            killed.traffic(Set.of("stopping")).join();
+            try (NodeVips next = start(NodeVips.Mode.AUTO, working)) {
+                assertThat(next.table()).contains(later);
+            }
+        }
     }
 
     @Test
