@@ -91,6 +91,11 @@
             <version>4.32.1</version>
         </dependency>
         <dependency>
+            <groupId>io.slipway</groupId>
+            <artifactId>slipway-testing</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
             <groupId>org.junit.jupiter</groupId>
             <artifactId>junit-jupiter</artifactId>
             <scope>test</scope>

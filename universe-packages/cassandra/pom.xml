@@ -47,6 +47,11 @@
             <version>${version.aws}</version>
         </dependency>
         <dependency>
+            <groupId>io.slipway</groupId>
+            <artifactId>slipway-testing</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
             <groupId>org.junit.jupiter</groupId>
             <artifactId>junit-jupiter</artifactId>
             <scope>test</scope>

@@ -2,6 +2,7 @@ package io.slipway.installerchecks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.testing.Checkout;
 import io.slipway.testing.Commands;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
  */
 @DisabledIfSystemProperty(named = "slipway.skip.hosts", matches = "true", disabledReason = "no hosts can be made")
 class InstallGuideTest {
-    private static final Path PAGE = Path.of("../../docs/operate/install.md");
+    private static final Path PAGE = Checkout.path("docs/operate/install.md");
     private static final Pattern BLOCK = Pattern.compile("^ *```sh\n(.*?)^ *```$", Pattern.MULTILINE | Pattern.DOTALL);
     private static final Pattern PHASE = Pattern.compile("slipway install ([a-z-]+)");
 

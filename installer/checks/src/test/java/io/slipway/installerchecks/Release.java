@@ -1,5 +1,6 @@
 package io.slipway.installerchecks;
 
+import io.slipway.testing.Checkout;
 import io.slipway.testing.Commands;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,7 +11,7 @@ import java.util.Map;
 
 /** A release from {@code ./slipway dist}. */
 final class Release {
-    private static final Path CHECKOUT = Path.of("../..").toAbsolutePath().normalize();
+    private static final Path CHECKOUT = Checkout.root();
 
     private final Path folder;
 

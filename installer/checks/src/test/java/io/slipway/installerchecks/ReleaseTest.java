@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.slipway.testing.Checkout;
 import io.slipway.testing.Commands;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,7 +27,7 @@ class ReleaseTest {
     /** The same sources, built in another folder and at another time. */
     @Test
     void buildIsReproducible(@TempDir Path folder) {
-        Path built = Path.of("../../distribution/target/slipway").toAbsolutePath();
+        Path built = Checkout.path("distribution/target/slipway");
         String list = "find bin lib universe repository -type f ! -name _remote.repositories"
                 + " ! -name 'maven-metadata-*' -print0 | LC_ALL=C sort -z | xargs -0 sha256sum";
         String released = Commands.run("sh", "-c", "cd '" + release.unpack(folder) + "' && " + list);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.slipway.runtime.config.ConfigException;
 import io.slipway.runtime.config.Setting;
 import io.slipway.runtime.config.Source;
+import io.slipway.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +23,7 @@ class RoleTest {
 
     @Test
     void theDocumentationHasEverySetting() throws IOException {
-        String page = Files.readString(Path.of("../../docs/reference/configuration.md"));
+        String page = Files.readString(Checkout.path("docs/reference/configuration.md"));
         for (Role role : Role.values()) {
             assertThat(page)
                     .as("docs/reference/configuration.md must have the table of %s", role.word())

@@ -3,6 +3,7 @@ package io.slipway.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.testing.Checkout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * by Maven; the commands of the guide; and pipelines written for Marathon.
  */
 class DeploySystemTest {
-    private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
+    private static final Path ROOT = Checkout.root();
     private static final Path SAMPLE = ROOT.resolve("pipelines/delivery/sample");
     private static final Duration LIMIT = Duration.ofMinutes(5);
 

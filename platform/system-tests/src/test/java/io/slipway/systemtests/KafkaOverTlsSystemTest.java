@@ -3,6 +3,7 @@ package io.slipway.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.http.HttpRequest;
+import io.slipway.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 class KafkaOverTlsSystemTest {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final Path CERTIFICATES =
-            Path.of("../../universe-packages/kafka/src/test/resources/io/slipway/universe/kafka/access");
+            Checkout.path("universe-packages/kafka/src/test/resources/io/slipway/universe/kafka/access");
 
     @TempDir
     Path folder;

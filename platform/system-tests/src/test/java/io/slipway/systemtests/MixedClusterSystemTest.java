@@ -10,6 +10,7 @@ import io.slipway.simulation.jenkins.FakeJenkins;
 import io.slipway.simulation.jenkins.FakeJenkinsServer;
 import io.slipway.simulation.share.Demand;
 import io.slipway.simulation.share.FairShares;
+import io.slipway.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,9 +45,7 @@ class MixedClusterSystemTest {
     /** Shares cannot be closer than a task, and what an agent had is free for a moment. */
     private static final double TOLERANCE_CPUS = 2;
 
-    private static final Path SAMPLE = Path.of("../../pipelines/timeseries/sample/crimes-1000.csv")
-            .toAbsolutePath()
-            .normalize();
+    private static final Path SAMPLE = Checkout.path("pipelines/timeseries/sample/crimes-1000.csv");
 
     @TempDir
     Path folder;

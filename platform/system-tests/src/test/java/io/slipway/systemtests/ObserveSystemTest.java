@@ -3,6 +3,7 @@ package io.slipway.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.testing.Checkout;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.http.HttpResponse;
@@ -51,7 +52,7 @@ class ObserveSystemTest {
             String now = slipway.get("/metrics", "Accept", "text/plain").body();
             return now.contains("master_agents{state=\"connected\"} 1.0") ? now : null;
         });
-        String page = Files.readString(Path.of("../../docs/reference/metrics.md"));
+        String page = Files.readString(Checkout.path("docs/reference/metrics.md"));
         Set<String> unknown = new TreeSet<>();
         Matcher families = Pattern.compile("(?m)^# TYPE (\\S+?)(_max)? \\w+$").matcher(scrape);
         while (families.find()) {

@@ -3,6 +3,7 @@ package io.slipway.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.testing.Checkout;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -29,9 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PipelineSystemTest {
     private static final Duration LONG = Duration.ofMinutes(10);
-    private static final Path SAMPLE = Path.of("../../pipelines/timeseries/sample/crimes-1000.csv")
-            .toAbsolutePath()
-            .normalize();
+    private static final Path SAMPLE = Checkout.path("pipelines/timeseries/sample/crimes-1000.csv");
 
     private static final String ROLLUPS = "/service/timeseries/api/v1/rollups?metric=crimes";
 

@@ -2,6 +2,7 @@ package io.slipway.systemtests;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.slipway.testing.Checkout;
 import io.slipway.testing.Commands;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,9 +25,7 @@ import java.util.function.Supplier;
 final class Slipway implements AutoCloseable {
     static final ObjectMapper JSON = new ObjectMapper();
 
-    static final Path LAUNCHER = Path.of("../../distribution/target/slipway/bin/slipway")
-            .toAbsolutePath()
-            .normalize();
+    static final Path LAUNCHER = Checkout.path("distribution/target/slipway/bin/slipway");
     private static final HttpClient HTTP =
             HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(5)).build();
 

@@ -2,6 +2,7 @@ package io.slipway.installer.inventory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** The table of keys in the documentation matches the code. */
 class ClusterYamlPageTest {
-    private static final Path PAGE = Path.of("../../docs/reference/cluster-yaml.md");
+    private static final Path PAGE = Checkout.path("docs/reference/cluster-yaml.md");
 
     @Test
     void hasARowForEveryKey() throws IOException {

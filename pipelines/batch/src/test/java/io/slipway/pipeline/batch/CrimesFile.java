@@ -1,6 +1,7 @@
 package io.slipway.pipeline.batch;
 
 import io.slipway.pipeline.timeseries.rollups.Group;
+import io.slipway.testing.Checkout;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -13,7 +14,7 @@ import java.util.Map;
 
 /** Counts the rows of the sample file by day, type and cell, from the text of the file and without the pipeline. */
 final class CrimesFile {
-    static final Path SAMPLE = Path.of("../timeseries/sample/crimes-1000.csv");
+    static final Path SAMPLE = Checkout.path("pipelines/timeseries/sample/crimes-1000.csv");
 
     /** A comma that is not between quotes. */
     private static final String COMMA = ",(?=([^\"]*\"[^\"]*\")*[^\"]*$)";

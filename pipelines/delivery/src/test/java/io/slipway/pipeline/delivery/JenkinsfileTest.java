@@ -3,6 +3,7 @@ package io.slipway.pipeline.delivery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slipway.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,7 +105,7 @@ class JenkinsfileTest {
     }
 
     private static List<String> canaryOfTheDocs(int line, int answer, Path folder) throws IOException {
-        String call = Files.readAllLines(Path.of("../../docs/ci/deploy.md")).stream()
+        String call = Files.readAllLines(Checkout.path("docs/ci/deploy.md")).stream()
                 .filter(text -> text.startsWith("slipwayDeploy "))
                 .toList()
                 .get(line);

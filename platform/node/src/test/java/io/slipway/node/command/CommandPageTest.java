@@ -10,6 +10,7 @@ import io.slipway.installer.cli.InstallerContext;
 import io.slipway.installer.ssh.Prompts;
 import io.slipway.runtime.testing.SimulatedTime;
 import io.slipway.runtime.time.Clock;
+import io.slipway.testing.Checkout;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -25,7 +26,7 @@ import picocli.CommandLine;
 
 /** The command reference matches the help of the commands. */
 class CommandPageTest {
-    private static final Path PAGE = Path.of("../../docs/reference/commands.md");
+    private static final Path PAGE = Checkout.path("docs/reference/commands.md");
     private static final String CONTENTS = "\n## Contents\n";
 
     @Test

@@ -8,6 +8,7 @@ import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Need;
 import io.slipway.http.paths.PathTable;
 import io.slipway.http.paths.ServedPath;
+import io.slipway.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,7 +69,7 @@ class ComponentsTest {
     }
 
     private static List<String> documented() throws IOException {
-        String page = Files.readString(Path.of("../../docs/reference/permissions.md"));
+        String page = Files.readString(Checkout.path("docs/reference/permissions.md"));
         return page.substring(page.indexOf(HEAD) + HEAD.length())
                 .lines()
                 .takeWhile(line -> line.startsWith("|"))

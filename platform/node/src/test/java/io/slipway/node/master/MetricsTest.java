@@ -17,6 +17,7 @@ import io.slipway.replication.MeasuredLog;
 import io.slipway.runtime.metrics.Meter;
 import io.slipway.runtime.metrics.Metrics;
 import io.slipway.scheduler.SchedulerMeters;
+import io.slipway.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,7 +81,7 @@ class MetricsTest {
     @Test
     void everyUsedMetricIsDeclaredAndViceVersa() throws IOException {
         Set<String> used = new TreeSet<>();
-        try (Stream<Path> files = Files.walk(Path.of(".."))) {
+        try (Stream<Path> files = Files.walk(Checkout.path("platform"))) {
             for (Path file : files.filter(MetricsTest::isSource).toList()) {
                 Matcher matcher = USE.matcher(Files.readString(file));
                 while (matcher.find()) {
@@ -125,6 +126,6 @@ class MetricsTest {
     }
 
     private static String page() throws IOException {
-        return Files.readString(Path.of("../../docs/reference/metrics.md"));
+        return Files.readString(Checkout.path("docs/reference/metrics.md"));
     }
 }

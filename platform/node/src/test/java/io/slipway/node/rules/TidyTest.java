@@ -2,6 +2,7 @@ package io.slipway.node.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.testing.Checkout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -23,7 +24,7 @@ class TidyTest {
     private static final int FILE_MAX = 800;
     private static final int METHOD_MAX = 60;
 
-    private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
+    private static final Path ROOT = Checkout.root();
     private static final Pattern METHOD =
             Pattern.compile("^    (?:    )?(?=[\\w@<])(?:[\\w@<>\\[\\],.?&]+ )*[\\w<>\\[\\],.?& ]+\\([^;]*\\{$");
     private static final Pattern LEFT_OVER = Pattern.compile("\\b(TO" + "DO|FIX" + "ME|XX" + "X|HA" + "CK)\\b");

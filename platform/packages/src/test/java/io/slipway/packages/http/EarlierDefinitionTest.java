@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.http.HttpResponse;
 import io.slipway.replication.memory.MemoryDisk;
+import io.slipway.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Kafka was installed by an earlier release of Slipway, from another definition with the same version. */
 class EarlierDefinitionTest {
-    private static final Path OWN = Path.of("..", "..", "universe-packages", "packages");
+    private static final Path OWN = Checkout.path("universe-packages/packages");
 
     private final FakeMarathon marathon = new FakeMarathon();
     private TestCosmos cosmos;

@@ -8,6 +8,7 @@ import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.packages.render.PackageLabels;
 import io.slipway.replication.memory.MemoryDisk;
+import io.slipway.testing.Checkout;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -269,7 +270,7 @@ class LifecycleTest {
 
     @Test
     void refusesToChangeAnOptionThatIsFixedByTheInstallation() {
-        Path own = Path.of("..", "..", "universe-packages", "packages");
+        Path own = Checkout.path("universe-packages/packages");
         try (TestCosmos ours = new TestCosmos(own, new MemoryDisk(), new FakeMarathon())) {
             ours.post("/package/install", "install", 2, "{\"packageName\":\"cassandra\"}");
             String update =

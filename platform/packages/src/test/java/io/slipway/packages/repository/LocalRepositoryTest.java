@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slipway.packages.source.RepositoryFile;
+import io.slipway.testing.Checkout;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class LocalRepositoryTest {
-    private static final Path OWN = Path.of("..", "..", "universe-packages", "packages");
+    private static final Path OWN = Checkout.path("universe-packages/packages");
 
     @TempDir
     Path folder;

@@ -14,6 +14,7 @@ import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.GroupSpecs;
 import io.slipway.marathonapi.PathId;
 import io.slipway.packages.render.Rendering;
+import io.slipway.testing.Checkout;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -28,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every package that comes with the distribution renders to what the scheduler accepts. */
 class OwnPackagesTest {
-    private static final Path FOLDER = Path.of("..", "..", "universe-packages", "packages");
+    private static final Path FOLDER = Checkout.path("universe-packages/packages");
     private static final Pattern LOCK = Pattern.compile("lock=([0-9a-f]{64})");
 
     static Stream<PackageDefinition> packages() throws Exception {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slipway.packages.repository.SourceFolder;
+import io.slipway.testing.Checkout;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class RepositoryFileTest {
-    private static final Path OWN = Path.of("..", "..", "universe-packages", "packages");
+    private static final Path OWN = Checkout.path("universe-packages/packages");
 
     @TempDir
     Path folder;

@@ -7,6 +7,7 @@ import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.json.Json;
+import io.slipway.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,8 +24,8 @@ import org.junit.jupiter.api.Test;
 
 /** docs/reference/marathon.md has exactly the methods that the API serves, and the fields that it reads. */
 class MarathonPageTest extends MarathonApiCalls {
-    private static final Path PAGE = Path.of("../../docs/reference/marathon.md");
-    private static final Path READERS = Path.of("../marathon-api/src/main/java/io/slipway/marathonapi");
+    private static final Path PAGE = Checkout.path("docs/reference/marathon.md");
+    private static final Path READERS = Checkout.path("platform/marathon-api/src/main/java/io/slipway/marathonapi");
     private static final Pattern ENDPOINT = Pattern.compile("(?m)^\\| ([A-Z ]+|none) \\| `(/[^`]+)`");
 
     /** A call that reads a field: its name is the first text among the arguments. */

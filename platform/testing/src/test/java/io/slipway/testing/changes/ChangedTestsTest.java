@@ -2,6 +2,7 @@ package io.slipway.testing.changes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.testing.Checkout;
 import io.slipway.testing.changes.ChangedTests.Selection;
 import java.nio.file.Path;
 import java.util.List;
@@ -9,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /** On this checkout itself: whoever renames a module sees here what the selection does with it. */
 class ChangedTestsTest {
-    private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
+    private static final Path ROOT = Checkout.root();
 
     private static Selection after(String... files) {
         return ChangedTests.select(ROOT, List.of(files));

@@ -3,6 +3,7 @@ package io.slipway.universe.checks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slipway.testing.Checkout;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class KafkaSecuritySystemTest {
     /** A certificate for this machine, its key, and the authority that has issued it. */
-    private static final Path CERTIFICATES = Path.of("../kafka/src/test/resources/io/slipway/universe/kafka/access");
+    private static final Path CERTIFICATES = Checkout.path("universe-packages/kafka/src/test/resources/io/slipway/universe/kafka/access");
 
     @TempDir
     Path folder;

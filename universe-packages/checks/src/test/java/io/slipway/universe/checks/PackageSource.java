@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.cosmosapi.PackageDefinition;
 import io.slipway.packages.render.Rendering;
+import io.slipway.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 record PackageSource(Path folder) {
     private static final JsonMapper JSON = new JsonMapper();
-    private static final Path SOURCES = Path.of("..", "packages");
+    private static final Path SOURCES = Checkout.path("universe-packages/packages");
 
     /** All packages of the source tree. */
     static List<PackageSource> all() throws IOException {
