@@ -15,60 +15,60 @@
     </licenses>
 
     <modules>
-        <module>platform/testing</module>
-        <module>platform/json</module>
-        <module>platform/resources</module>
-        <module>platform/runtime</module>
-        <module>platform/certificates</module>
-        <module>platform/http</module>
-        <module>platform/settings</module>
-        <module>platform/replication</module>
-        <module>platform/mesos-api</module>
-        <module>platform/marathon-api</module>
-        <module>platform/cosmos-api</module>
-        <module>platform/endpoints</module>
-        <module>platform/placement</module>
-        <module>platform/framework</module>
-        <module>platform/events</module>
-        <module>platform/mesos-wire</module>
-        <module>platform/membership</module>
-        <module>platform/admission</module>
-        <module>platform/jobs</module>
-        <module>platform/allocator</module>
-        <module>platform/master</module>
-        <module>platform/scheduler</module>
+        <module>platform/test/testing</module>
+        <module>platform/base/json</module>
+        <module>platform/base/resources</module>
+        <module>platform/base/runtime</module>
+        <module>platform/base/certificates</module>
+        <module>platform/base/http</module>
+        <module>platform/base/settings</module>
+        <module>platform/base/replication</module>
+        <module>platform/api/mesos-api</module>
+        <module>platform/api/marathon-api</module>
+        <module>platform/api/cosmos-api</module>
+        <module>platform/api/endpoints</module>
+        <module>platform/api/placement</module>
+        <module>platform/api/framework</module>
+        <module>platform/base/events</module>
+        <module>platform/api/mesos-wire</module>
+        <module>platform/control/membership</module>
+        <module>platform/control/admission</module>
+        <module>platform/control/jobs</module>
+        <module>platform/control/allocator</module>
+        <module>platform/control/master</module>
+        <module>platform/control/scheduler</module>
         <module>platform/agent</module>
-        <module>platform/packages</module>
-        <module>platform/access</module>
-        <module>platform/routing</module>
-        <module>platform/dns</module>
-        <module>platform/vips</module>
-        <module>platform/services</module>
-        <module>platform/autoscale</module>
-        <module>platform/overview</module>
-        <module>platform/ui</module>
-        <module>platform/client</module>
-        <module>platform/cli</module>
+        <module>platform/control/packages</module>
+        <module>platform/control/access</module>
+        <module>platform/network/routing</module>
+        <module>platform/network/dns</module>
+        <module>platform/network/vips</module>
+        <module>platform/control/services</module>
+        <module>platform/control/autoscale</module>
+        <module>platform/control/overview</module>
+        <module>platform/clients/ui</module>
+        <module>platform/clients/client</module>
+        <module>platform/clients/cli</module>
         <module>platform/node</module>
-        <module>platform/artifacts</module>
-        <module>platform/simulation</module>
-        <module>universe-packages/discovery</module>
-        <module>universe-packages/framework</module>
+        <module>platform/base/artifacts</module>
+        <module>platform/test/simulation</module>
+        <module>universe-packages/sdk/discovery</module>
+        <module>universe-packages/sdk/framework</module>
         <module>universe-packages/kafka</module>
         <module>universe-packages/cassandra</module>
-        <module>universe-packages/jenkins</module>
-        <module>universe-packages/jenkins-controller</module>
+        <module>universe-packages/jenkins/agents</module>
+        <module>universe-packages/jenkins/controller</module>
         <module>universe-packages/edge</module>
-        <module>universe-packages/spark</module>
-        <module>universe-packages/spark-manager</module>
+        <module>universe-packages/spark/service</module>
+        <module>universe-packages/spark/manager</module>
         <module>universe-packages/checks</module>
         <module>pipelines/timeseries</module>
         <module>pipelines/batch</module>
         <module>pipelines/delivery</module>
         <module>installer/program</module>
         <module>distribution</module>
-        <module>platform/benchmarks</module>
-        <module>platform/system-tests</module>
+        <module>platform/test/benchmarks</module>
+        <module>platform/test/system-tests</module>
         <module>installer/checks</module>
     </modules>
 

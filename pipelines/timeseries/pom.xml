@@ -161,7 +161,7 @@
             </resource>
             <resource>
                 <!-- The one file that all pages of Slipway share. -->
-                <directory>../../platform/http/src/main/resources/io/slipway/http</directory>
+                <directory>../../platform/base/http/src/main/resources/io/slipway/http</directory>
                 <targetPath>io/slipway/pipeline/timeseries/query</targetPath>
                 <includes>
                     <include>theme.css</include>

@@ -5,7 +5,7 @@
         <groupId>io.slipway</groupId>
         <artifactId>slipway</artifactId>
         <version>0.1.0</version>
-        <relativePath>../../pom.xml</relativePath>
+        <relativePath>../../../pom.xml</relativePath>
     </parent>
     <artifactId>slipway-runtime</artifactId>
     <description>Time, event loops, ids, configuration, metrics</description>

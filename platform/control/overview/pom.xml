@@ -5,7 +5,7 @@
         <groupId>io.slipway</groupId>
         <artifactId>slipway</artifactId>
         <version>0.1.0</version>
-        <relativePath>../../pom.xml</relativePath>
+        <relativePath>../../../pom.xml</relativePath>
     </parent>
     <artifactId>slipway-overview</artifactId>
     <description>Paged lists of what runs in the cluster, and a stream of what has changed</description>

@@ -5,7 +5,7 @@
         <groupId>io.slipway</groupId>
         <artifactId>slipway</artifactId>
         <version>0.1.0</version>
-        <relativePath>../../pom.xml</relativePath>
+        <relativePath>../../../pom.xml</relativePath>
     </parent>
     <artifactId>package-jenkins</artifactId>
     <description>Gives the builds of Jenkins agents of the cluster while they need them</description>

@@ -5,7 +5,7 @@
         <groupId>io.slipway</groupId>
         <artifactId>slipway</artifactId>
         <version>0.1.0</version>
-        <relativePath>../../pom.xml</relativePath>
+        <relativePath>../../../pom.xml</relativePath>
     </parent>
     <artifactId>package-jenkins-controller</artifactId>
     <description>Starts a Jenkins controller as a task, with a home that stays</description>

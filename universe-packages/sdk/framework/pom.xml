@@ -5,7 +5,7 @@
         <groupId>io.slipway</groupId>
         <artifactId>slipway</artifactId>
         <version>0.1.0</version>
-        <relativePath>../../pom.xml</relativePath>
+        <relativePath>../../../pom.xml</relativePath>
     </parent>
     <artifactId>package-framework</artifactId>
     <description>The framework of a package: offers, tasks, state and a view of the cluster</description>

@@ -20,7 +20,7 @@ import javax.tools.ToolProvider;
  */
 final class LaterRelease {
     private static final Path SOURCE =
-            Checkout.path("platform/mesos-api/src/main/java/io/slipway/mesosapi/json/CommonJson.java");
+            Checkout.path("platform/api/mesos-api/src/main/java/io/slipway/mesosapi/json/CommonJson.java");
     private static final String NOW = "return Json.object();";
     private static final String LATER =
             "ObjectNode later = Json.object(); later.putObject(\"of_the_next_release\").put(\"x\", 1); return"

@@ -36,7 +36,7 @@ class MainTest {
         assertThat(exitCode).isZero();
         assertThat(out.toString().lines()).allMatch(line -> line.length() < 100);
         assertThat(words(out.toString()))
-                .as("help.txt in platform/cli has to say what the commands say")
+                .as("help.txt in platform/clients/cli has to say what the commands say")
                 .isEqualTo(words(
                         CommandTree.commandLine(context, Commands.all(Map.of())).getUsageMessage()));
     }

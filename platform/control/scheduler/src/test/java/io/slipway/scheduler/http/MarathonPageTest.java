@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 /** docs/reference/marathon.md has exactly the methods that the API serves, and the fields that it reads. */
 class MarathonPageTest extends MarathonApiCalls {
     private static final Path PAGE = Checkout.path("docs/reference/marathon.md");
-    private static final Path READERS = Checkout.path("platform/marathon-api/src/main/java/io/slipway/marathonapi");
+    private static final Path READERS = Checkout.path("platform/api/marathon-api/src/main/java/io/slipway/marathonapi");
     private static final Pattern ENDPOINT = Pattern.compile("(?m)^\\| ([A-Z ]+|none) \\| `(/[^`]+)`");
 
     /** A call that reads a field: its name is the first text among the arguments. */

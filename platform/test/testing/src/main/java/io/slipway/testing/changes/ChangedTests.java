@@ -64,12 +64,12 @@ public final class ChangedTests {
     private static Map<String, List<String>> programs() {
         Map<String, List<String>> folders = new LinkedHashMap<>();
         folders.put("platform/", ALL_PARTS);
-        folders.put("platform/simulation/", List.of());
-        folders.put("platform/benchmarks/", List.of());
-        folders.put("platform/system-tests/", List.of("system", "services", "jenkins"));
+        folders.put("platform/test/simulation/", List.of());
+        folders.put("platform/test/benchmarks/", List.of());
+        folders.put("platform/test/system-tests/", List.of("system", "services", "jenkins"));
         folders.put("universe-packages/", List.of("system", "services", "jenkins"));
-        folders.put("universe-packages/jenkins/", List.of("jenkins"));
-        folders.put("universe-packages/jenkins-controller/", List.of("jenkins"));
+        folders.put("universe-packages/jenkins/agents/", List.of("jenkins"));
+        folders.put("universe-packages/jenkins/controller/", List.of("jenkins"));
         folders.put("universe-packages/kafka/", List.of("services"));
         folders.put("universe-packages/cassandra/", List.of("services"));
         folders.put("universe-packages/checks/", List.of("services"));
@@ -172,7 +172,7 @@ public final class ChangedTests {
     }
 
     private static boolean runsPrograms(String module, String file) {
-        return module.equals("platform/system-tests")
+        return module.equals("platform/test/system-tests")
                 || module.equals("installer/checks")
                 || file.endsWith("SystemTest.java")
                 || file.contains("/system/");

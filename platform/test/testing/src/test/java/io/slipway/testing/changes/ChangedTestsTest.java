@@ -18,9 +18,9 @@ class ChangedTestsTest {
 
     @Test
     void aChangeOfAModuleConcernsAllThatDependOnIt() {
-        Selection selection = after("platform/allocator/src/main/java/io/slipway/allocator/Shares.java");
+        Selection selection = after("platform/control/allocator/src/main/java/io/slipway/allocator/Shares.java");
         assertThat(selection.modules())
-                .contains("platform/allocator", "platform/master", "platform/node", "platform/simulation")
+                .contains("platform/control/allocator", "platform/control/master", "platform/node", "platform/test/simulation")
                 .doesNotContain("platform/agent", "platform/gateway", "installer/program");
         assertThat(selection.parts()).containsExactlyInAnyOrder("system", "services", "jenkins", "installer");
         assertThat(selection.tests()).contains("io/slipway/allocator/AllocatorTest");
@@ -28,14 +28,14 @@ class ChangedTestsTest {
 
     @Test
     void aChangeOfTestsConcernsTheirModuleAndTheRules() {
-        Selection selection = after("platform/scheduler/src/test/java/io/slipway/scheduler/PaceTest.java");
-        assertThat(selection.modules()).containsExactlyInAnyOrder("platform/scheduler", "platform/node");
+        Selection selection = after("platform/control/scheduler/src/test/java/io/slipway/scheduler/PaceTest.java");
+        assertThat(selection.modules()).containsExactlyInAnyOrder("platform/control/scheduler", "platform/node");
         assertThat(selection.parts()).isEmpty();
     }
 
     @Test
     void aPackageNeedsItsOwnPrograms() {
-        assertThat(after("universe-packages/jenkins/src/main/java/A.java").parts())
+        assertThat(after("universe-packages/jenkins/agents/src/main/java/A.java").parts())
                 .containsExactly("jenkins");
         assertThat(after("pipelines/timeseries/src/test/java/io/slipway/pipeline/timeseries/system/EndToEndTest.java")
                         .parts())
@@ -51,7 +51,7 @@ class ChangedTestsTest {
     @Test
     void whatNoRuleKnowsNeedsEverything() {
         Selection selection = after("pom.xml");
-        assertThat(selection.modules()).contains("platform/runtime", "installer/program");
+        assertThat(selection.modules()).contains("platform/base/runtime", "installer/program");
         assertThat(selection.parts()).hasSize(4);
     }
 

@@ -11,7 +11,7 @@ class JavaOptionsTest {
     /** The service starts Java before any class of Spark is loaded, so it has a copy. */
     @Test
     void theServiceStartsJavaAsSparkWantsIt() {
-        assertThat(Checkout.path("universe-packages/spark/src/main/resources/io/slipway/universe/spark/task/java.options"))
+        assertThat(Checkout.path("universe-packages/spark/service/src/main/resources/io/slipway/universe/spark/task/java.options"))
                 .hasContent(String.join("\n", JavaModuleOptions.defaultModuleOptionArray()));
     }
 }
