@@ -21,14 +21,14 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
 /**
- * Follows docs/operate/install.md step by step, from new hosts to the uninstallation. All command blocks run in their
+ * Follows docs/cluster/install.md step by step, from new hosts to the uninstallation. All command blocks run in their
  * order, and unchanged except for the addresses of the hosts. The test does what the text between them says: it edits
  * {@code cluster.yaml}, provides the archive, and types the cluster's name. {@link ClusterLife} has the checks in
  * between. The private key is only in an SSH agent.
  */
 @DisabledIfSystemProperty(named = "slipway.skip.hosts", matches = "true", disabledReason = "no hosts can be made")
 class InstallGuideTest {
-    private static final Path PAGE = Checkout.path("docs/operate/install.md");
+    private static final Path PAGE = Checkout.path("docs/cluster/install.md");
     private static final Pattern BLOCK = Pattern.compile("^ *```sh\n(.*?)^ *```$", Pattern.MULTILINE | Pattern.DOTALL);
     private static final Pattern PHASE = Pattern.compile("slipway install ([a-z-]+)");
 

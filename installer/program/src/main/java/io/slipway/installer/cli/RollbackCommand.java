@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
         description = {
             "Returns the cluster to the release before the last upgrade while tasks keep running.",
             "A master refuses a log that a newer release has written in a format it does not know: see"
-                    + " docs/operate/upgrading.md."
+                    + " docs/cluster/upgrading.md."
         },
         footer = {"%nExamples:", "  slipway install rollback"})
 final class RollbackCommand extends HostsCommand {

@@ -114,6 +114,6 @@ public final class Credentials {
         return clock.now().plus(WARNING).isBefore(end)
                 ? Optional.empty()
                 : Optional.of("the cluster's certificate authorities expire at " + end
-                        + ", and all certificates with them; see docs/operate/security.md");
+                        + ", and all certificates with them; see docs/cluster/security.md");
     }
 }

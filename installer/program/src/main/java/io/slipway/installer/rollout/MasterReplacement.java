@@ -113,7 +113,7 @@ public final class MasterReplacement {
         needed.ifPresent(why -> {
             throw new RolloutException(
                     "master " + old.address() + " was not changed, because the others have no majority without it: "
-                            + why + ". Without a majority, restore the cluster from a backup: docs/operate/masters.md");
+                            + why + ". Without a majority, restore the cluster from a backup: docs/cluster/masters.md");
         });
     }
 

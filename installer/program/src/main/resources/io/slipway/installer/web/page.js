@@ -574,7 +574,7 @@ function renderSummary() {
       + "\nslipway auth login --user " + deploy.adminUser + "\nslipway status"
     : "slipway status --url " + deploy.url;
   show($("summary-next"), el("h2", { textContent: "Next steps" }),
-    el("p", { className: "soft", textContent: "Run these commands in a terminal. More: docs/operate/install.md." }),
+    el("p", { className: "soft", textContent: "Run these commands in a terminal. More: docs/cluster/install.md." }),
     el("pre", { textContent: login }),
     deploy.adminPasswordFile ? el("p", {}, "The password of " + deploy.adminUser + " is in ", el("code", { textContent: deploy.adminPasswordFile }), ". Change it after the first login.") : null,
     deploy.ca ? el("p", { className: "soft", textContent: "Browsers warn until you import the cluster’s CA certificate: " + deploy.ca }) : null);

@@ -55,7 +55,7 @@ public final class CommonKeys {
             "tls-folder",
             "a folder",
             "Folder with the certificates of this node and of the cluster's authorities, see"
-                    + " docs/operate/security.md. If it is set, every port of this process uses TLS, and"
+                    + " docs/cluster/security.md. If it is set, every port of this process uses TLS, and"
                     + " nodes authenticate each other by certificates.");
 
     public static final Setting<Integer> MAX_REQUESTS = Setting.number(

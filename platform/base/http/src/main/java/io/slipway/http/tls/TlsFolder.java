@@ -195,7 +195,7 @@ public record TlsFolder(
                     problems.check(
                             !open,
                             file + " can be read or changed by other users; run chmod 600 " + file
-                                    + ", and if someone may have read it, see docs/operate/security.md on stolen keys");
+                                    + ", and if someone may have read it, see docs/cluster/security.md on stolen keys");
                 }
             } catch (IOException | UnsupportedOperationException e) {
                 problems.add(file + ": cannot read its permissions: " + e);

@@ -80,7 +80,7 @@ public final class ChangedTests {
         folders.put("benchmarks/", List.of());
         folders.put("docs/", List.of());
         folders.put("docs/getting-started.md", List.of("services"));
-        folders.put("docs/operate/install.md", List.of("installer"));
+        folders.put("docs/cluster/install.md", List.of("installer"));
         folders.put("README.md", List.of());
         return folders;
     }

@@ -44,8 +44,8 @@ class ChangedTestsTest {
 
     @Test
     void aPageNeedsTheTestsThatFollowIt() {
-        assertThat(after("docs/operate/sizing.md").parts()).isEmpty();
-        assertThat(after("docs/operate/install.md").parts()).containsExactly("installer");
+        assertThat(after("docs/cluster/sizing.md").parts()).isEmpty();
+        assertThat(after("docs/cluster/install.md").parts()).containsExactly("installer");
     }
 
     @Test
