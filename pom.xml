@@ -16,6 +16,7 @@
 
     <modules>
         <module>platform/test/testing</module>
+        <module>platform/test/runner</module>
         <module>platform/base/json</module>
         <module>platform/base/resources</module>
         <module>platform/base/runtime</module>
@@ -69,6 +70,7 @@
         <module>distribution</module>
         <module>platform/test/benchmarks</module>
         <module>platform/test/system-tests</module>
+        <module>platform/test/rules</module>
         <module>installer/checks</module>
     </modules>
 
@@ -77,14 +79,8 @@
         <!-- One fixed time stamp for every archive: the same sources give the same bytes. -->
         <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
         <maven.compiler.release>17</maven.compiler.release>
-        <!-- The parts of `./slipway test`; a module that belongs to another part overrides skipTests. -->
-        <slipway.skip.unit>false</slipway.skip.unit>
-        <slipway.skip.simulation>false</slipway.skip.simulation>
-        <slipway.skip.system>true</slipway.skip.system>
-        <slipway.skip.services>true</slipway.skip.services>
-        <slipway.skip.jenkins>true</slipway.skip.jenkins>
-        <slipway.skip.installer>true</slipway.skip.installer>
-        <skipTests>${slipway.skip.unit}</skipTests>
+        <!-- Tests of whole programs run through `./slipway test`. -->
+        <excludedGroups>system</excludedGroups>
         <version.errorprone>2.42.0</version.errorprone>
         <version.nullaway>0.14.3</version.nullaway>
         <!-- The last line of releases that runs the classes which Mesos has generated. -->
@@ -582,6 +578,11 @@
                 <version>5.14.4</version>
             </dependency>
             <dependency>
+                <groupId>org.junit.platform</groupId>
+                <artifactId>junit-platform-launcher</artifactId>
+                <version>1.14.4</version>
+            </dependency>
+            <dependency>
                 <groupId>org.assertj</groupId>
                 <artifactId>assertj-core</artifactId>
                 <version>3.27.7</version>
@@ -715,14 +716,6 @@
                 <version>3.6.1</version>
                 <configuration>
                     <trimStackTrace>false</trimStackTrace>
-                    <!-- A test that hangs shall not hang CI, and shall say where it stood. -->
-                    <forkedProcessTimeoutInSeconds>3600</forkedProcessTimeoutInSeconds>
-                    <properties>
-                        <configurationParameters>
-                            junit.jupiter.execution.timeout.default = 12 m
-                            junit.jupiter.execution.timeout.threaddump.enabled = true
-                        </configurationParameters>
-                    </properties>
                     <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
                 </configuration>
             </plugin>
@@ -736,32 +729,24 @@
 
     <profiles>
         <profile>
-            <!-- Runs tests on what an earlier build has made, and writes nothing that a second such run reads. -->
-            <id>built</id>
-            <properties>
-                <maven.main.skip>true</maven.main.skip>
-                <maven.resources.skip>true</maven.resources.skip>
-                <enforcer.skip>true</enforcer.skip>
-            </properties>
+            <!-- For `./slipway test`, which starts the tests itself: each module writes down their class path. -->
+            <id>tests</id>
             <build>
                 <plugins>
                     <plugin>
                         <groupId>org.apache.maven.plugins</groupId>
-                        <artifactId>maven-resources-plugin</artifactId>
+                        <artifactId>maven-dependency-plugin</artifactId>
                         <executions>
                             <execution>
-                                <id>default-testResources</id>
-                                <phase>none</phase>
-                            </execution>
-                        </executions>
-                    </plugin>
-                    <plugin>
-                        <groupId>org.apache.maven.plugins</groupId>
-                        <artifactId>maven-compiler-plugin</artifactId>
-                        <executions>
-                            <execution>
-                                <id>default-testCompile</id>
-                                <phase>none</phase>
+                                <id>test-class-path</id>
+                                <phase>package</phase>
+                                <goals>
+                                    <goal>build-classpath</goal>
+                                </goals>
+                                <configuration>
+                                    <excludeTypes>pom</excludeTypes>
+                                    <outputFile>${project.build.directory}/test.classpath</outputFile>
+                                </configuration>
                             </execution>
                         </executions>
                     </plugin>

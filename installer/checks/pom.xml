@@ -10,12 +10,6 @@
     <artifactId>slipway-installer-checks</artifactId>
     <description>The release and its installer on fresh hosts with systemd and sshd</description>
 
-    <properties>
-        <skipTests>${slipway.skip.installer}</skipTests>
-        <slipway.skip.hosts>false</slipway.skip.hosts>
-        <slipway.skip.browser>false</slipway.skip.browser>
-    </properties>
-
     <dependencies>
         <!-- Its page, with phases in place of the real ones. -->
         <dependency>
@@ -44,19 +38,4 @@
             <scope>test</scope>
         </dependency>
     </dependencies>
-
-    <build>
-        <plugins>
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-surefire-plugin</artifactId>
-                <configuration>
-                    <systemPropertyVariables>
-                        <slipway.skip.hosts>${slipway.skip.hosts}</slipway.skip.hosts>
-                        <slipway.skip.browser>${slipway.skip.browser}</slipway.skip.browser>
-                    </systemPropertyVariables>
-                </configuration>
-            </plugin>
-        </plugins>
-    </build>
 </project>

@@ -9,9 +9,6 @@
     </parent>
     <artifactId>slipway-simulation</artifactId>
     <description>A whole cluster on one thread from a seed</description>
-    <properties>
-        <skipTests>${slipway.skip.simulation}</skipTests>
-    </properties>
     <dependencies>
         <dependency>
             <groupId>io.slipway</groupId>
@@ -86,16 +83,4 @@
             <scope>test</scope>
         </dependency>
     </dependencies>
-    <build>
-        <plugins>
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-surefire-plugin</artifactId>
-                <configuration>
-                    <!-- A second try would draw other seeds and hide what the first has found. -->
-                    <rerunFailingTestsCount>0</rerunFailingTestsCount>
-                </configuration>
-            </plugin>
-        </plugins>
-    </build>
 </project>

@@ -10,18 +10,6 @@
     <artifactId>slipway-system-tests</artifactId>
     <description>Black-box tests of the built distribution: processes, faults, browser</description>
 
-    <properties>
-        <skipTests>${slipway.skip.system}</skipTests>
-        <slipway.skip.browser>false</slipway.skip.browser>
-        <slipway.skip.network>false</slipway.skip.network>
-        <slipway.skip.containers>false</slipway.skip.containers>
-        <slipway.skip.images>false</slipway.skip.images>
-        <slipway.skip.podman>false</slipway.skip.podman>
-        <slipway.skip.go>false</slipway.skip.go>
-        <slipway.skip.dns>false</slipway.skip.dns>
-        <slipway.skip.edge>false</slipway.skip.edge>
-    </properties>
-
     <dependencies>
         <dependency>
             <!-- Only so that the distribution is laid out first: these tests see it from outside. -->
@@ -146,12 +134,6 @@
         <profile>
             <!-- Playwright's driver has 200 MB, which only a run of the tests in a browser downloads. -->
             <id>browser</id>
-            <activation>
-                <property>
-                    <name>slipway.skip.browser</name>
-                    <value>false</value>
-                </property>
-            </activation>
             <dependencies>
                 <dependency>
                     <groupId>com.microsoft.playwright</groupId>
@@ -162,88 +144,4 @@
             </dependencies>
         </profile>
     </profiles>
-
-    <build>
-        <plugins>
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-surefire-plugin</artifactId>
-                <configuration>
-                    <systemPropertyVariables>
-                        <slipway.skip.browser>${slipway.skip.browser}</slipway.skip.browser>
-                        <slipway.skip.network>${slipway.skip.network}</slipway.skip.network>
-                        <slipway.skip.containers>${slipway.skip.containers}</slipway.skip.containers>
-                        <slipway.skip.images>${slipway.skip.images}</slipway.skip.images>
-                        <slipway.skip.podman>${slipway.skip.podman}</slipway.skip.podman>
-                        <slipway.skip.go>${slipway.skip.go}</slipway.skip.go>
-                        <slipway.skip.dns>${slipway.skip.dns}</slipway.skip.dns>
-                        <slipway.skip.edge>${slipway.skip.edge}</slipway.skip.edge>
-                    </systemPropertyVariables>
-                    <environmentVariables>
-                        <!-- Masters, agents and tasks of tests end before the optimising compiler pays off. -->
-                        <SLIPWAY_JAVA_OPTS>-XX:TieredStopAtLevel=1</SLIPWAY_JAVA_OPTS>
-                        <SLIPWAY_TASK_JAVA_OPTS>-XX:TieredStopAtLevel=1</SLIPWAY_TASK_JAVA_OPTS>
-                        <!-- Each test has an engine of its own, which ends with all its containers. -->
-                        <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
-                        <TESTCONTAINERS_CHECKS_DISABLE>true</TESTCONTAINERS_CHECKS_DISABLE>
-                    </environmentVariables>
-                </configuration>
-                <executions>
-                    <execution>
-                        <id>default-test</id>
-                        <configuration>
-                            <excludes>
-                                <exclude>**/PipelineSystemTest.java</exclude>
-                                <exclude>**/CassandraLoadSystemTest.java</exclude>
-                                <exclude>**/DocumentedCommandsSystemTest.java</exclude>
-                                <exclude>**/KafkaLoadSystemTest.java</exclude>
-                                <exclude>**/KafkaPlansSystemTest.java</exclude>
-                                <exclude>**/LeaderKillsSystemTest.java</exclude>
-                                <exclude>**/NetworkFaultsSystemTest.java</exclude>
-                                <exclude>**/JenkinsSystemTest.java</exclude>
-                                <exclude>**/SparkFailuresSystemTest.java</exclude>
-                                <exclude>**/SparkSystemTest.java</exclude>
-                                <exclude>**/MixedClusterSystemTest.java</exclude>
-                            </excludes>
-                        </configuration>
-                    </execution>
-                    <execution>
-                        <id>jenkins</id>
-                        <phase>test</phase>
-                        <goals>
-                            <goal>test</goal>
-                        </goals>
-                        <configuration>
-                            <skipTests>${slipway.skip.jenkins}</skipTests>
-                            <includes>
-                                <include>**/JenkinsSystemTest.java</include>
-                            </includes>
-                        </configuration>
-                    </execution>
-                    <execution>
-                        <id>services</id>
-                        <phase>test</phase>
-                        <goals>
-                            <goal>test</goal>
-                        </goals>
-                        <configuration>
-                            <skipTests>${slipway.skip.services}</skipTests>
-                            <includes>
-                                <include>**/PipelineSystemTest.java</include>
-                                <include>**/CassandraLoadSystemTest.java</include>
-                                <include>**/DocumentedCommandsSystemTest.java</include>
-                                <include>**/KafkaLoadSystemTest.java</include>
-                                <include>**/KafkaPlansSystemTest.java</include>
-                                <include>**/LeaderKillsSystemTest.java</include>
-                                <include>**/NetworkFaultsSystemTest.java</include>
-                                <include>**/SparkFailuresSystemTest.java</include>
-                                <include>**/SparkSystemTest.java</include>
-                                <include>**/MixedClusterSystemTest.java</include>
-                            </includes>
-                        </configuration>
-                    </execution>
-                </executions>
-            </plugin>
-        </plugins>
-    </build>
 </project>

@@ -8,7 +8,7 @@
         <relativePath>../../../pom.xml</relativePath>
     </parent>
     <artifactId>slipway-testing</artifactId>
-    <description>What tests with real programs share</description>
+    <description>What the tests of all modules share</description>
     <dependencies>
         <dependency>
             <groupId>org.jspecify</groupId>
@@ -17,7 +17,6 @@
         <dependency>
             <groupId>org.junit.jupiter</groupId>
             <artifactId>junit-jupiter</artifactId>
-            <scope>test</scope>
         </dependency>
         <dependency>
             <groupId>org.assertj</groupId>

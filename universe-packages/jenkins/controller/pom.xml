@@ -70,10 +70,7 @@
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
-                    <!-- Groovy looks into the JDK's classes; Jenkins opens the same ones for it. -->
-                    <argLine>-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1
-                        --add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/java.io=ALL-UNNAMED
-                        --add-opens=java.base/java.util=ALL-UNNAMED --add-opens=java.base/java.net=ALL-UNNAMED</argLine>
+                    <argLine>-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 @src/test/java.options</argLine>
                 </configuration>
             </plugin>
         </plugins>

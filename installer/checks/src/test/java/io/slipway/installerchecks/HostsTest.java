@@ -3,14 +3,18 @@ package io.slipway.installerchecks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.testing.Commands;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
+import io.slipway.testing.Part;
+import io.slipway.testing.SystemTest;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
 /** Tests the test hosts: they are new, isolated from each other, and completely removed afterwards. */
-@DisabledIfSystemProperty(named = "slipway.skip.hosts", matches = "true", disabledReason = "no hosts can be made")
+@Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.DEBOOTSTRAP, Need.SSH})
+@SystemTest(part = Part.INSTALLER, shares = "release-and-hosts", seconds = 60)
 class HostsTest {
     @Test
     void hostsAreNewAndLeaveNothingBehind() {

@@ -3,22 +3,26 @@ package io.slipway.installerchecks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.testing.Commands;
+import io.slipway.testing.LongTest;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
+import io.slipway.testing.Part;
+import io.slipway.testing.SystemTest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * {@code docker: true} and {@code dns: true} on hosts without an engine. The master has a plain {@code resolv.conf};
  * the agents have systemd-resolved, one with a name server for its interface, as from DHCP, and one with a global one.
  * A fourth host has that name server and a registry.
  */
-@DisabledIfSystemProperty(named = "slipway.skip.hosts", matches = "true", disabledReason = "no hosts can be made")
-@EnabledIfSystemProperty(named = "slipway.long", matches = "true", disabledReason = "only with --long")
+@Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.DEBOOTSTRAP, Need.SSH})
+@LongTest(seconds = 300)
+@SystemTest(part = Part.INSTALLER, shares = "release-and-hosts")
 class InstallEngineAndNamesTest {
     private static final Duration SOON = Duration.ofMinutes(2);
     private static final String OFFICE = "registry.office.example";

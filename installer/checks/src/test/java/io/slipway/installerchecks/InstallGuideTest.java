@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.testing.Checkout;
 import io.slipway.testing.Commands;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
+import io.slipway.testing.Part;
+import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +22,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
 /**
  * Follows docs/cluster/install.md step by step, from new hosts to the uninstallation. All command blocks run in their
@@ -26,7 +29,8 @@ import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
  * {@code cluster.yaml}, provides the archive, and types the cluster's name. {@link ClusterLife} has the checks in
  * between. The private key is only in an SSH agent.
  */
-@DisabledIfSystemProperty(named = "slipway.skip.hosts", matches = "true", disabledReason = "no hosts can be made")
+@Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.DEBOOTSTRAP, Need.SSH})
+@SystemTest(part = Part.INSTALLER, shares = "release-and-hosts", seconds = 240)
 class InstallGuideTest {
     private static final Path PAGE = Checkout.path("docs/cluster/install.md");
     private static final Pattern BLOCK = Pattern.compile("^ *```sh\n(.*?)^ *```$", Pattern.MULTILINE | Pattern.DOTALL);

@@ -2,13 +2,17 @@ package io.slipway.installerchecks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.testing.LongTest;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
+import io.slipway.testing.Part;
+import io.slipway.testing.SystemTest;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** {@code slipway install --local}: a cluster on one machine, without SSH. */
-@DisabledIfSystemProperty(named = "slipway.skip.hosts", matches = "true", disabledReason = "no hosts can be made")
-@EnabledIfSystemProperty(named = "slipway.long", matches = "true", disabledReason = "only with --long")
+@Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.DEBOOTSTRAP, Need.SSH})
+@LongTest(seconds = 90)
+@SystemTest(part = Part.INSTALLER, shares = "release-and-hosts")
 class InstallOneMachineTest {
     @Test
     void installsAndUninstallsOneMachine() {

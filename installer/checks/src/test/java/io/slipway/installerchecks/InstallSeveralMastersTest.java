@@ -3,6 +3,11 @@ package io.slipway.installerchecks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.testing.Commands;
+import io.slipway.testing.LongTest;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
+import io.slipway.testing.Part;
+import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -12,15 +17,14 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Three masters and three agents with little bandwidth: hosts fail during the installation, the cluster is upgraded,
  * and nothing is left after the uninstallation.
  */
-@DisabledIfSystemProperty(named = "slipway.skip.hosts", matches = "true", disabledReason = "no hosts can be made")
-@EnabledIfSystemProperty(named = "slipway.long", matches = "true", disabledReason = "only with --long")
+@Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.DEBOOTSTRAP, Need.SSH, Need.CHROMIUM})
+@LongTest(seconds = 600)
+@SystemTest(part = Part.INSTALLER, shares = "release-and-hosts")
 class InstallSeveralMastersTest {
     private static final Duration SOON = Duration.ofMinutes(3);
     private static final int NARROW_MEGABITS = 160;
@@ -90,11 +94,7 @@ class InstallSeveralMastersTest {
     }
 
     private void isCompletedOnceThatIsRemedied() {
-        if (Boolean.getBoolean("slipway.skip.browser")) {
-            installer.run().orFail();
-        } else {
-            WebInstall.run(installer);
-        }
+        WebInstall.run(installer);
         for (TestHost host : site.hosts()) {
             String unit = host.name().startsWith("m") ? "slipway-master" : "slipway-agent";
             assertThat(host.root("systemctl is-active " + unit)).isEqualTo("active\n");

@@ -6,6 +6,10 @@ import io.slipway.client.json.Json;
 import io.slipway.installer.web.WebInstaller;
 import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.time.Clock;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
+import io.slipway.testing.Part;
+import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,14 +23,14 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The page of {@code slipway install --web} in a browser, from an empty form to a cluster, with fake phases. {@code
  * -Dslipway.pictures=FOLDER} saves a screenshot of each step.
  */
-@DisabledIfSystemProperty(named = "slipway.skip.browser", matches = "true", disabledReason = "no chromium")
+@Needs(Need.CHROMIUM)
+@SystemTest(part = Part.INSTALLER, seconds = 60)
 class WebInstallerBrowserTest {
     private static final String MASTER = "10.0.0.1";
     private static final String AGENT = "10.0.0.11";

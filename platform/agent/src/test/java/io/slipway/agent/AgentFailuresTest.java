@@ -1,7 +1,6 @@
 package io.slipway.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.slipway.agent.fetch.FetchException;
 import io.slipway.agent.testing.Await;
@@ -20,6 +19,8 @@ import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.loop.ThreadEventLoop;
 import io.slipway.runtime.metrics.Metrics;
 import io.slipway.runtime.time.Clock;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,10 +68,11 @@ class AgentFailuresTest {
     }
 
     @Test
+    @Needs(Need.NAMESPACES)
     void failsTasksOnAFullDiskAndKeepsRunning() throws Exception {
         Path small = Files.createDirectories(folder.resolve("small"));
         Process mount = new ProcessBuilder("mount", "-t", "tmpfs", "-o", "size=1m", "none", small.toString()).start();
-        assumeTrue(mount.waitFor() == 0, "cannot mount");
+        assertThat(mount.waitFor()).isZero();
         mounted = small;
         open(small.resolve("agent"));
         Path filler = small.resolve("filler");
@@ -88,10 +90,11 @@ class AgentFailuresTest {
     }
 
     @Test
+    @Needs(Need.NAMESPACES)
     void reportsDiskPressureAgainInEachSession() throws Exception {
         Path small = Files.createDirectories(folder.resolve("nearly-full"));
         Process mount = new ProcessBuilder("mount", "-t", "tmpfs", "-o", "size=40m", "none", small.toString()).start();
-        assumeTrue(mount.waitFor() == 0, "cannot mount");
+        assertThat(mount.waitFor()).isZero();
         mounted = small;
         Files.write(small.resolve("filler"), new byte[39 << 20]);
         open(small.resolve("agent"));

@@ -2,7 +2,6 @@ package io.slipway.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import io.slipway.agent.testing.Await;
@@ -26,6 +25,8 @@ import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.loop.ThreadEventLoop;
 import io.slipway.runtime.metrics.Metrics;
 import io.slipway.runtime.time.Clock;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -276,8 +277,8 @@ class AgentTest {
     }
 
     @Test
+    @Needs(Need.ROOT)
     void fetchesWithTheRightsOfTheTasksUser() throws Exception {
-        assumeTrue("root".equals(System.getProperty("user.name")), "only root can become somebody else");
         run(TestTasks.withUri(TestTasks.shell("own", "true"), "/etc/hostname"));
         run(TestTasks.withUri(TestTasks.shell("other", "true"), "/etc/hostname", "nobody"));
         Await.until("fetches", () -> fetcher.started.size() == 2);

@@ -23,9 +23,8 @@ import io.slipway.runtime.config.Source;
 import io.slipway.runtime.lifecycle.Closers;
 import io.slipway.runtime.time.Clock;
 import io.slipway.settings.Role;
+import io.slipway.testing.Ports;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,7 +78,7 @@ abstract class TlsCluster {
         Path admin = folder.resolve("initial-admin");
         Files.writeString(admin, "admin:" + new Passwords(4).hash(PASSWORD) + "\n");
         String members = Stream.of("m1", "m2", "m3")
-                .map(name -> name + "@127.0.0.1:" + freePort())
+                .map(name -> name + "@127.0.0.1:" + Ports.free())
                 .collect(Collectors.joining(","));
         for (String name : List.of("m1", "m2", "m3")) {
             ca.issueMaster(name, List.of("127.0.0.1"), YEAR).write(tls(name));
@@ -99,7 +98,7 @@ abstract class TlsCluster {
             login = json(answer).path("token").asText();
             return answer.status() == 200;
         });
-        taskPort = freePort();
+        taskPort = Ports.free();
         tokenFile = tokenFile("a1", token("1h", Optional.empty()));
         AgentNode agent = agent("a1", tokenFile, ca.fingerprint());
         closers.onClose("a1", agent::close);
@@ -179,14 +178,6 @@ abstract class TlsCluster {
 
     static Path tls(String name) {
         return folder.resolve("tls-" + name);
-    }
-
-    private static int freePort() {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new AssertionError(e);
-        }
     }
 
     static NodeTls node(String name) {

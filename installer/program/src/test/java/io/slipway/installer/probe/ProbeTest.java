@@ -2,6 +2,7 @@ package io.slipway.installer.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.testing.Ports;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -26,12 +27,6 @@ class ProbeTest {
         return new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
-    }
-
-    private static int free() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
     }
 
     @Test
@@ -63,8 +58,8 @@ class ProbeTest {
 
     @Test
     void reportsReachableAndUnreachableAddresses() throws Exception {
-        int open = free();
-        int closed = free();
+        int open = Ports.free();
+        int closed = Ports.free();
         Process listening = probe("listen", "60", "127.0.0.1", String.valueOf(open));
         try (ServerSocket silent = new ServerSocket(0);
                 BufferedReader said =

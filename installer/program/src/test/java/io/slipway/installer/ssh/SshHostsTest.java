@@ -15,6 +15,9 @@ import io.slipway.installer.inventory.SshSettings;
 import io.slipway.installer.rollout.TunnelledCluster;
 import io.slipway.installer.testing.ShellSshd;
 import io.slipway.runtime.time.Clock;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
+import io.slipway.testing.Ports;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -45,6 +48,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Connections to hosts, with a real SSH server and a real shell. */
+@Needs(Need.SSH)
 class SshHostsTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
@@ -365,10 +369,7 @@ class SshHostsTest {
 
     @Test
     void reportsARefusedConnection() throws Exception {
-        int free;
-        try (ServerSocket socket = new ServerSocket(0)) {
-            free = socket.getLocalPort();
-        }
+        int free = Ports.free();
         HostSpec nowhere = new HostSpec(
                 "127.0.0.1",
                 Set.of(Role.AGENT),
@@ -519,10 +520,7 @@ class SshHostsTest {
 
     @Test
     void reportsAnUnreachableJumpHost() throws IOException {
-        int free;
-        try (ServerSocket socket = new ServerSocket(0)) {
-            free = socket.getLocalPort();
-        }
+        int free = Ports.free();
         try (SshHosts hosts = through("127.0.0.1:" + free, true)) {
             assertThatThrownBy(() -> hosts.open(here())).isInstanceOfSatisfying(HostException.class, e -> {
                 assertThat(e.kind()).isEqualTo(HostException.Kind.UNREACHABLE);

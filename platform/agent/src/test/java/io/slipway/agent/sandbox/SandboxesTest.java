@@ -2,12 +2,13 @@ package io.slipway.agent.sandbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.ContainerId;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.TaskId;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -81,9 +82,9 @@ class SandboxesTest {
     }
 
     @Test
+    @Needs(Need.ROOT)
     void takesBackTheOwnershipOfASandbox() throws Exception {
         Path sandbox = sandbox("early", "c", Duration.ZERO);
-        assumeTrue("root".equals(System.getProperty("user.name")), "only root can give it away");
         Files.setAttribute(sandbox, "unix:uid", 65534);
         sandbox("early", "c", Duration.ZERO);
         assertThat(Files.getAttribute(sandbox, "unix:uid")).isEqualTo(0);

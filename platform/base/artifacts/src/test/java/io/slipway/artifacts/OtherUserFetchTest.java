@@ -2,13 +2,14 @@ package io.slipway.artifacts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.slipway.artifacts.cache.Sha256;
 import io.slipway.artifacts.testing.Fetchers;
 import io.slipway.artifacts.transfer.ArtifactException;
 import io.slipway.artifacts.transfer.ArtifactException.Code;
 import io.slipway.artifacts.transfer.Cancellation;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An agent that runs as root fetches local files for a task of another user. */
 @Timeout(60)
+@Needs(Need.ROOT)
 class OtherUserFetchTest {
     private static final List<String> AS_NOBODY =
             List.of("/usr/bin/setpriv", "--reuid=65534", "--regid=65534", "--clear-groups", "--");
@@ -37,8 +39,6 @@ class OtherUserFetchTest {
 
     @BeforeEach
     void open() throws IOException {
-        assumeTrue("root".equals(System.getProperty("user.name")), "only root can change the user");
-        assumeTrue(Files.isExecutable(Path.of(AS_NOBODY.get(0))), "setpriv is missing");
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
         sandbox = Files.createDirectory(folder.resolve("sandbox"));
         fetcher = Fetchers.at(folder.resolve("cache"));

@@ -1,10 +1,11 @@
 package io.slipway.node.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.slipway.replication.raft.RaftLog;
 import io.slipway.replication.raft.RaftLogConfig;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -30,6 +31,7 @@ class RestoreCommandTest {
     private Path backup;
 
     @BeforeEach
+    @Needs(Need.ROOT)
     void prepare() throws Exception {
         home = folder.resolve("home");
         settings = Files.writeString(
@@ -48,7 +50,6 @@ class RestoreCommandTest {
     }
 
     private UserPrincipal nobody() throws IOException {
-        assumeTrue(Files.getOwner(folder).getName().equals("root"), "only root gives files away");
         return folder.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("nobody");
     }
 

@@ -11,7 +11,6 @@ import io.slipway.http.paths.ServedPath;
 import io.slipway.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slipway.endpoints.Prometheus;
 import io.slipway.http.LoopbackTransport;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
+import io.slipway.testing.Ports;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,12 +21,9 @@ class PrometheusClientTest {
     private static final Path PROGRAM = Path.of("/usr/bin/prometheus");
 
     @Test
+    @Needs(Need.PROMETHEUS)
     void readsOneNumberFromARealPrometheus(@TempDir Path folder) throws Exception {
-        Assumptions.assumeTrue(Files.isExecutable(PROGRAM), "no prometheus; see ./slipway test");
-        String address;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            address = "127.0.0.1:" + free.getLocalPort();
-        }
+        String address = "127.0.0.1:" + Ports.free();
         Prometheus client = PrometheusClient.of(Optional.of("http://" + address));
         assertThatThrownBy(() -> client.value("1").join())
                 .hasMessageContainingAll("prometheus-url", "connection refused");

@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.runtime.files.FileTree;
 import io.slipway.testing.DockerEngine;
+import io.slipway.testing.LongTest;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
+import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -16,15 +20,14 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Three masters and an agent on a network that has nothing else: no Maven repository, no name server, no route. The
  * bundle is created outside of it.
  */
-@EnabledIfSystemProperty(named = "slipway.long", matches = "true")
+@LongTest(seconds = 300)
+@SystemTest
 class AirGapSystemTest {
     private static final Duration SOON = Duration.ofMinutes(2);
     private static final String PROGRAM = "org.wiremock:wiremock-standalone:3.9.1";
@@ -97,7 +100,7 @@ class AirGapSystemTest {
     }
 
     @Test
-    @DisabledIfSystemProperty(named = "slipway.skip.images", matches = "true", disabledReason = "no engine or registry")
+    @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES})
     void runsTheImagesOfABundle() throws IOException {
         Path images = bundleOfImages();
         Path spec = Files.writeString(

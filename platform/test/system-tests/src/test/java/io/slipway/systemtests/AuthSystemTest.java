@@ -3,6 +3,7 @@ package io.slipway.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.testing.Commands;
+import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code slipway up --auth} and the commands of a logged-in user, from the first password to the audit log. */
+@SystemTest(seconds = 60)
 class AuthSystemTest {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final String DEV_PASSWORD = "a long password of dev";

@@ -3,6 +3,7 @@ package io.slipway.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.testing.SystemTest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The autoscaler with real tasks, as users see it. */
+@SystemTest(seconds = 60)
 class AutoscaleSystemTest {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final String POLICY = "\"autoscale\":{\"max\":3,\"cpu\":10,\"warmUpSeconds\":0}";

@@ -3,6 +3,9 @@ package io.slipway.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
+import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -13,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Errors of users, and the messages they get. */
+@SystemTest(seconds = 60)
 class BadInputSystemTest {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final String PACKAGE = "application/vnd.dcos.package.%s+json;charset=utf-8;version=v%d";
@@ -100,6 +104,7 @@ class BadInputSystemTest {
      * An agent on a file system of 4 MiB: the fetch fails, the task reports the reason, and the agent keeps running.
      */
     @Test
+    @Needs(Need.NAMESPACES)
     void reportsAFullDiskDuringFetchAndKeepsTheAgentRunning() throws Exception {
         Path home = Files.createDirectories(folder.resolve("home"));
         Path agents = Files.createDirectories(home.resolve("agents"));
@@ -130,6 +135,7 @@ class BadInputSystemTest {
     }
 
     @Test
+    @Needs(Need.NAMESPACES)
     void reportsAFullDiskUnderTheHomeAndDamagesNothing() throws Exception {
         Path home = Files.createDirectories(folder.resolve("small"));
         mount(home);
@@ -150,8 +156,6 @@ class BadInputSystemTest {
     }
 
     private static void mount(Path folder) throws Exception {
-        org.junit.jupiter.api.Assumptions.assumeTrue(
-                "root".equals(System.getProperty("user.name")), "mounting a small file system needs root");
         run("mount", "-t", "tmpfs", "-o", "size=4m", "tmpfs", folder.toString());
     }
 

@@ -2,6 +2,9 @@ package io.slipway.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.testing.LongTest;
+import io.slipway.testing.Part;
+import io.slipway.testing.SystemTest;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,12 +15,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Cassandra keeps every row, and serves all requests, while its nodes are changed under load. */
-@EnabledIfSystemProperty(named = "slipway.long", matches = "true", disabledReason = "only with --long")
+@LongTest(seconds = 1500)
 @Timeout(value = 40, unit = TimeUnit.MINUTES)
+@SystemTest(part = Part.SERVICES)
 class CassandraLoadSystemTest {
     private static final Duration LIMIT = Duration.ofMinutes(5);
 

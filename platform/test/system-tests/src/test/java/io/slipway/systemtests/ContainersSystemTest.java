@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.testing.Commands;
 import io.slipway.testing.DockerEngine;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
+import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -21,7 +24,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.wait.strategy.Wait;
@@ -30,7 +32,8 @@ import org.testcontainers.containers.wait.strategy.Wait;
  * Apps, pods and jobs with images on a public agent with a real Docker engine and real registries, all on a host of
  * their own.
  */
-@DisabledIfSystemProperty(named = "slipway.skip.images", matches = "true", disabledReason = "no engine or registry")
+@Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES})
+@SystemTest(seconds = 240)
 class ContainersSystemTest {
     private static final Duration SOON = Duration.ofMinutes(2);
     private static final String NGINX = "'image':'nginx:1.9.14'";
@@ -521,6 +524,7 @@ class ContainersSystemTest {
     }
 
     @Test
+    @Needs(Need.NODE)
     void marathonsNodeClientRunsAContainerThroughItsLife() throws IOException {
         MarathonClients.runNodeClient(slipway, folder);
     }

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.testing.Checkout;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
+import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
@@ -24,6 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Deployments from builds on one cluster: the sample of {@code pipelines/delivery} from a local git repository, built
  * by Maven; the commands of the guide; and pipelines written for Marathon.
  */
+@SystemTest(seconds = 60)
+@Needs({Need.GIT, Need.CURL})
 class DeploySystemTest {
     private static final Path ROOT = Checkout.root();
     private static final Path SAMPLE = ROOT.resolve("pipelines/delivery/sample");

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.testing.Commands;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
+import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,11 +16,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real resolvers against three masters and an agent, each on a host of its own with port 53. */
-@DisabledIfSystemProperty(named = "slipway.skip.dns", matches = "true", disabledReason = "no namespaces or no dig")
+@Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DNS_CLIENTS})
+@SystemTest(seconds = 60)
 class DnsSystemTest {
     private static final Duration SOON = Duration.ofMinutes(2);
     private static final String WEB = "web.marathon.mesos";

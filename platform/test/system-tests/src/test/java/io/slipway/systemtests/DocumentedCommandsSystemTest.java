@@ -3,9 +3,12 @@ package io.slipway.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.testing.Checkout;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
+import io.slipway.testing.Part;
+import io.slipway.testing.Ports;
+import io.slipway.testing.SystemTest;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,6 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
  * A block that starts with {@code ./slipway up} runs on while the later ones do, as in a terminal of its own, until the
  * next of its kind. {@code ./slipway test} is what runs this test.
  */
+@SystemTest(part = Part.SERVICES, seconds = 240, defaultPorts = true)
+@Needs(Need.CURL)
 class DocumentedCommandsSystemTest {
     private static final Path ROOT = Checkout.root();
     private static final Pattern BLOCK = Pattern.compile("^```sh\n(.*?)^```$", Pattern.MULTILINE | Pattern.DOTALL);
@@ -41,9 +46,7 @@ class DocumentedCommandsSystemTest {
 
     @BeforeAll
     static void prepare() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = socket.getLocalPort();
-        }
+        port = Ports.free();
         Files.createSymbolicLink(folder.resolve("slipway"), Slipway.LAUNCHER);
     }
 

@@ -3,6 +3,10 @@ package io.slipway.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.testing.Commands;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
+import io.slipway.testing.Ports;
+import io.slipway.testing.SystemTest;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -21,18 +25,18 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The package edge with HAProxy, and Pebble as its ACME server, all on loopback. */
-@DisabledIfSystemProperty(named = "slipway.skip.edge", matches = "true", disabledReason = "no haproxy or no pebble")
+@Needs({Need.HAPROXY, Need.PEBBLE, Need.OPENSSL})
+@SystemTest(seconds = 60)
 class EdgeSystemTest {
     private static final Duration SOON = Duration.ofMinutes(4);
     private static final String LOOPBACK = "127.0.0.1";
 
-    private final int http = RoleProcess.freePort(LOOPBACK);
-    private final int https = RoleProcess.freePort(LOOPBACK);
-    private final int acme = RoleProcess.freePort(LOOPBACK);
+    private final int http = Ports.free();
+    private final int https = Ports.free();
+    private final int acme = Ports.free();
     private static final String CERTIFICATE = "edge/certificates/acme-localhost";
 
     private final HttpClient client =
@@ -216,7 +220,7 @@ class EdgeSystemTest {
 
     private void add(String id, String fields, String labels) {
         String app = "{'id':'" + id + "','cpus':0.05,'mem':128," + fields + ",'portDefinitions':[{'port':"
-                + RoleProcess.freePort(LOOPBACK) + "}],'labels':{'HAPROXY_GROUP':'external'," + labels + "}}";
+                + Ports.free() + "}],'labels':{'HAPROXY_GROUP':'external'," + labels + "}}";
         HttpResponse<String> response = cluster.send("POST", "/v2/apps", app.replace('\'', '"'));
         assertThat(response.statusCode()).as(response.body()).isEqualTo(201);
         Slipway.await(

@@ -3,6 +3,7 @@ package io.slipway.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A service under load through the front door while its app is released and scaled: no request is lost. */
+@SystemTest(seconds = 60)
 class FrontDoorSystemTest {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final int PERIOD_MS = 40;
@@ -68,7 +70,7 @@ class FrontDoorSystemTest {
         int failed = ToolProvider.getSystemJavaCompiler()
                 .run(null, null, null, "-proc:none", "-d", folder.toString(), program.toString());
         assertThat(failed).isZero();
-        slipway = Slipway.up(folder.resolve("home"), "--resources", "cpus:16;mem:4096;disk:4096;ports:[31000-31999]");
+        slipway = Slipway.up(folder.resolve("home"), "--resources", "cpus:16;mem:4096;disk:4096");
     }
 
     @AfterAll

@@ -5,12 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.testing.DockerEngine;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
+import io.slipway.testing.Part;
+import io.slipway.testing.Ports;
+import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +33,6 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -39,6 +42,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@SystemTest(part = Part.JENKINS, seconds = 240, defaultPorts = true)
+@Needs(Need.GIT)
 class JenkinsSystemTest {
     private static final String WAR = System.getenv("SLIPWAY_TEST_JENKINS_WAR");
     private static final Duration SOON = Duration.ofMinutes(3);
@@ -58,9 +63,7 @@ class JenkinsSystemTest {
 
     @BeforeAll
     void demonstrate() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            slipway = Slipway.at("http://127.0.0.1:" + socket.getLocalPort());
-        }
+        slipway = Slipway.at("http://127.0.0.1:" + Ports.free());
         demonstrated = WAR == null ? demo("--json", "--controller", "hudson") : demo("--json", "--war", WAR);
         assertThat(demonstrated.exitCode()).as(demonstrated.err()).isZero();
         jenkins = new JenkinsDriver(slipway, "jenkins");
@@ -189,7 +192,7 @@ class JenkinsSystemTest {
 
     @Test
     @Order(4)
-    @DisabledIfSystemProperty(named = "slipway.skip.containers", matches = "true", disabledReason = "no Docker engine")
+    @Needs({Need.NAMESPACES, Need.DOCKER})
     void agentsRunInContainersThatEndWithTheirTask() throws IOException {
         jenkins.create("java", "linux", "echo java=$JAVA_HOME");
         jenkins.build("java");

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.http.HttpRequest;
 import io.slipway.testing.Checkout;
+import io.slipway.testing.LongTest;
+import io.slipway.testing.Ports;
+import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,11 +21,11 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.IntegerSerializer;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kafka with TLS and users, on a cluster with TLS and logins, as the installer sets it up. */
-@EnabledIfSystemProperty(named = "slipway.long", matches = "true", disabledReason = "only with --long")
+@LongTest(seconds = 180)
+@SystemTest
 class KafkaOverTlsSystemTest {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final Path CERTIFICATES =
@@ -34,7 +37,7 @@ class KafkaOverTlsSystemTest {
     @Test
     void isOperatedAndScalesItsConsumers() throws Exception {
         try (TlsCluster cluster = new TlsCluster(folder)) {
-            cluster.start("1h", "cpus:2;mem:2048;disk:20000;ports:[21200-21300]");
+            cluster.start("1h", "cpus:2;mem:2048;disk:20000;" + Ports.forTasks());
             Path password = Files.writeString(folder.resolve("password"), "a password of the test");
             Map.of(
                             "admin", password,

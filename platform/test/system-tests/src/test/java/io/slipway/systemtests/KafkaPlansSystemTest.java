@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.testing.LongTest;
+import io.slipway.testing.Part;
+import io.slipway.testing.SystemTest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,14 +17,14 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A Kafka service that an earlier release has founded gets a dynamic quorum, is scaled in, and gets the features of the
  * present release, while a client {@link KafkaWriter writes}.
  */
-@EnabledIfSystemProperty(named = "slipway.long", matches = "true", disabledReason = "only with --long")
+@LongTest(seconds = 900)
+@SystemTest(part = Part.SERVICES)
 class KafkaPlansSystemTest {
     /** Five before a release: then controllers also leave one after the other while a majority of others stays. */
     private static final int NODES = Integer.getInteger("slipway.kills", 4) > 4 ? 5 : 3;

@@ -2,6 +2,8 @@ package io.slipway.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.testing.Part;
+import io.slipway.testing.SystemTest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -10,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The leader of three masters is killed repeatedly while {@link ApiClients clients} write through all masters. */
+@SystemTest(part = Part.SERVICES, seconds = 240)
 class LeaderKillsSystemTest {
     private static final int KILLS = Integer.getInteger("slipway.kills", 4);
     private static final int CLIENTS = 6;

@@ -12,7 +12,6 @@ import mesosphere.client.common.ModelUtils;
 import mesosphere.marathon.client.Marathon;
 import mesosphere.marathon.client.MarathonClient;
 import mesosphere.marathon.client.model.v2.App;
-import org.junit.jupiter.api.Assumptions;
 
 /** Marathon's own clients create, update, scale, roll back and delete a container. For {@link ContainersSystemTest}. */
 final class MarathonClients {
@@ -52,8 +51,6 @@ final class MarathonClients {
     }
 
     static void runNodeClient(Slipway slipway, Path folder) throws IOException {
-        Assumptions.assumeTrue(
-                !Commands.run("sh", "-c", "command -v npm || true").isBlank(), "no npm");
         Path project = Files.createDirectory(folder.resolve("marathon-node"));
         Files.copy(MarathonClients.class.getResourceAsStream("/marathon-node/life.js"), project.resolve("life.js"));
         Commands.run(

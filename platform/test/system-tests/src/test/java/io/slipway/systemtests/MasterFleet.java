@@ -3,11 +3,13 @@ package io.slipway.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.testing.Ports;
 import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +29,7 @@ final class MasterFleet implements AutoCloseable {
 
     private final Path folder;
     private final Site site;
+    private final Map<Integer, String> taskPorts = new HashMap<>();
     private final Map<String, String> more;
     private final List<Integer> doorPorts;
     private final List<Integer> logPorts;
@@ -44,7 +47,7 @@ final class MasterFleet implements AutoCloseable {
 
             @Override
             public int port(String address, int usual) {
-                return RoleProcess.freePort(address);
+                return Ports.free();
             }
 
             @Override
@@ -128,14 +131,13 @@ final class MasterFleet implements AutoCloseable {
 
     private RoleProcess agent(int index, String resources) {
         String address = site.address(agentName(index));
-        int firstPort = 22000 + 200 * index;
         Map<String, String> settings = new LinkedHashMap<>();
         settings.put("role", "agent");
         settings.put("host", address);
         settings.put("port", String.valueOf(site.port(address, 5051)));
         settings.put("masters", String.join(",", urls()));
         settings.put("join-token", TOKEN);
-        settings.put("resources", resources + ";ports:[" + firstPort + "-" + (firstPort + 100) + "]");
+        settings.put("resources", resources + ";" + taskPorts.computeIfAbsent(index, any -> Ports.forTasks()));
         settings.put("attributes", "side:" + (index % 2 == 0 ? "left" : "right"));
         if (site.host(agentName(index)) != null) {
             settings.put("control-groups", "false"); // the host's end would leave them behind

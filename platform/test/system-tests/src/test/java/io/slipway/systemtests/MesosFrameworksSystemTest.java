@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
+import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A foreign framework with its own executor, and operators, all with the protobuf classes of Mesos. */
+@SystemTest(seconds = 60, defaultPorts = true)
 class MesosFrameworksSystemTest {
     private static final ByteString DATA = ByteString.copyFrom(new byte[] {0, -1, -128, 10});
 

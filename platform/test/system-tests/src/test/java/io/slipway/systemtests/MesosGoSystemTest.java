@@ -3,16 +3,19 @@ package io.slipway.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.testing.Commands;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
+import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A framework and a terminal client that are made of mesos-go, the library of the dcos CLI. */
-@DisabledIfSystemProperty(named = "slipway.skip.go", matches = "true", disabledReason = "no Go or mesos-go")
+@Needs(Need.MESOS_GO)
+@SystemTest(seconds = 60, defaultPorts = true)
 class MesosGoSystemTest {
     @TempDir
     Path folder;

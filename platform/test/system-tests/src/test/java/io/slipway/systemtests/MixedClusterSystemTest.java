@@ -11,6 +11,9 @@ import io.slipway.simulation.jenkins.FakeJenkinsServer;
 import io.slipway.simulation.share.Demand;
 import io.slipway.simulation.share.FairShares;
 import io.slipway.testing.Checkout;
+import io.slipway.testing.LongTest;
+import io.slipway.testing.Part;
+import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +28,6 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -33,7 +35,8 @@ import org.junit.jupiter.api.io.TempDir;
  * is. Everything is real but the controllers and their agents' programs, which are scripts, because so many JVMs would
  * overload a small machine.
  */
-@EnabledIfSystemProperty(named = "slipway.long", matches = "true", disabledReason = "only with --long")
+@LongTest(seconds = 400)
+@SystemTest(part = Part.SERVICES)
 class MixedClusterSystemTest {
     private static final Duration LONG = Duration.ofMinutes(10);
     private static final int CPUS = 10;

@@ -3,6 +3,10 @@ package io.slipway.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
+import io.slipway.testing.Part;
+import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -20,7 +24,6 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -30,7 +33,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(OrderAnnotation.class)
-@DisabledIfSystemProperty(named = "slipway.skip.network", matches = "true", disabledReason = "no hosts can be made")
+@Needs({Need.NAMESPACES, Need.NETWORK_TOOLS})
+@SystemTest(part = Part.SERVICES, seconds = 240)
 class NetworkFaultsSystemTest {
     private static final Duration SOON = Duration.ofMinutes(4);
     private static final Duration TIMEOUT = Duration.ofSeconds(5);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.testing.Checkout;
+import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.http.HttpResponse;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Metrics, health, events and the diagnostics archive of a running cluster. */
+@SystemTest(seconds = 60)
 class ObserveSystemTest {
     private static final Duration SOON = Duration.ofSeconds(30);
     private static final String SECRET = "planted-9f2c-password";

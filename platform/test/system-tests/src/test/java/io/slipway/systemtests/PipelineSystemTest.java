@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.testing.Checkout;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
+import io.slipway.testing.Part;
+import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -15,7 +19,6 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -28,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * starting it takes longer than all of them.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@SystemTest(part = Part.SERVICES, seconds = 240, journey = true)
 class PipelineSystemTest {
     private static final Duration LONG = Duration.ofMinutes(10);
     private static final Path SAMPLE = Checkout.path("pipelines/timeseries/sample/crimes-1000.csv");
@@ -78,8 +82,8 @@ class PipelineSystemTest {
 
     @Test
     @Order(3)
+    @Needs(Need.CHROMIUM)
     void thePageShowsTheChart() throws Exception {
-        Assumptions.assumeFalse(Boolean.getBoolean("slipway.skip.browser"), "no chromium; see ./slipway test");
         Path profile = Files.createDirectories(folder.resolve("chromium"));
         Path output = folder.resolve("page.html");
         Process browser = new ProcessBuilder(

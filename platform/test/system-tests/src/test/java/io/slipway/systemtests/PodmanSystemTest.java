@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.testing.Commands;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
+import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,11 +17,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An agent whose engine is Podman's compatible socket, on a host of its own. */
-@DisabledIfSystemProperty(named = "slipway.skip.podman", matches = "true", disabledReason = "no Podman or registry")
+@Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES, Need.PODMAN})
+@SystemTest(seconds = 60)
 class PodmanSystemTest {
     private static final Duration SOON = Duration.ofMinutes(2);
     private static final String IMAGE = "127.0.0.1:5000/web:1";

@@ -3,6 +3,11 @@ package io.slipway.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.testing.LongTest;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
+import io.slipway.testing.Ports;
+import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -20,12 +25,11 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Changes of four instances under constant load through edge, a virtual IP and the front door, all on loopback. */
-@DisabledIfSystemProperty(named = "slipway.skip.edge", matches = "true", disabledReason = "no haproxy")
+@Needs(Need.HAPROXY)
+@SystemTest(seconds = 60, defaultPorts = true)
 class ReleaseSystemTest {
     private static final Duration SOON = Duration.ofMinutes(5);
     private static final String LOOPBACK = "127.0.0.1";
@@ -38,8 +42,8 @@ class ReleaseSystemTest {
     static Path folder;
 
     private static Slipway cluster;
-    private static final int VIP = RoleProcess.freePort(LOOPBACK);
-    private static final int SERVICE_PORT = RoleProcess.freePort(LOOPBACK);
+    private static final int VIP = Ports.free();
+    private static final int SERVICE_PORT = Ports.free();
     private static final Map<String, String> URLS = new TreeMap<>();
     private static final AtomicInteger VERSIONS = new AtomicInteger();
 
@@ -53,9 +57,9 @@ class ReleaseSystemTest {
                 "--set",
                 "listen.address=" + LOOPBACK,
                 "--set",
-                "listen.http-port=" + RoleProcess.freePort(LOOPBACK),
+                "listen.http-port=" + Ports.free(),
                 "--set",
-                "listen.https-port=" + RoleProcess.freePort(LOOPBACK));
+                "listen.https-port=" + Ports.free());
         assertThat(deploy("good", "rolling").exitCode()).isZero();
         String address = vip("web");
         URLS.putAll(Map.of(
@@ -146,7 +150,7 @@ class ReleaseSystemTest {
 
     /** Writes target/releases.md, the table of docs/ci/strategies.md. */
     @Test
-    @EnabledIfSystemProperty(named = "slipway.long", matches = "true", disabledReason = "only with --long")
+    @LongTest(seconds = 200)
     void eachStrategyWithEachFault() throws IOException {
         List<String> rows = new ArrayList<>(List.of(
                 "| strategy | new version | requests | lost | errors of the app | detected after | result |",
@@ -205,7 +209,7 @@ class ReleaseSystemTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "slipway.long", matches = "true", disabledReason = "only with --long")
+    @LongTest(seconds = 200)
     void scalingAndDrainingANodeLoseNothingAndAKilledTaskOnlyItsOpenRequests() {
         ConstantLoad load = new ConstantLoad(URLS);
         try (load) {
@@ -246,7 +250,7 @@ class ReleaseSystemTest {
 
     @Test
     void aPodBehindAVirtualIpLosesNoRequestWhenItIsReplaced() {
-        int port = RoleProcess.freePort(LOOPBACK);
+        int port = Ports.free();
         String pod = """
 {'id':'/pod','scaling':{'kind':'fixed','instances':2},'networks':[{'mode':'host'}],'environment':{'VERSION':'VALUE'},'containers':[
  {'name':'side','resources':{'cpus':0.1,'mem':32},'exec':{'command':{'shell':'sleep 1000'}}},

@@ -4,8 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.testing.Commands;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -60,15 +58,6 @@ final class RoleProcess implements AutoCloseable {
     RoleProcess on(Optional<Host> machine) {
         host = machine;
         return this;
-    }
-
-    /** A free port of an address. */
-    static int freePort(String address) {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName(address))) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     /** Starts the process (again). */

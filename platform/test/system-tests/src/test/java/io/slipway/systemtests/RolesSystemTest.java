@@ -3,6 +3,8 @@ package io.slipway.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.testing.Ports;
+import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One master and two agents, three processes on separate loopback addresses. */
+@SystemTest(seconds = 60)
 class RolesSystemTest {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final String TOKEN = "0123456789abcdef0123456789abcdef";
@@ -36,7 +39,7 @@ class RolesSystemTest {
     @TempDir
     Path folder;
 
-    private final int port = RoleProcess.freePort("127.0.0.1");
+    private final int port = Ports.free();
     private final String url = "http://127.0.0.1:" + port;
     private final Slipway cluster = Slipway.at(url);
     private RoleProcess master;
@@ -56,8 +59,8 @@ class RolesSystemTest {
                         "ping-interval", "1s",
                         "max-pings", "120", // a start may take its time on a busy machine
                         "log-format", "json"));
-        first = agent("127.0.0.2", "ports:[21000-21100]", TOKEN);
-        second = agent("127.0.0.3", "ports:[21200-21300]", TOKEN);
+        first = agent("127.0.0.2", Ports.forTasks(), TOKEN);
+        second = agent("127.0.0.3", Ports.forTasks(), TOKEN);
     }
 
     @AfterEach
@@ -79,9 +82,9 @@ class RolesSystemTest {
                         "host",
                         address,
                         "port",
-                        String.valueOf(RoleProcess.freePort(address)),
+                        String.valueOf(Ports.free()),
                         "masters",
-                        "http://127.0.0.1:" + RoleProcess.freePort("127.0.0.1") + ", " + url,
+                        "http://127.0.0.1:" + Ports.free() + ", " + url,
                         "join-token",
                         token,
                         "resources",
@@ -230,7 +233,7 @@ class RolesSystemTest {
     @Test
     void anAgentWithAWrongTokenReportsTheErrorAndExits() {
         master.start();
-        RoleProcess stranger = agent("127.0.0.4", "ports:[21400-21500]", "another-token-of-some-length");
+        RoleProcess stranger = agent("127.0.0.4", Ports.forTasks(), "another-token-of-some-length");
         try (stranger) {
             stranger.launch();
 

@@ -3,6 +3,8 @@ package io.slipway.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.http.HttpRequest;
+import io.slipway.testing.Ports;
+import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
@@ -23,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a cluster with TLS shows to those who have no credentials. */
+@SystemTest(seconds = 60)
 class SecuritySystemTest {
     private static final Duration SOON = Duration.ofSeconds(60);
 
@@ -39,7 +42,7 @@ class SecuritySystemTest {
     @Test
     void noPortAnswersWithoutCredentialsAndNoSecretLeaks() throws Exception {
         cluster = new TlsCluster(folder);
-        String joinToken = cluster.start("20s", "cpus:2;mem:512;disk:500;ports:[21000-21100]");
+        String joinToken = cluster.start("20s", "cpus:2;mem:512;disk:500;" + Ports.forTasks());
         Path environment = folder.resolve("environment");
         cluster.ask(HttpRequest.json(
                 "POST",

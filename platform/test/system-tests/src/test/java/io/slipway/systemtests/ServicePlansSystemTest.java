@@ -3,6 +3,7 @@ package io.slipway.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A plan of a service goes on after its cluster was killed, and repeats no step. */
+@SystemTest(seconds = 60)
 class ServicePlansSystemTest {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final int NODES = 5;

@@ -3,6 +3,7 @@ package io.slipway.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.FileVisitResult;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An app with secrets that is reached through the front door. */
+@SystemTest(seconds = 60)
 class ServicesSystemTest {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final String VALUE = "s3cret 'value'";

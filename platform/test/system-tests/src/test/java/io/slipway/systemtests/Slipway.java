@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.slipway.testing.Checkout;
 import io.slipway.testing.Commands;
+import io.slipway.testing.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -29,23 +30,12 @@ final class Slipway implements AutoCloseable {
     private static final HttpClient HTTP =
             HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(5)).build();
 
-    static {
-        // As in an installation, commands and daemons start from class data. That of an earlier build is replaced.
-        String script = "cd \"$0\"/.. && if [ -d cds ] && [ -n \"$(find lib -newer cds)\" ]; then rm -r cds; fi"
-                + " && bin/slipway class-data";
-        Commands.attempt(
-                        List.of("sh", "-c", script, LAUNCHER.getParent().toString()),
-                        "",
-                        Map.of("JAVA_HOME", System.getProperty("java.home")))
-                .orFail();
-    }
-
     private final Path home;
     private final List<String> options;
     private Process process;
     private String url;
     private String token = "";
-    private String port = "0";
+    private final String port = String.valueOf(Ports.free());
 
     private Slipway(Path home, List<String> options) {
         this.home = home;
@@ -54,9 +44,24 @@ final class Slipway implements AutoCloseable {
 
     /** Starts a cluster on {@code home} and waits until it says that it is ready. */
     static Slipway up(Path home, String... options) {
-        Slipway slipway = new Slipway(home, List.of(options));
+        Slipway slipway = new Slipway(home, withOwnPorts(List.of(options)));
         slipway.start();
         return slipway;
+    }
+
+    /** Several agents keep their default ports, because {@code --resources} would give all of them the same. */
+    private static List<String> withOwnPorts(List<String> options) {
+        if (options.contains("--agents")) {
+            return options;
+        }
+        List<String> all = new ArrayList<>(options);
+        int value = all.indexOf("--resources") + 1;
+        if (value == 0) {
+            all.addAll(List.of("--resources", Ports.forTasks()));
+        } else if (!all.get(value).contains("ports")) {
+            all.set(value, all.get(value) + ";" + Ports.forTasks());
+        }
+        return all;
     }
 
     /** A client of a cluster whose processes the caller starts and stops. Do not close it. */
@@ -64,12 +69,6 @@ final class Slipway implements AutoCloseable {
         Slipway slipway = new Slipway(Path.of(""), List.of());
         slipway.url = url;
         return slipway;
-    }
-
-    /** Starts the process again at the address that it had. */
-    void startAtTheSameAddress() {
-        port = String.valueOf(URI.create(url).getPort());
-        start();
     }
 
     /** Starts the process (again) and waits until it is ready. */

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.testing.Commands;
+import io.slipway.testing.LongTest;
+import io.slipway.testing.Part;
+import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,11 +18,11 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real Spark on three masters and four agents, while parts of the cluster fail. */
-@EnabledIfSystemProperty(named = "slipway.long", matches = "true", disabledReason = "only with --long")
+@LongTest(seconds = 360)
+@SystemTest(part = Part.SERVICES)
 class SparkFailuresSystemTest {
     private static final Duration LIMIT = Duration.ofMinutes(4);
     private static final String RESULT = "first 10\nsecond 10\n";

@@ -3,9 +3,11 @@ package io.slipway.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.testing.LongTest;
+import io.slipway.testing.Part;
+import io.slipway.testing.Ports;
+import io.slipway.testing.SystemTest;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -19,10 +21,10 @@ import java.util.jar.JarOutputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real Spark programs on a cluster whose Spark service has a token. */
+@SystemTest(part = Part.SERVICES, seconds = 240)
 class SparkSystemTest {
     private static final Duration LONG = Duration.ofMinutes(4);
     private static final String TOKEN = "a-token-for-spark";
@@ -134,7 +136,7 @@ class SparkSystemTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "slipway.long", matches = "true", disabledReason = "only with --long")
+    @LongTest(seconds = 50)
     void aSupervisedDriverStartsAgainAfterItWasKilled() throws IOException {
         Path signal = folder.resolve("again");
         String id = submit(signal, "--supervise");
@@ -154,7 +156,7 @@ class SparkSystemTest {
 
     /** The driver's UI while it runs, and the history server's afterwards. */
     @Test
-    @EnabledIfSystemProperty(named = "slipway.long", matches = "true", disabledReason = "only with --long")
+    @LongTest(seconds = 50)
     void theFrontDoorShowsSparksOwnPages() throws IOException {
         Path events = Files.createDirectories(folder.resolve("events"));
         done(slipway.cli("package", "update", "spark", "--set", "history.folder=" + events.toUri(), "--wait"));
@@ -209,10 +211,7 @@ class SparkSystemTest {
 
     @Test
     void aDriverWhoseJarCannotBeFetchedNamesIt() throws IOException {
-        String address;
-        try (ServerSocket closed = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            address = "http://127.0.0.1:" + closed.getLocalPort() + "/groups.jar";
-        }
+        String address = "http://127.0.0.1:" + Ports.free() + "/groups.jar";
         Slipway.Outcome submitted = Slipway.run(
                 Map.of("SLIPWAY_URL", slipway.url(), "SLIPWAY_SPARK_TOKEN", TOKEN),
                 LONG,
@@ -228,7 +227,7 @@ class SparkSystemTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "slipway.long", matches = "true", disabledReason = "only with --long")
+    @LongTest(seconds = 50)
     void anApplicationEndsWithTheReasonIfItsExecutorsDoNotStart() throws IOException {
         String id =
                 submit(folder.resolve("never"), "--conf", "spark.executor.extraJavaOptions=-agentlib:no-such-agent");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
 import io.slipway.testing.Commands;
+import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.http.HttpResponse;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Readiness checks, checks and limits of processes, and commands in them. */
+@SystemTest(seconds = 60, defaultPorts = true)
 class TaskOptionsSystemTest {
     private static final Duration SOON = Duration.ofMinutes(1);
 

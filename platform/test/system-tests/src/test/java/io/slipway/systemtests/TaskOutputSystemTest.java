@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.slipway.testing.Ports;
+import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -30,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code dcos task} and {@code dcos node} ask for, with a master and an agent in processes of their own. */
+@SystemTest(seconds = 60)
 class TaskOutputSystemTest {
     private static final Duration SOON = Duration.ofMinutes(1);
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -48,7 +51,7 @@ class TaskOutputSystemTest {
 
     @BeforeAll
     static void up() {
-        int port = RoleProcess.freePort("127.0.0.1");
+        int port = Ports.free();
         slipway = Slipway.at("http://127.0.0.1:" + port);
         master = new RoleProcess(
                 "master",
@@ -59,13 +62,7 @@ class TaskOutputSystemTest {
                 "agent",
                 folder,
                 "agent",
-                Map.of(
-                        "port",
-                        "" + RoleProcess.freePort("127.0.0.1"),
-                        "masters",
-                        slipway.url(),
-                        "join-token",
-                        MasterFleet.TOKEN));
+                Map.of("port", "" + Ports.free(), "masters", slipway.url(), "join-token", MasterFleet.TOKEN));
         master.start();
         agent.start();
         slipway.send(

@@ -11,6 +11,7 @@ import io.slipway.http.Peer;
 import io.slipway.http.tls.NodeTls;
 import io.slipway.http.tls.TlsFolder;
 import io.slipway.runtime.time.Clock;
+import io.slipway.testing.Ports;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -32,10 +33,10 @@ final class TlsCluster implements AutoCloseable {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final Duration YEAR = Duration.ofDays(365);
 
-    final int doorPort = RoleProcess.freePort("127.0.0.1");
-    final int logPort = RoleProcess.freePort("127.0.0.1");
-    final int agentPort = RoleProcess.freePort("127.0.0.1");
-    final int taskPort = RoleProcess.freePort("127.0.0.1");
+    final int doorPort = Ports.free();
+    final int logPort = Ports.free();
+    final int agentPort = Ports.free();
+    final int taskPort = Ports.free();
 
     private final Path folder;
     private final List<RoleProcess> processes = new ArrayList<>();

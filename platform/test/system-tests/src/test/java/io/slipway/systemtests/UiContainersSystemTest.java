@@ -3,21 +3,22 @@ package io.slipway.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
+import io.slipway.testing.LongTest;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
+import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
-import org.junit.jupiter.api.condition.EnabledIf;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the web UI does with a real container engine, and with an agent in a process of its own. */
-@EnabledIf(value = "io.slipway.systemtests.UiSystemTest#hasDriver", disabledReason = "no chromium; see ./slipway test")
-@DisabledIfSystemProperty(named = "slipway.skip.images", matches = "true", disabledReason = "no engine or registry")
-@EnabledIfSystemProperty(named = "slipway.long", matches = "true")
+@Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES, Need.CHROMIUM})
+@LongTest(seconds = 90)
+@SystemTest
 class UiContainersSystemTest {
     private static final Duration SOON = Duration.ofMinutes(2);
 

@@ -2,15 +2,18 @@ package io.slipway.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.testing.LongTest;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
+import io.slipway.testing.SystemTest;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real broker from the catalogue of the web UI. It needs a cluster without logins, or with TLS. */
-@EnabledIf(value = "io.slipway.systemtests.UiSystemTest#hasDriver", disabledReason = "no chromium; see ./slipway test")
-@EnabledIfSystemProperty(named = "slipway.long", matches = "true")
+@Needs(Need.CHROMIUM)
+@LongTest(seconds = 90)
+@SystemTest
 class UiKafkaSystemTest {
     @Test
     void aBrokerRunsWithChangedOptions(@TempDir Path folder) {

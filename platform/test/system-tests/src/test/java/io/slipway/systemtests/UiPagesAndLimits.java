@@ -274,7 +274,7 @@ abstract class UiPagesAndLimits extends UiPart {
         ui.sees("The master does not answer");
         ui.sees("3 of 3 instances are ready");
         ui.picture("server-away");
-        slipway.startAtTheSameAddress();
+        slipway.start();
         ui.seesNo("The master does not answer");
         send("PATCH", "/v2/apps/shop/cart?force=true", "{'instances':1}");
         ui.sees("1 of 1 instance is ready");

@@ -1,5 +1,8 @@
 package io.slipway.systemtests;
 
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
+import io.slipway.testing.SystemTest;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -8,21 +11,16 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.TestClassOrder;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The web UI in Chromium, on a cluster with logins. Screenshots of all pages are saved in {@code target/ui}. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestClassOrder(ClassOrderer.OrderAnnotation.class)
-@EnabledIf(value = "hasDriver", disabledReason = "no chromium, or no -Dslipway.skip.browser=false; see ./slipway test")
+@Needs(Need.CHROMIUM)
+@SystemTest(seconds = 240, defaultPorts = true)
 class UiSystemTest {
     private Slipway slipway;
     private UiBrowser ui;
-
-    static boolean hasDriver() {
-        return !Boolean.getBoolean("slipway.skip.browser")
-                && System.getProperty("java.class.path").contains("driver-bundle");
-    }
 
     @BeforeAll
     void start(@TempDir Path folder) {

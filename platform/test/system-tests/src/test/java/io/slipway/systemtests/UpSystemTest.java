@@ -3,6 +3,7 @@ package io.slipway.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code slipway up}: apps over HTTP, recovery, and errors with homes and ports. */
+@SystemTest(seconds = 60, journey = true, defaultPorts = true)
 class UpSystemTest {
     private static final Duration SOON = Duration.ofSeconds(30);
     private static final String SLEEPER = "{\"id\":\"/sleeper\",\"cmd\":\"sleep 3600\",\"cpus\":0.01,\"mem\":16,"

@@ -3,6 +3,9 @@ package io.slipway.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.testing.Commands;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
+import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
@@ -20,11 +23,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three masters with the proxy and two agents with nftables, each on a host of its own. */
-@DisabledIfSystemProperty(named = "slipway.skip.dns", matches = "true", disabledReason = "no namespaces or no nft")
+@Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DNS_CLIENTS})
+@SystemTest(seconds = 60)
 class VipSystemTest {
     private static final Duration SOON = Duration.ofMinutes(3);
     private static final String NAME = "web.marathon.l4lb.thisdcos.directory";

@@ -2,6 +2,7 @@ package io.slipway.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Persistent volumes of apps and pods, their reservations, and further disks. */
+@SystemTest(seconds = 60, defaultPorts = true)
 class VolumesSystemTest {
     private static final Duration SOON = Duration.ofMinutes(1);
 

@@ -3,6 +3,9 @@ package io.slipway.universe.checks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.datastax.oss.driver.api.core.CqlSession;
+import io.slipway.testing.LongTest;
+import io.slipway.testing.Part;
+import io.slipway.testing.SystemTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -10,12 +13,12 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Operations on real Cassandra nodes, and restorations into another number of nodes. */
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
-@EnabledIfSystemProperty(named = "slipway.long", matches = "true")
+@LongTest(seconds = 300)
+@SystemTest(part = Part.SERVICES)
 class CassandraOperationsSystemTest {
     @TempDir
     Path folder;

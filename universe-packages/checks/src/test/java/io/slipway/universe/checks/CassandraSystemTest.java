@@ -9,6 +9,9 @@ import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
 import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import io.slipway.testing.LongTest;
+import io.slipway.testing.Part;
+import io.slipway.testing.SystemTest;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -20,11 +23,11 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real Cassandra nodes, and KairosDB on one, from the packages' templates. */
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
+@SystemTest(part = Part.SERVICES, seconds = 240)
 class CassandraSystemTest {
     @TempDir
     Path folder;
@@ -135,7 +138,7 @@ class CassandraSystemTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "slipway.long", matches = "true", disabledReason = "only with --long")
+    @LongTest(seconds = 300)
     void threeNodesOnTwoHostsSurviveReplacementAndScaleIn() throws Exception {
         try (Cluster cluster = new Cluster(folder)) {
             List<PackagedNode> nodes =

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slipway.testing.Checkout;
+import io.slipway.testing.Part;
+import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,9 +24,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A real Kafka node with users and TLS. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@SystemTest(part = Part.SERVICES, seconds = 60)
 class KafkaSecuritySystemTest {
     /** A certificate for this machine, its key, and the authority that has issued it. */
-    private static final Path CERTIFICATES = Checkout.path("universe-packages/kafka/src/test/resources/io/slipway/universe/kafka/access");
+    private static final Path CERTIFICATES =
+            Checkout.path("universe-packages/kafka/src/test/resources/io/slipway/universe/kafka/access");
 
     @TempDir
     Path folder;

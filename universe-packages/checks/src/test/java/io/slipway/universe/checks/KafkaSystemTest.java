@@ -2,6 +2,9 @@ package io.slipway.universe.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.testing.LongTest;
+import io.slipway.testing.Part;
+import io.slipway.testing.SystemTest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,11 +32,11 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real Kafka nodes from the package's template. */
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
+@SystemTest(part = Part.SERVICES, seconds = 240)
 class KafkaSystemTest {
     private static final String SMALL = "'heap':128,'mem':384";
 
@@ -165,7 +168,7 @@ class KafkaSystemTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "slipway.long", matches = "true", disabledReason = "only with --long")
+    @LongTest(seconds = 150)
     void threeNodesSurviveTheLossOfTheirLeaderAndOfItsData() throws Exception {
         try (Cluster cluster = new Cluster(folder)) {
             List<PackagedNode> nodes = cluster.install("kafka", "{'node':{'count':3," + SMALL + "}}");

@@ -2,6 +2,8 @@ package io.slipway.universe.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.testing.Part;
+import io.slipway.testing.SystemTest;
 import io.slipway.universe.kafka.access.BrokerConnection;
 import io.slipway.universe.kafka.operation.ControllerRegistrations;
 import java.nio.file.Path;
@@ -19,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A real Kafka node whose cluster was founded by an earlier release. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@SystemTest(part = Part.SERVICES, seconds = 60)
 class KafkaUpgradeSystemTest {
     private static final String FEATURE = "metadata.version";
 

@@ -9,10 +9,9 @@ import io.slipway.artifacts.FetchListener;
 import io.slipway.artifacts.FetchRequest;
 import io.slipway.artifacts.Fetcher;
 import io.slipway.artifacts.transfer.Cancellation;
+import io.slipway.testing.Ports;
 import java.io.IOException;
 import java.net.HttpURLConnection;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -55,14 +54,8 @@ final class PackagedNode implements AutoCloseable {
         this.host = "127.0.0." + (1 + index % 2);
         this.sandbox = Files.createDirectories(sandbox);
         this.frontDoor = frontDoor;
-        List<ServerSocket> held = new ArrayList<>();
         for (JsonNode port : app.path("portDefinitions")) {
-            ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName(host));
-            held.add(socket);
-            ports.put(port.path("name").asText(), socket.getLocalPort());
-        }
-        for (ServerSocket socket : held) {
-            socket.close();
+            ports.put(port.path("name").asText(), Ports.free());
         }
     }
 

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.slipway.client.json.Json;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
+import io.slipway.testing.Ports;
 import io.slipway.universe.edge.haproxy.Front;
 import io.slipway.universe.edge.haproxy.HaProxy;
 import io.slipway.universe.edge.haproxy.Traffic;
@@ -20,7 +23,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
@@ -36,7 +38,6 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -44,14 +45,15 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** With a real HAProxy on loopback. */
 @Timeout(180)
+@Needs({Need.HAPROXY, Need.OPENSSL})
 class EdgeTest {
     private static final String PROGRAM = "/usr/sbin/haproxy";
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 
     private final List<HttpServer> servers = new ArrayList<>();
     private final Map<Integer, Integer> weights = new HashMap<>();
-    private final int http = freePort();
-    private final int https = freePort();
+    private final int http = Ports.free();
+    private final int https = Ports.free();
 
     @TempDir
     Path folder;
@@ -63,7 +65,6 @@ class EdgeTest {
 
     @BeforeEach
     void start() throws IOException, InterruptedException {
-        Assumptions.assumeTrue(Files.isExecutable(Path.of(PROGRAM)), "no haproxy; see ./slipway test");
         haproxy = new HaProxy(PROGRAM, folder);
         edge = new Edge(new Front("127.0.0.1", http, https, List.of(), ""), "external", haproxy, Map.of());
         edge.takeCertificates(Map.of(), "", List.of());
@@ -74,12 +75,6 @@ class EdgeTest {
         servers.forEach(server -> server.stop(0));
         if (haproxy != null) {
             haproxy.close();
-        }
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, LOOPBACK)) {
-            return free.getLocalPort();
         }
     }
 
@@ -145,7 +140,7 @@ class EdgeTest {
 
     @Test
     void routesByHostPathAndPort() throws IOException, InterruptedException {
-        int port = freePort();
+        int port = Ports.free();
         route(
                 app("/api", "VHOST=shop.example;PATH=/v1.0;HTTP_BACKEND_PROXYPASS_PATH=/v1.0/", backend("api")),
                 app("/inner", "VHOST=inner.example;BACKEND_NETWORK_ALLOWED_ACL=192.0.2.0/24", backend("inner")),
@@ -170,7 +165,7 @@ class EdgeTest {
         route(app("/web", "VHOST=a", backend("first")));
         assertThat(get(http, "a", "/fail")).contains("first");
         for (int i = 0; i < 10; i++) {
-            route(app("/web", "VHOST=a", freePort(), backend("task" + i))); // one has died
+            route(app("/web", "VHOST=a", Ports.free(), backend("task" + i))); // one has died
             assertThat(get(http, "a", "/")).contains("task" + i);
         }
         assertThat(status().get("requests").number(0))
@@ -349,7 +344,7 @@ class EdgeTest {
     @Test
     void speaksHttp2WithClientsAndWithTasks() throws IOException, InterruptedException, GeneralSecurityException {
         String own = certificate("localhost");
-        int inner = freePort(); // HAProxy itself is the task that speaks HTTP/2
+        int inner = Ports.free(); // HAProxy itself is the task that speaks HTTP/2
         edge.takeCertificates(Map.of("own", own), "", List.of());
         try (ServerSocket raw = new ServerSocket(0, 50, LOOPBACK)) {
             route(

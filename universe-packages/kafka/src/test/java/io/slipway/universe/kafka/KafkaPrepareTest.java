@@ -3,6 +3,7 @@ package io.slipway.universe.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.slipway.testing.Ports;
 import io.slipway.universe.kafka.quorum.QuorumState;
 import io.slipway.universe.kafka.quorum.QuorumState.Stage;
 import io.slipway.universe.kafka.quorum.Voter;
@@ -11,7 +12,6 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,16 +62,10 @@ class KafkaPrepareTest {
         server.stop(0);
     }
 
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.2"))) {
-            return socket.getLocalPort();
-        }
-    }
-
     private int prepare(PrintStream progress, String... more) throws IOException {
         Map<String, String> environment = new HashMap<>(ServerPropertiesTest.ENVIRONMENT);
         environment.put("SLIPWAY_URL", "http://127.0.0.1:" + server.getAddress().getPort());
-        environment.put("PORT_HEALTH", Integer.toString(freePort()));
+        environment.put("PORT_HEALTH", Integer.toString(Ports.free()));
         environment.put("KAFKA_NODES", "3");
         environment.put("SLIPWAY_INSTANCE_INDEX", "1");
         for (int i = 0; i < more.length; i += 2) {

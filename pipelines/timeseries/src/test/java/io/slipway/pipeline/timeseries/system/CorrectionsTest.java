@@ -3,6 +3,8 @@ package io.slipway.pipeline.timeseries.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.pipeline.timeseries.testing.ProgramProcess;
+import io.slipway.testing.Part;
+import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The City corrects crimes: the id stays the same, all other fields may change. */
 @ExtendWith(Servers.Extension.class)
+@SystemTest(part = Part.SERVICES, shares = "timeseries-servers", seconds = 60)
 class CorrectionsTest {
     private static final String HEADER = "ID,Date,Primary Type,District,Arrest";
     private static final String OTHER = "90000002,10/18/2015 11:50:00 PM,THEFT,003,false";

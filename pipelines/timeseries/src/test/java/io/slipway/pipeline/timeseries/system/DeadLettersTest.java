@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.pipeline.timeseries.sample.CrimeGenerator;
 import io.slipway.pipeline.timeseries.testing.ProgramProcess;
+import io.slipway.testing.Part;
+import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -27,6 +29,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 @ExtendWith(Servers.Extension.class)
+@SystemTest(part = Part.SERVICES, shares = "timeseries-servers", seconds = 60)
 class DeadLettersTest {
     @TempDir
     private Path folder;

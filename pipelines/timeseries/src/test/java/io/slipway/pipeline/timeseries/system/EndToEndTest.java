@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.pipeline.timeseries.sample.CrimeGenerator;
 import io.slipway.pipeline.timeseries.testing.ProgramProcess;
+import io.slipway.testing.LongTest;
+import io.slipway.testing.Part;
+import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,13 +20,13 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @ExtendWith(Servers.Extension.class)
+@SystemTest(part = Part.SERVICES, shares = "timeseries-servers", seconds = 60)
 class EndToEndTest {
     private static final LocalDate DAY = LocalDate.of(2025, 10, 17);
 
@@ -83,7 +86,7 @@ class EndToEndTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "slipway.long", matches = "true", disabledReason = "only with --long")
+    @LongTest(seconds = 20)
     void twoSinksShareThePartitionsAndOneContinuesAlone(Servers servers) throws IOException {
         List<String> lines = new CrimeGenerator(new CrimeGenerator.Plan(20_000, 4, DAY, 100, 0)).lines();
         Path file = Files.write(folder.resolve("crimes.csv"), lines);
@@ -116,7 +119,7 @@ class EndToEndTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "slipway.long", matches = "true", disabledReason = "only with --long")
+    @LongTest(seconds = 20)
     void readsGithubEvents(Servers servers) throws IOException {
         var events = new StringBuilder();
         for (int i = 0; i < 40; i++) {

@@ -9,6 +9,9 @@ import io.slipway.pipeline.timeseries.testing.Await;
 import io.slipway.pipeline.timeseries.testing.HttpJson;
 import io.slipway.pipeline.timeseries.testing.KairosServer;
 import io.slipway.pipeline.timeseries.testing.ProgramProcess;
+import io.slipway.testing.LongTest;
+import io.slipway.testing.Part;
+import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,13 +21,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares the results with those of a real KairosDB for the same points. */
 @ExtendWith(Servers.Extension.class)
-@EnabledIfSystemProperty(named = "slipway.long", matches = "true", disabledReason = "only with --long")
+@LongTest(seconds = 60)
+@SystemTest(part = Part.SERVICES, shares = "timeseries-servers")
 class KairosParityTest {
     private static final long T = 1_445_208_600_000L;
     private static final String QUERY = "/api/v1/datapoints/query";

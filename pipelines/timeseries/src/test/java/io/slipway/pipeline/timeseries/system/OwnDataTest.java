@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.pipeline.timeseries.testing.ProgramProcess;
 import io.slipway.pipeline.timeseries.testing.PrometheusServer;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
+import io.slipway.testing.Part;
+import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -17,7 +21,6 @@ import java.util.Map;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * and export.
  */
 @ExtendWith(Servers.Extension.class)
+@SystemTest(part = Part.SERVICES, shares = "timeseries-servers", seconds = 60)
 class OwnDataTest {
     private static final int ROWS = 20_000;
     private static final Instant START =
@@ -84,8 +88,8 @@ class OwnDataTest {
     }
 
     @Test
+    @Needs(Need.PROMETHEUS)
     void loadsQueriesExportsAndExpires(Servers servers) throws Exception {
-        Assumptions.assumeTrue(isInstalled("promtool"), "no promtool; see ./slipway test");
         String kafka = servers.kafka().address();
         try (Pipeline pipeline =
                 new Pipeline(folder, "owndata", kafka, servers.cassandra().address()).migrated()) {
@@ -167,10 +171,5 @@ class OwnDataTest {
         assertThat(sink.http().get("/dead-letters").path("deadLetters"))
                 .hasSize(1)
                 .allSatisfy(letter -> assertThat(letter.path("reason").asText()).contains("at is 'noon'"));
-    }
-
-    private static boolean isInstalled(String program) {
-        return Path.of("/usr/bin", program).toFile().canExecute()
-                || Path.of("/usr/local/bin", program).toFile().canExecute();
     }
 }

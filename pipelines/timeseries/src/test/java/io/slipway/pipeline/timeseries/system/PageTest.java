@@ -14,6 +14,10 @@ import io.slipway.pipeline.timeseries.serving.Response;
 import io.slipway.pipeline.timeseries.serving.WebServer;
 import io.slipway.pipeline.timeseries.testing.MemoryStore;
 import io.slipway.pipeline.timeseries.testing.SampleRollups;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
+import io.slipway.testing.Part;
+import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,11 +29,11 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the page in a real browser, with the real API and points in memory. */
-@DisabledIfSystemProperty(named = "slipway.skip.browser", matches = "true", disabledReason = "no chromium")
+@Needs(Need.CHROMIUM)
+@SystemTest(part = Part.SERVICES, shares = "timeseries-servers", seconds = 60)
 class PageTest {
     private static final int MAX_POINTS = 100;
     private static final long MINUTE = Duration.ofMinutes(1).toMillis();

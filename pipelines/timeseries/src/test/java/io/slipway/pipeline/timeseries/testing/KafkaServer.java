@@ -1,5 +1,6 @@
 package io.slipway.pipeline.timeseries.testing;
 
+import io.slipway.testing.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

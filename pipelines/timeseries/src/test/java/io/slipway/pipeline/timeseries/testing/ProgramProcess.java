@@ -1,6 +1,7 @@
 package io.slipway.pipeline.timeseries.testing;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.testing.Ports;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;

@@ -2,7 +2,6 @@ package io.slipway.agent.container.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.slipway.agent.container.CommandOutcome;
 import io.slipway.agent.container.Container;
@@ -11,6 +10,9 @@ import io.slipway.agent.container.ContainerSpec;
 import io.slipway.agent.container.Exec;
 import io.slipway.agent.container.LaunchException;
 import io.slipway.agent.testing.Await;
+import io.slipway.testing.Commands;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -234,8 +236,9 @@ class ProcessContainerizerTest {
     }
 
     @Test
+    @Needs(Need.CGROUPS)
     void reportsOutOfMemory() throws Exception {
-        assumeTrue(fixture.containers.isolation().startsWith("control groups"), "no control groups here");
+        assertThat(fixture.containers.isolation()).startsWith("control groups");
         ContainerSpec spec = fixture.spec(
                 List.of("/bin/sh", "-c", "tail /dev/zero; sleep 1000"),
                 Map.of("PATH", "/usr/bin:/bin"),
@@ -275,8 +278,8 @@ class ProcessContainerizerTest {
     }
 
     @Test
+    @Needs(Need.ROOT)
     void runsTheTaskAsAnotherUser() throws Exception {
-        assumeTrue(new TaskUsers().canSwitch(), "only root can");
         Files.createDirectories(work.resolve("sandboxes"));
         ContainerSpec spec = fixture.spec(
                 List.of("/bin/sh", "-c", "id -un; echo $SECRET; echo hi >made; echo again >/dev/stderr"),
@@ -291,8 +294,8 @@ class ProcessContainerizerTest {
     }
 
     @Test
+    @Needs(Need.ROOT)
     void returnsTheCommandToRunAProgramAsTheTasksUser() throws Exception {
-        assumeTrue(new TaskUsers().canSwitch(), "only root can");
         assertThat(fixture.containers.asUser(null)).isEmpty();
         assertThat(fixture.containers.asUser(System.getProperty("user.name"))).isEmpty();
         List<String> command = new ArrayList<>(fixture.containers.asUser("nobody"));
@@ -313,8 +316,8 @@ class ProcessContainerizerTest {
     }
 
     @Test
+    @Needs(Need.ROOT)
     void aCommandOfAnotherUserDoesNotGetTheVariablesOfTheTask() throws Exception {
-        assumeTrue(new TaskUsers().canSwitch(), "only root can");
         Files.createDirectories(work.resolve("sandboxes"));
         ContainerSpec spec =
                 fixture.spec(List.of("sleep", "1000"), Map.of("PATH", "/usr/bin:/bin", "COLOUR", "red"), "nobody", 0);
@@ -328,8 +331,8 @@ class ProcessContainerizerTest {
     }
 
     @Test
+    @Needs(Need.ROOT)
     void refusesAUserThatDoesNotExist() throws Exception {
-        assumeTrue(new TaskUsers().canSwitch(), "only root can");
         ContainerSpec spec = fixture.spec(List.of("true"), Map.of(), "no-such-user", 0);
         assertThatThrownBy(() -> Await.get(fixture.containers.launch(spec)))
                 .hasCauseInstanceOf(LaunchException.class)
@@ -371,14 +374,10 @@ class ProcessContainerizerTest {
     }
 
     @Test
+    @Needs(Need.NAMESPACES)
     void reportsAFullDisk() throws Exception {
         Path small = Files.createDirectories(work.resolve("small"));
-        assumeTrue(
-                new ProcessBuilder("mount", "-t", "tmpfs", "-o", "size=64k", "none", small.toString())
-                                .start()
-                                .waitFor()
-                        == 0,
-                "cannot mount");
+        Commands.run("mount", "-t", "tmpfs", "-o", "size=64k", "none", small.toString());
         ContainerFixture full = new ContainerFixture(small, false, 1 << 20);
         try {
             ContainerSpec spec = full.spec(List.of("true"), Map.of("BIG", "x".repeat(100_000)), null, 0);

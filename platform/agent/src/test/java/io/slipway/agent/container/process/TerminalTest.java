@@ -6,6 +6,8 @@ import io.slipway.agent.container.Container;
 import io.slipway.agent.container.ContainerSpec;
 import io.slipway.agent.container.Exec;
 import io.slipway.agent.testing.Await;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -15,12 +17,10 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Processes with a terminal of their own. */
-@EnabledOnOs(OS.LINUX)
+@Needs(Need.LINUX)
 class TerminalTest {
     private final StringBuffer seen = new StringBuffer();
     private ContainerFixture fixture;

@@ -3,18 +3,18 @@ package io.slipway.artifacts.transfer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.artifacts.transfer.ArtifactException.Code;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 
 class ArtifactExceptionTest {
     @Test
-    @EnabledOnOs(OS.LINUX)
+    @Needs(Need.LINUX)
     void detectsAFullDisk() throws IOException {
         Path full = Path.of("/dev/full");
         try (OutputStream out = Files.newOutputStream(full)) {

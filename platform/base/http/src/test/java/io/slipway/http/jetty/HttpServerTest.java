@@ -14,8 +14,8 @@ import io.slipway.http.NetworkTransport;
 import io.slipway.http.ServerSentEvents;
 import io.slipway.http.testing.RecordedStream;
 import io.slipway.runtime.config.ConfigException;
+import io.slipway.testing.Ports;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
@@ -458,10 +458,7 @@ class HttpServerTest {
 
     @Test
     void theClientExplainsConnectionErrors() throws Exception {
-        int free;
-        try (ServerSocket socket = new ServerSocket(0)) {
-            free = socket.getLocalPort();
-        }
+        int free = Ports.free();
         NetworkTransport nobody = new NetworkTransport(URI.create("http://127.0.0.1:" + free));
         RecordedStream stream = new RecordedStream();
         nobody.stream(HttpRequest.get("/x"), stream);

@@ -8,6 +8,7 @@ import io.slipway.http.HttpResponse;
 import io.slipway.http.HttpTransport;
 import io.slipway.http.NetworkTransport;
 import io.slipway.http.Servers;
+import io.slipway.testing.Ports;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -108,9 +109,7 @@ class RelayHandlerTest {
 
     @Test
     void explainsThatTheServiceIsDown() throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            target = URI.create("http://127.0.0.1:" + free.getLocalPort());
-        }
+        target = URI.create("http://127.0.0.1:" + Ports.free());
         HttpResponse.Full answer = ask(HttpRequest.get("/s/a"));
         assertThat(answer.status()).isEqualTo(502);
         assertThat(answer.text())

@@ -7,6 +7,7 @@ import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.NetworkTransport;
 import io.slipway.http.Servers;
+import io.slipway.testing.Ports;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -91,9 +92,7 @@ class RelayRetryTest {
     }
 
     private static URI nobody() throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return at(free.getLocalPort());
-        }
+        return at(Ports.free());
     }
 
     /** Accepts one request and closes the connection without a response. */

@@ -6,17 +6,18 @@ import io.slipway.replication.LogException;
 import io.slipway.replication.testing.ListComponent;
 import io.slipway.runtime.loop.ThreadEventLoop;
 import io.slipway.runtime.time.Clock;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Fills a small file system with a log, in another process; skipped if the kernel does not let users mount one. */
+@Needs(Need.USER_NAMESPACES)
 class FullDiskTest {
     private static final String MOUNT = "mount -t tmpfs -o size=48m log \"$1\"";
 
@@ -78,9 +79,9 @@ class FullDiskTest {
         List<String> lines = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
                 .lines()
                 .toList();
-        Assumptions.assumeTrue(
-                process.waitFor(10, TimeUnit.SECONDS) && process.exitValue() == 0,
-                "users cannot mount file systems here");
+        assertThat(process.waitFor())
+                .as("exit code of the script; it said %s", lines)
+                .isZero();
         return lines;
     }
 

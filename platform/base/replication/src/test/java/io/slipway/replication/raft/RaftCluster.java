@@ -6,10 +6,9 @@ import io.slipway.replication.testing.ListComponent;
 import io.slipway.runtime.lifecycle.Closers;
 import io.slipway.runtime.loop.ThreadEventLoop;
 import io.slipway.runtime.time.Clock;
+import io.slipway.testing.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -68,11 +67,7 @@ final class RaftCluster implements AutoCloseable {
     }
 
     static RaftLogConfig.Member newMember(String id) {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
-            return new RaftLogConfig.Member(id, "127.0.0.1", socket.getLocalPort());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return new RaftLogConfig.Member(id, "127.0.0.1", Ports.free());
     }
 
     List<RaftLogConfig.Member> members() {

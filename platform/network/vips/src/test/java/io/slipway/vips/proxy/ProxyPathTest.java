@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slipway.runtime.time.Clock;
+import io.slipway.testing.Ports;
 import io.slipway.vips.TestTables;
 import io.slipway.vips.table.VipTable;
 import java.io.IOException;
@@ -29,7 +30,7 @@ class ProxyPathTest {
     private final ProxyPath proxy = new ProxyPath(Clock.system());
     private final ServerSocket one = new ServerSocket(0, 50, LOOPBACK);
     private final ServerSocket two = new ServerSocket(0, 50, LOOPBACK);
-    private final int port = freePort();
+    private final int port = Ports.free();
 
     ProxyPathTest() throws IOException {}
 
@@ -38,12 +39,6 @@ class ProxyPathTest {
         proxy.close();
         one.close();
         two.close();
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, LOOPBACK)) {
-            return free.getLocalPort();
-        }
     }
 
     private void route(int... backends) {

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
+import io.slipway.testing.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -51,10 +51,7 @@ class ServiceClientTest {
 
     @Test
     void usesTheNextMasterAfterAFailure() throws Exception {
-        URI closed;
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            closed = URI.create("http://127.0.0.1:" + socket.getLocalPort());
-        }
+        URI closed = URI.create("http://127.0.0.1:" + Ports.free());
         ServiceClient client = new ServiceClient(List.of(closed, address()), Map.of());
 
         assertThatThrownBy(() -> client.send("GET", "/a", null))

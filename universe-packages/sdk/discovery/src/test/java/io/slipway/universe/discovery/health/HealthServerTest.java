@@ -3,9 +3,7 @@ package io.slipway.universe.discovery.health;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import io.slipway.testing.Ports;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -17,15 +15,10 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 class HealthServerTest {
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
-    }
 
     @Test
     void servesAdditionalPaths() throws Exception {
-        int port = freePort();
+        int port = Ports.free();
         HealthServer.start(
                 "127.0.0.1",
                 port,
@@ -47,7 +40,7 @@ class HealthServerTest {
     @Test
     void returnsTheResultOfTheProbe() throws Exception {
         AtomicReference<Supplier<Optional<String>>> probe = new AtomicReference<>(Optional::empty);
-        int port = freePort();
+        int port = Ports.free();
         HealthServer.start("127.0.0.1", port, () -> probe.get().get());
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/health"))
                 .build();

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.slipway.client.json.Json;
+import io.slipway.testing.Ports;
 import io.slipway.universe.discovery.health.HealthServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -48,10 +48,7 @@ class OperationServerTest {
             exchange.close();
         });
         cluster.start();
-        int port;
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = socket.getLocalPort();
-        }
+        int port = Ports.free();
         node = HealthServer.start("127.0.0.1", port, Optional::empty);
         address = URI.create("http://127.0.0.1:" + port);
         Map<String, String> environment =

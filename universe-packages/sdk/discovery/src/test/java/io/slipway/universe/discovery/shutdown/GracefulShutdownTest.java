@@ -5,13 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slipway.client.SlipwayClient;
 import io.slipway.http.NetworkTransport;
 import io.slipway.runtime.testing.SimulatedTime;
+import io.slipway.testing.Ports;
 import io.slipway.universe.discovery.AppState;
 import io.slipway.universe.discovery.Instance;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -98,11 +97,8 @@ class GracefulShutdownTest {
 
     @Test
     void stopsAsForARestartWhenTheFrontDoorIsUnreachable() throws IOException {
-        SlipwayClient unreachable;
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            unreachable =
-                    new SlipwayClient(new NetworkTransport(URI.create("http://127.0.0.1:" + socket.getLocalPort())));
-        }
+        SlipwayClient unreachable =
+                new SlipwayClient(new NetworkTransport(URI.create("http://127.0.0.1:" + Ports.free())));
         new GracefulShutdown(
                         2,
                         () -> unreachable.apps().find("/db").map(AppState::of),

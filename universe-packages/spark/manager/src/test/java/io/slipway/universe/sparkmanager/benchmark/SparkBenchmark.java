@@ -1,10 +1,9 @@
 package io.slipway.universe.sparkmanager.benchmark;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.slipway.testing.Ports;
 import java.io.File;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -174,9 +173,7 @@ public final class SparkBenchmark {
     }
 
     private static String freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return String.valueOf(socket.getLocalPort());
-        }
+        return String.valueOf(Ports.free());
     }
 
     /** Starts a cluster with the Spark service. Returns its address as a master for Spark. */

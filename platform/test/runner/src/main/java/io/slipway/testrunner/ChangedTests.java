@@ -1,4 +1,4 @@
-package io.slipway.testing.changes;
+package io.slipway.testrunner;
 
 import java.io.IOException;
 import java.io.PrintStream;
@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -34,9 +35,12 @@ public final class ChangedTests {
     private static final Map<String, List<String>> PROGRAMS = programs();
 
     /** Holds the rules about the whole source tree. */
-    private static final String RULES = "platform/node";
+    private static final String RULES = "platform/test/rules";
 
     private static final Pattern MODULE = Pattern.compile("<module>([^<]+)</module>");
+    /** A string that may be a path from the root: it has a slash or a dot. */
+    private static final Pattern PATH = Pattern.compile("\"([\\w-]+[/.][\\w./-]+)\"");
+
     private static final Pattern ARTIFACT = Pattern.compile("<artifactId>([^<]+)</artifactId>");
 
     private final Path root;
@@ -46,20 +50,26 @@ public final class ChangedTests {
 
     private ChangedTests(Path root) {
         this.root = root;
-        Matcher named = MODULE.matcher(read(root.resolve("pom.xml")));
-        while (named.find()) {
-            poms.put(named.group(1), read(root.resolve(named.group(1)).resolve("pom.xml")));
-        }
+        modules(root)
+                .forEach(module -> poms.put(module, read(root.resolve(module).resolve("pom.xml"))));
+    }
+
+    /** Returns the folders of all modules, relative to the root. */
+    static List<String> modules(Path root) {
+        return MODULE.matcher(read(root.resolve("pom.xml")))
+                .results()
+                .map(module -> module.group(1))
+                .toList();
     }
 
     /**
      * What to run.
      *
      * @param modules folders of the modules whose own tests run
-     * @param tests their test classes as Surefire's {@code -Dtest} takes them
+     * @param tests further test classes: those that name a changed file, such as a page that they follow
      * @param parts the parts of {@code ./slipway test} that run whole programs
      */
-    public record Selection(Set<String> modules, List<String> tests, Set<String> parts) {}
+    public record Concerned(Set<String> modules, List<String> tests, Set<String> parts) {}
 
     private static Map<String, List<String>> programs() {
         Map<String, List<String>> folders = new LinkedHashMap<>();
@@ -79,20 +89,19 @@ public final class ChangedTests {
         folders.put("vagrant/", List.of());
         folders.put("benchmarks/", List.of());
         folders.put("docs/", List.of());
-        folders.put("docs/getting-started.md", List.of("services"));
-        folders.put("docs/cluster/install.md", List.of("installer"));
-        folders.put("README.md", List.of());
+        List.of("README.md", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md")
+                .forEach(page -> folders.put(page, List.of()));
         return folders;
     }
 
     /** @param arguments the root of the checkout; the changed files, relative to it, come on the standard input */
     public static void main(String[] arguments) throws IOException {
         String changed = new String(System.in.readAllBytes(), StandardCharsets.UTF_8);
-        Selection selection = select(Path.of(arguments[0]), changed.lines().toList());
+        Concerned selection = select(Path.of(arguments[0]), changed.lines().toList());
         PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
-        out.println("modules=" + String.join(",", selection.modules()));
-        out.println("tests=" + String.join(",", selection.tests()));
-        out.println("parts=" + String.join(",", selection.parts()));
+        out.println(Stream.of(selection.modules(), selection.tests(), selection.parts())
+                .flatMap(Collection::stream)
+                .collect(Collectors.joining(",")));
     }
 
     /**
@@ -101,15 +110,15 @@ public final class ChangedTests {
      * @param root of the checkout
      * @param files that changed, relative to the root, with slashes
      */
-    public static Selection select(Path root, Collection<String> files) {
+    public static Concerned select(Path root, Collection<String> files) {
         ChangedTests tests = new ChangedTests(root);
         files.stream().filter(file -> !file.isBlank()).forEach(tests::add);
         if (!files.isEmpty()) {
             tests.modules.add(RULES);
         }
         List<String> classes = new ArrayList<>();
-        tests.modules.forEach(module -> classes.addAll(tests.classes(module)));
-        return new Selection(tests.modules, classes, tests.parts);
+        tests.poms.keySet().forEach(module -> classes.addAll(tests.classesThatName(files, module)));
+        return new Concerned(tests.modules, classes, tests.parts);
     }
 
     private void add(String file) {
@@ -155,20 +164,27 @@ public final class ChangedTests {
         return name.find() ? name.group(1) : module;
     }
 
-    private List<String> classes(String module) {
+    private List<String> classesThatName(Collection<String> changed, String module) {
         Path folder = root.resolve(module).resolve("src/test/java");
         if (!Files.isDirectory(folder)) {
             return List.of();
         }
         try (Stream<Path> files = Files.walk(folder)) {
             return files.map(file -> folder.relativize(file).toString())
-                    .filter(file -> file.endsWith("Test.java") && !runsPrograms(module, file))
-                    .map(file -> file.substring(0, file.length() - ".java".length()))
+                    .filter(file -> file.endsWith("Test.java") && namesAny(read(folder.resolve(file)), changed))
+                    .map(file -> file.replace(".java", "").replace('/', '.'))
                     .sorted()
                     .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private static boolean namesAny(String source, Collection<String> changed) {
+        return PATH.matcher(source)
+                .results()
+                .map(path -> path.group(1) + "/")
+                .anyMatch(path -> changed.stream().anyMatch(file -> (file + "/").startsWith(path)));
     }
 
     private static boolean runsPrograms(String module, String file) {

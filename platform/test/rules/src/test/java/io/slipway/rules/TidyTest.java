@@ -1,4 +1,4 @@
-package io.slipway.node.rules;
+package io.slipway.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

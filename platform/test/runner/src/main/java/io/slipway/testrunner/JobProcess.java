@@ -1,0 +1,109 @@
+package io.slipway.testrunner;
+
+import io.slipway.testing.Part;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/** Starts {@link JobMain} for a job and reads its results. A process that ends early or runs no test has failed. */
+final class JobProcess {
+    private static final Duration LIMIT = Duration.ofMinutes(90);
+
+    /** Most processes of tests end before the optimising compiler pays off. */
+    private static final String QUICK_COMPILER = "-XX:TieredStopAtLevel=1";
+
+    private static final Map<String, String> FOR_PROGRAMS = Map.of(
+            "SLIPWAY_JAVA_OPTS",
+            QUICK_COMPILER,
+            "SLIPWAY_TASK_JAVA_OPTS",
+            QUICK_COMPILER,
+            // Each test has an engine of its own, which ends with all its containers.
+            "TESTCONTAINERS_RYUK_DISABLED",
+            "true",
+            "TESTCONTAINERS_CHECKS_DISABLE",
+            "true");
+
+    private final Job job;
+    private final BuiltModule module;
+    private final Path folder;
+
+    /** @param folder for the log and the results */
+    JobProcess(Job job, Path root, Path folder) {
+        this.job = job;
+        this.module = new BuiltModule(root, job.module());
+        this.folder = folder;
+    }
+
+    Path log() {
+        return file(".log");
+    }
+
+    /** @param properties such as {@code -Dslipway.simulation.seed=1} */
+    List<Result> run(List<String> properties) throws IOException, InterruptedException {
+        Files.writeString(file(".results"), "");
+        Files.write(
+                file(".targets"),
+                job.entries().stream()
+                        .map(entry ->
+                                new JobMain.Target(entry.test().name(), entry.method(), entry.withLong()).toLine())
+                        .toList());
+        ProcessBuilder builder = new ProcessBuilder(command(properties))
+                .directory(module.folder().toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log().toFile());
+        if (job.runsPrograms()) {
+            builder.environment().putAll(FOR_PROGRAMS);
+        }
+        Process process = builder.start();
+        process.getOutputStream().close();
+        if (process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)) {
+            return results("its process ended early, with exit code " + process.exitValue());
+        }
+        process.descendants().forEach(ProcessHandle::destroyForcibly);
+        process.destroyForcibly().waitFor();
+        return results("its process was killed after " + LIMIT.toMinutes() + " minutes");
+    }
+
+    private List<Result> results(String ifIncomplete) throws IOException {
+        List<String> lines = new ArrayList<>(Files.readAllLines(file(".results")));
+        boolean complete = lines.remove(JobMain.COMPLETE);
+        List<Result> results =
+                new ArrayList<>(lines.stream().map(Result::ofLine).toList());
+        if (!complete || results.isEmpty()) {
+            results.add(new Result(Result.Outcome.FAILED, job.name(), complete ? "no test matches" : ifIncomplete));
+        }
+        return results;
+    }
+
+    private List<String> command(List<String> properties) throws IOException {
+        List<String> command = new ArrayList<>();
+        if (job.part() == Part.SIMULATION) {
+            // It has no deadline to miss, so it gets the time in which the other tests wait.
+            command.addAll(List.of("nice", "-n", "5"));
+        }
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(List.of("-ea", "-Xmx1g", "-XX:+UseSerialGC", QUICK_COMPILER));
+        Path ownOptions = module.folder().resolve("src/test/java.options");
+        if (Files.exists(ownOptions)) {
+            command.add("@" + ownOptions);
+        }
+        command.addAll(properties);
+        Set<String> classPath = new LinkedHashSet<>(module.classPath());
+        classPath.addAll(List.of(System.getProperty("java.class.path").split(File.pathSeparator)));
+        command.addAll(List.of("-cp", String.join(File.pathSeparator, classPath), JobMain.class.getName()));
+        command.addAll(List.of(file(".targets").toString(), file(".results").toString()));
+        return command;
+    }
+
+    private Path file(String suffix) {
+        return folder.resolve(job.name().replace('/', '-') + suffix);
+    }
+}

@@ -1,0 +1,107 @@
+package io.slipway.testrunner;
+
+import io.slipway.testrunner.Result.Outcome;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.TestSource;
+import org.junit.platform.engine.support.descriptor.ClassSource;
+import org.junit.platform.engine.support.descriptor.MethodSource;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.TestPlan;
+
+/** Turns JUnit's events into results, and logs the time of each test and the whole trace of each failure. */
+final class ResultListener implements TestExecutionListener {
+    private static final int MESSAGE_LINES = 25;
+    private static final int LINE_LENGTH = 400;
+    private static final int CAUSES = 3;
+    private static final int FRAMES = 4;
+
+    private final TestPlan plan;
+    private final Consumer<Result> results;
+    private final PrintStream log;
+    private final InstantSource clock = InstantSource.system();
+    private final Map<TestIdentifier, Instant> starts = new ConcurrentHashMap<>();
+
+    ResultListener(TestPlan plan, Consumer<Result> results, PrintStream log) {
+        this.plan = plan;
+        this.results = results;
+        this.log = log;
+    }
+
+    @Override
+    public void executionStarted(TestIdentifier test) {
+        starts.put(test, clock.instant());
+    }
+
+    /** A skipped class counts as all its tests. */
+    @Override
+    public void executionSkipped(TestIdentifier test, String reason) {
+        Stream.concat(Stream.of(test), plan.getDescendants(test).stream())
+                .filter(each -> plan.getChildren(each).isEmpty())
+                .forEach(each -> results.accept(new Result(Outcome.SKIPPED, name(each), reason)));
+    }
+
+    @Override
+    public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+        Instant now = clock.instant();
+        long millis = Duration.between(starts.getOrDefault(test, now), now).toMillis();
+        log.println("-- " + result.getStatus() + " " + millis + " ms " + name(test));
+        switch (result.getStatus()) {
+            case SUCCESSFUL -> {
+                if (test.isTest()) {
+                    results.accept(new Result(Outcome.PASSED, name(test), ""));
+                }
+            }
+            case ABORTED ->
+                executionSkipped(
+                        test, result.getThrowable().map(Throwable::getMessage).orElse("aborted"));
+            case FAILED -> {
+                result.getThrowable().ifPresent(failure -> failure.printStackTrace(log));
+                String detail = result.getThrowable().map(ResultListener::brief).orElse("");
+                results.accept(new Result(Outcome.FAILED, name(test), detail));
+            }
+        }
+    }
+
+    /** With the arguments of a parameterized test, so that a failing seed is in the summary. */
+    private static String name(TestIdentifier test) {
+        TestSource source = test.getSource().orElse(null);
+        if (source instanceof MethodSource method) {
+            String arguments =
+                    test.getDisplayName().startsWith(method.getMethodName()) ? "" : " " + test.getDisplayName();
+            return simple(method.getClassName()) + "#" + method.getMethodName() + arguments;
+        }
+        return source instanceof ClassSource type ? simple(type.getClassName()) : test.getDisplayName();
+    }
+
+    private static String simple(String className) {
+        return className.substring(className.lastIndexOf('.') + 1);
+    }
+
+    private static String brief(Throwable failure) {
+        List<String> lines = new ArrayList<>();
+        Throwable cause = failure;
+        for (int depth = 0; cause != null && depth < CAUSES; depth++, cause = cause.getCause()) {
+            cause.toString()
+                    .lines()
+                    .filter(line -> !line.isBlank())
+                    .limit(MESSAGE_LINES)
+                    .forEach(line -> lines.add(line.substring(0, Math.min(line.length(), LINE_LENGTH))));
+            Stream.of(cause.getStackTrace())
+                    .filter(frame -> frame.getClassName().startsWith("io.slipway."))
+                    .limit(FRAMES)
+                    .forEach(frame -> lines.add("  at " + frame));
+        }
+        return String.join("\n", lines);
+    }
+}

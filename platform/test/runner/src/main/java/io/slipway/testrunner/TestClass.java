@@ -1,0 +1,36 @@
+package io.slipway.testrunner;
+
+import io.slipway.testing.Part;
+import java.util.Set;
+
+/**
+ * A test class with what its annotations say.
+ *
+ * @param module the folder of its module, relative to the checkout
+ * @param group classes of a module with the same group run in one process
+ * @param seconds the estimated time without its long tests
+ * @param longSeconds the estimated time of its long tests; 0 if it has none
+ */
+record TestClass(String module, String name, Part part, String group, int seconds, int longSeconds, Set<Trait> traits) {
+    enum Trait {
+        JOURNEY,
+        ONLY_LONG,
+        DEFAULT_PORTS
+    }
+
+    TestClass {
+        traits = Set.copyOf(traits);
+    }
+
+    String simpleName() {
+        return name.substring(name.lastIndexOf('.') + 1);
+    }
+
+    boolean has(Trait trait) {
+        return traits.contains(trait);
+    }
+
+    boolean runsPrograms() {
+        return part != Part.UNIT && part != Part.SIMULATION;
+    }
+}

@@ -1,0 +1,137 @@
+package io.slipway.testrunner;
+
+import io.slipway.testing.Checkout;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Runs the tests of a built checkout. {@code .ci/test} checks the command line before the build, and passes it on as
+ * system properties that begin with {@code run.}.
+ */
+public final class TestRun {
+    private final Path root = Checkout.root();
+    private final Path logs = root.resolve("target/tests");
+    private final boolean inCi = "true".equals(System.getenv("CI"));
+    private final InstantSource clock = InstantSource.system();
+    private final List<String> properties;
+    private final List<Result> results = new ArrayList<>();
+    private int finishedJobs;
+
+    private TestRun(List<String> properties) {
+        this.properties = properties;
+    }
+
+    /** @param arguments system properties for the tests, such as {@code -Dslipway.long=true} */
+    public static void main(String[] arguments) throws IOException, InterruptedException, ExecutionException {
+        TestRun run = new TestRun(List.of(arguments));
+        try {
+            System.exit(run.run(run.select()) ? 0 : 1);
+        } catch (IllegalArgumentException e) {
+            System.err.println("slipway test: " + e.getMessage());
+            System.exit(2);
+        }
+    }
+
+    private List<Job> select() throws IOException {
+        List<TestClass> classes = new ArrayList<>();
+        for (String module : ChangedTests.modules(root)) {
+            classes.addAll(new BuiltModule(root, module).testClasses());
+        }
+        Predicate<TestClass> filter = test -> true;
+        if (Boolean.getBoolean("run.rest")) {
+            filter = test -> test.runsPrograms() && !test.has(TestClass.Trait.JOURNEY);
+        }
+        List<String> changed = option("changed");
+        if (!changed.isEmpty()) {
+            filter = filter.and(test -> changed.contains(test.name())
+                    || changed.contains(test.runsPrograms() ? test.part().label() : test.module()));
+        }
+        return new Selection(Set.copyOf(option("parts")), option("names"), filter, withLong(classes)).jobs(classes);
+    }
+
+    private static Predicate<TestClass> withLong(List<TestClass> classes) {
+        String wanted = System.getProperty("run.long", "");
+        if (wanted.isEmpty() || wanted.equals("all")) {
+            return test -> !wanted.isEmpty();
+        }
+        List<List<TestClass>> shares = LongShares.of(classes);
+        int number = Math.floorMod(Long.parseLong(wanted), shares.size());
+        List<TestClass> share = shares.get(number);
+        System.out.printf(
+                "Share %d (of 0 to %d) of the long tests: %s%n",
+                number,
+                shares.size() - 1,
+                String.join(", ", share.stream().map(TestClass::simpleName).toList()));
+        return share::contains;
+    }
+
+    private static List<String> option(String name) {
+        return Stream.of(System.getProperty("run." + name, "").split(","))
+                .filter(value -> !value.isEmpty())
+                .toList();
+    }
+
+    private boolean run(List<Job> jobs) throws IOException, InterruptedException, ExecutionException {
+        int lanes =
+                Integer.getInteger("run.jobs", Math.min(4, Runtime.getRuntime().availableProcessors() + 1));
+        Files.createDirectories(logs);
+        System.out.printf(
+                "Groups of tests: %d, up to %d at a time. Logs: %s%n", jobs.size(), lanes, root.relativize(logs));
+        JobQueue queue = new JobQueue(jobs);
+        Callable<Boolean> lane = () -> {
+            for (Optional<Job> job = queue.take(); job.isPresent(); job = queue.take()) {
+                runJob(job.get(), jobs.size());
+                queue.finished(job.get());
+            }
+            return true;
+        };
+        ExecutorService threads = Executors.newFixedThreadPool(lanes);
+        try {
+            for (Future<Boolean> ended : threads.invokeAll(Collections.nCopies(lanes, lane))) {
+                ended.get();
+            }
+        } finally {
+            threads.shutdown();
+        }
+        Summary summary = new Summary(results, inCi);
+        System.out.println();
+        summary.lines().forEach(System.out::println);
+        return summary.isGreen();
+    }
+
+    private void runJob(Job job, int total) throws IOException, InterruptedException {
+        Instant start = clock.instant();
+        JobProcess process = new JobProcess(job, root, logs);
+        Summary own = new Summary(process.run(properties), inCi);
+        long seconds = Duration.between(start, clock.instant()).toSeconds();
+        synchronized (results) {
+            results.addAll(own.results());
+            finishedJobs++;
+            System.out.printf(
+                    "[%2d/%d] %-10s %-38s %4d s  %s%s%n",
+                    finishedJobs,
+                    total,
+                    job.part().label(),
+                    job.name(),
+                    seconds,
+                    own.counts(),
+                    own.isGreen() ? "" : "  FAILED, see " + root.relativize(process.log()));
+        }
+    }
+}

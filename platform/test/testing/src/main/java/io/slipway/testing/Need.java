@@ -1,0 +1,64 @@
+package io.slipway.testing;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** What a test may need beyond a JDK and a POSIX system. {@code .ci/run} provides all of them. */
+public enum Need {
+    LINUX("Linux", "[ \"$(uname)\" = Linux ]"),
+    ROOT("root on Linux", "[ \"$(id -u)\" = 0 ] && command -v setpriv"),
+    NAMESPACES("root with the right to mount and to create namespaces", "unshare --net --mount --pid --fork true"),
+    USER_NAMESPACES("user namespaces, or root", "unshare --user --map-root-user --mount true"),
+    CGROUPS("root with writable control groups", "[ -w /sys/fs/cgroup/memory ] || [ -w /sys/fs/cgroup/cgroup.procs ]"),
+    BUSYBOX("BusyBox (apt-get install busybox-static)", programs("busybox")),
+    CHROMIUM("Chromium (apt-get install chromium)", programs("chromium")),
+    CURL("curl (apt-get install curl)", programs("curl")),
+    DEBOOTSTRAP("debootstrap (apt-get install debootstrap zstd)", programs("debootstrap", "zstd")),
+    DNS_CLIENTS("dig and host (apt-get install bind9-dnsutils bind9-host)", programs("dig", "host")),
+    DOCKER("Docker (apt-get install docker.io iptables)", programs("dockerd", "docker", "iptables")),
+    GIT("Git (apt-get install git)", programs("git")),
+    HAPROXY("HAProxy (apt-get install haproxy)", programs("/usr/sbin/haproxy")),
+    IMAGES(
+            "a registry and programs for images (apt-get install docker-registry redis-tools busybox-static)",
+            programs("docker-registry", "redis-check-rdb", "busybox")),
+    MESOS_GO(
+            "Go and mesos-go (apt-get install golang-go golang-github-mesos-mesos-go-dev)",
+            programs("go") + " && [ -d /usr/share/gocode/src/github.com/mesos/mesos-go ]"),
+    NETWORK_TOOLS("network tools (apt-get install iproute2 nftables conntrack)", programs("ip", "nft", "conntrack")),
+    NODE("Node.js and npm (apt-get install npm)", programs("node", "npm")),
+    OPENSSL("OpenSSL (apt-get install openssl)", programs("openssl")),
+    PEBBLE("Pebble (apt-get install pebble)", programs("pebble")),
+    PODMAN("Podman (apt-get install podman catatonit)", programs("podman", "catatonit")),
+    PROMETHEUS("Prometheus (apt-get install prometheus)", programs("/usr/bin/prometheus", "promtool")),
+    SSH("OpenSSH's client (apt-get install openssh-client)", programs("ssh", "ssh-keygen", "ssh-agent"));
+
+    private static final Map<Need, Boolean> PROBED = new ConcurrentHashMap<>();
+
+    private final String description;
+    private final String probe;
+
+    /** @param probe a shell command that succeeds if the need is met */
+    Need(String description, String probe) {
+        this.description = description;
+        this.probe = probe;
+    }
+
+    private static String programs(String... names) {
+        return "command -v " + String.join(" && command -v ", names);
+    }
+
+    /** Returns what is needed and how to get it. */
+    public String description() {
+        return description;
+    }
+
+    /** Returns whether this machine has it. */
+    public boolean isMet() {
+        return PROBED.computeIfAbsent(
+                this,
+                need -> Commands.attempt(List.of("sh", "-c", probe), "", Map.of())
+                                .exitCode()
+                        == 0);
+    }
+}

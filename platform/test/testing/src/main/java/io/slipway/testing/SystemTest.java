@@ -1,0 +1,30 @@
+package io.slipway.testing;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.Tag;
+
+/**
+ * Marks a test class that runs whole programs. {@code ./slipway test} gives it a process of its own, beside other such
+ * classes; Maven alone leaves it out.
+ */
+@Target(ElementType.TYPE)
+@Retention(RetentionPolicy.RUNTIME)
+@Tag("system")
+public @interface SystemTest {
+    Part part() default Part.SYSTEM;
+
+    /** About how long the class takes without its {@link LongTest long tests}. The longest classes start first. */
+    int seconds() default 0;
+
+    /** Whether a plain {@code ./slipway test} runs the class. It must then need only a JDK, and no root. */
+    boolean journey() default false;
+
+    /** Classes of a module with the same name here run in one process, so that they can share their servers. */
+    String shares() default "";
+
+    /** Whether its agents offer their default ports instead of {@link Ports}. Such classes run one at a time. */
+    boolean defaultPorts() default false;
+}
