@@ -4,7 +4,7 @@
     <parent>
         <groupId>io.slipway</groupId>
         <artifactId>slipway</artifactId>
-        <version>0.1.0</version>
+        <version>${revision}</version>
         <relativePath>../pom.xml</relativePath>
     </parent>
     <artifactId>slipway-distribution</artifactId>
@@ -224,6 +224,46 @@
                                     </includes>
                                 </resource>
                             </resources>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-antrun-plugin</artifactId>
+                <version>3.1.0</version>
+                <executions>
+                    <execution>
+                        <!-- Jars of an earlier version would stay on the class path. -->
+                        <id>remove-earlier-build</id>
+                        <phase>prepare-package</phase>
+                        <goals>
+                            <goal>run</goal>
+                        </goals>
+                        <configuration>
+                            <target>
+                                <delete dir="${slipway.layout}/lib" />
+                                <delete dir="${slipway.layout}/repository" />
+                                <delete dir="${slipway.layout}/universe" />
+                            </target>
+                        </configuration>
+                    </execution>
+                    <execution>
+                        <!-- The commit is in no jar, so that a new commit compiles nothing. -->
+                        <id>version-and-commit</id>
+                        <phase>package</phase>
+                        <goals>
+                            <goal>run</goal>
+                        </goals>
+                        <configuration>
+                            <target>
+                                <replaceregexp match="[$][{]revision[}]" replace="${project.version}" flags="g" encoding="UTF-8">
+                                    <fileset dir="${slipway.layout}/repository" includes="**/*.pom" />
+                                </replaceregexp>
+                                <exec executable="sh" output="${slipway.layout}/commit" logError="true" failonerror="true">
+                                    <arg file="${project.basedir}/commit" />
+                                </exec>
+                            </target>
                         </configuration>
                     </execution>
                 </executions>

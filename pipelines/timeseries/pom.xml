@@ -4,7 +4,7 @@
     <parent>
         <groupId>io.slipway</groupId>
         <artifactId>slipway</artifactId>
-        <version>0.1.0</version>
+        <version>${revision}</version>
         <relativePath>../../pom.xml</relativePath>
     </parent>
     <artifactId>pipeline-timeseries</artifactId>
@@ -136,6 +136,11 @@
                 <includes>
                     <include>theme.css</include>
                 </includes>
+            </resource>
+            <resource>
+                <directory>../../platform/base/runtime/src/main/resources/io/slipway/runtime/version</directory>
+                <targetPath>io/slipway/pipeline/timeseries/serving</targetPath>
+                <filtering>true</filtering>
             </resource>
         </resources>
     </build>

@@ -4,7 +4,7 @@
     <parent>
         <groupId>io.slipway</groupId>
         <artifactId>slipway</artifactId>
-        <version>0.1.0</version>
+        <version>${revision}</version>
         <relativePath>../../../pom.xml</relativePath>
     </parent>
     <artifactId>slipway-framework</artifactId>

@@ -4,7 +4,7 @@
     <parent>
         <groupId>io.slipway</groupId>
         <artifactId>slipway</artifactId>
-        <version>0.1.0</version>
+        <version>${revision}</version>
         <relativePath>../../../pom.xml</relativePath>
     </parent>
     <artifactId>slipway-runtime</artifactId>
@@ -38,4 +38,13 @@
             <scope>test</scope>
         </dependency>
     </dependencies>
+
+    <build>
+        <resources>
+            <resource>
+                <directory>src/main/resources</directory>
+                <filtering>true</filtering>
+            </resource>
+        </resources>
+    </build>
 </project>

@@ -4,7 +4,7 @@
     <parent>
         <groupId>io.slipway</groupId>
         <artifactId>slipway</artifactId>
-        <version>0.1.0</version>
+        <version>${revision}</version>
         <relativePath>../../../pom.xml</relativePath>
     </parent>
     <artifactId>slipway-cli</artifactId>
@@ -76,12 +76,6 @@
     </dependencies>
 
     <build>
-        <resources>
-            <resource>
-                <directory>src/main/resources</directory>
-                <filtering>true</filtering>
-            </resource>
-        </resources>
         <plugins>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>

@@ -89,7 +89,7 @@ final class Release {
         return Commands.run(
                         "sed",
                         "-n",
-                        "s|^    <version>\\(.*\\)</version>|\\1|p",
+                        "s|^ *<revision>\\(.*\\)</revision>|\\1|p",
                         CHECKOUT.resolve("pom.xml").toString())
                 .trim();
     }

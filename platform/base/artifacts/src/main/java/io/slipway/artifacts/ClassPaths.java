@@ -14,6 +14,7 @@ import io.slipway.artifacts.transfer.Cancellation;
 import io.slipway.artifacts.web.DownloadLimits;
 import io.slipway.artifacts.web.Downloads;
 import io.slipway.runtime.id.Ids;
+import io.slipway.runtime.version.Build;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -230,7 +231,8 @@ final class ClassPaths {
                 .orElseThrow(() -> new ArtifactException(
                         Code.NOT_FOUND,
                         coordinate + " is not part of this distribution; files of group " + Coordinate.OWN_GROUP
-                                + " are never downloaded. Use the version shown by 'slipway version'"));
+                                + " are never downloaded. This is Slipway " + Build.VERSION
+                                + ": check the name, and upgrade this machine if the version is a later one"));
     }
 
     private StoredFile bundled(Coordinate coordinate) {

@@ -1,5 +1,6 @@
 package io.slipway.node.process;
 
+import io.slipway.runtime.version.Build;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -10,7 +11,7 @@ import java.nio.file.Path;
  */
 public record Distribution(Path root) {
     /** The version of Slipway. */
-    public static final String VERSION = "0.1.0";
+    public static final String VERSION = Build.VERSION;
 
     /** The folder that the launcher sets. @throws NodeException when this process was not started by the launcher */
     static Distribution ofProcess() {

@@ -14,6 +14,7 @@ import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.loop.ThreadEventLoop;
 import io.slipway.runtime.metrics.Metrics;
 import io.slipway.runtime.time.Clock;
+import io.slipway.runtime.version.Build;
 import io.slipway.scheduler.Scheduler;
 import io.slipway.scheduler.SchedulerConfig;
 import io.slipway.scheduler.events.EventHub;
@@ -90,7 +91,7 @@ public final class AppChange {
             while (!scheduler.api().isLeading()) {
                 LockSupport.parkNanos(1_000_000);
             }
-            ServerInfo info = new ServerInfo("0.1.0", "localhost", 7070, false, "marathon", "*", 0);
+            ServerInfo info = new ServerInfo(Build.VERSION, "localhost", 7070, false, "marathon", "*", 0);
             api = new MarathonApi(scheduler.api(), hub, info, metrics, Clock.system());
             for (int group = 0; group * IN_GROUP < apps; group++) {
                 int size = Math.min(IN_GROUP, apps - group * IN_GROUP);

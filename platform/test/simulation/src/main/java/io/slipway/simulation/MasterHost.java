@@ -17,6 +17,7 @@ import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.metrics.Metrics;
 import io.slipway.runtime.testing.SimulatedLoop;
 import io.slipway.runtime.testing.SimulatedTime;
+import io.slipway.runtime.version.Build;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The machine of a single master. Its process can crash and restart with the data on the disk. */
 public final class MasterHost implements MasterEndpoint {
-    private static final MasterConfig CONFIG = MasterConfig.of("simulation", "master", 7070, "0.1.0");
+    private static final MasterConfig CONFIG = MasterConfig.of("simulation", "master", 7070, Build.VERSION);
 
     private final SimulatedTime time;
     private final Faults faults;

@@ -17,6 +17,7 @@ import io.slipway.runtime.metrics.Metrics;
 import io.slipway.runtime.testing.ClockError;
 import io.slipway.runtime.testing.SimulatedLoop;
 import io.slipway.runtime.testing.SimulatedTime;
+import io.slipway.runtime.version.Build;
 import io.slipway.scheduler.Scheduler;
 import io.slipway.scheduler.SchedulerConfig;
 import io.slipway.scheduler.events.EventHub;
@@ -73,7 +74,7 @@ public final class MasterNode implements MasterEndpoint {
         SimulatedLoop masterLoop = time.newLoop("master " + number, watch);
         SimulatedLoop schedulerLoop = time.newLoop("scheduler " + number, watch);
         LogMember log = group.open(number, logLoop);
-        MasterConfig config = MasterConfig.of("simulation", "master-" + number, 7070, "0.1.0");
+        MasterConfig config = MasterConfig.of("simulation", "master-" + number, 7070, Build.VERSION);
         Master master = Master.start(config, new ComponentContext(masterLoop, world.ids(), metrics), log);
         Scheduler scheduler = Scheduler.start(
                 SchedulerConfig.of("master-" + number, () -> "http://127.0.0.1:7070"),
@@ -92,7 +93,7 @@ public final class MasterNode implements MasterEndpoint {
         MarathonApi marathon = new MarathonApi(
                 scheduler.api(),
                 new EventHub(loop, own, "simulation"),
-                new ServerInfo("0.1.0", "master-" + number, 7070, false, "marathon", "slave_public", 0),
+                new ServerInfo(Build.VERSION, "master-" + number, 7070, false, "marathon", "slave_public", 0),
                 own,
                 loop.clock());
         extension.start(new ComponentContext(loop, world.ids(), own), log, marathon, scheduler);

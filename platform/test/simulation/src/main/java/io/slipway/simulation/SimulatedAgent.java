@@ -17,6 +17,7 @@ import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.loop.EventLoop;
 import io.slipway.runtime.testing.SimulatedLoop;
 import io.slipway.runtime.testing.SimulatedTime;
+import io.slipway.runtime.version.Build;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -68,7 +69,7 @@ public final class SimulatedAgent {
         this.history = world.history();
         this.connections = connections;
         this.total = Resources.parse(resources);
-        this.info = new AgentInfo(null, hostname, 5051, total, attributes, "0.1.0");
+        this.info = new AgentInfo(null, hostname, 5051, total, attributes, Build.VERSION);
     }
 
     /** Its connections to the master. */

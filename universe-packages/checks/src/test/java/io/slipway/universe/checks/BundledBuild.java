@@ -1,6 +1,7 @@
 package io.slipway.universe.checks;
 
 import io.slipway.artifacts.maven.Coordinate;
+import io.slipway.runtime.version.Build;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -26,7 +27,7 @@ final class BundledBuild {
             String pom = Files.readString(target.resolveSibling("pom.xml"));
             String artifact = pom.substring(pom.indexOf("<artifactId>", pom.indexOf("</parent>")) + 12);
             artifact = artifact.substring(0, artifact.indexOf('<'));
-            Coordinate coordinate = new Coordinate(Coordinate.OWN_GROUP, artifact, "0.1.0", "", "jar");
+            Coordinate coordinate = new Coordinate(Coordinate.OWN_GROUP, artifact, Build.VERSION, "", "jar");
             Path jar = repository.resolve(coordinate.layoutPath());
             Files.createDirectories(jar.getParent());
             if (Files.isDirectory(path)) {

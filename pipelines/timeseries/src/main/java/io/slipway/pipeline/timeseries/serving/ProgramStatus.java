@@ -1,10 +1,15 @@
 package io.slipway.pipeline.timeseries.serving;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ProgramStatus {
     /** The version that all programs report. */
-    public static final String VERSION = "0.1.0";
+    public static final String VERSION = readVersion();
 
     private final String program;
     private final InstantSource clock;
@@ -84,5 +89,13 @@ public final class ProgramStatus {
         fields.put("upSeconds", Duration.between(started, clock.instant()).toSeconds());
         fields.put("lastError", lastError);
         return fields;
+    }
+
+    private static String readVersion() {
+        try (InputStream in = ProgramStatus.class.getResourceAsStream("version.txt")) {
+            return new String(Objects.requireNonNull(in, "version.txt").readAllBytes(), StandardCharsets.UTF_8).strip();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

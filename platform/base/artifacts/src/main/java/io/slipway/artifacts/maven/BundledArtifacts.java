@@ -1,10 +1,15 @@
 package io.slipway.artifacts.maven;
 
+import io.slipway.artifacts.transfer.ArtifactException;
+import io.slipway.benchmarks.Result;
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.maven.artifact.versioning.ComparableVersion;
 import org.eclipse.aether.artifact.Artifact;
 import org.eclipse.aether.repository.RemoteRepository;
 import org.eclipse.aether.repository.WorkspaceReader;
@@ -15,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The artefacts of our own group. They are only taken from the distribution's folder, so that nobody can inject others
  * by publishing them under our group.
+ *
+ * <p>Their version is a minimum: a distribution serves its own files for the coordinates of earlier releases, which
+ * installed apps still name.
  */
 final class BundledArtifacts implements WorkspaceReader, RemoteRepositoryFilter {
     private final @Nullable Path folder;
@@ -28,7 +36,23 @@ final class BundledArtifacts implements WorkspaceReader, RemoteRepositoryFilter 
         if (folder == null || !coordinate.own()) {
             return Optional.empty();
         }
-        return Optional.of(folder.resolve(coordinate.layoutPath())).filter(Files::isRegularFile);
+        Path artifact = folder.resolve(coordinate.group().replace('.', '/')).resolve(coordinate.artifact());
+        if (!Files.isDirectory(artifact)) {
+            return Optional.empty();
+        }
+        ComparableVersion minimum = new ComparableVersion(coordinate.version());
+        try (Stream<Path> versions = Files.list(artifact)) {
+            return versions.filter(Files::isDirectory)
+                    .map(version -> new ComparableVersion(String.valueOf(version.getFileName())))
+                    .filter(version -> version.compareTo(minimum) >= 0)
+                    .sorted()
+                    .map(version -> artifact.resolve(version.toString())
+                            .resolve(coordinate.withVersion(version.toString()).fileName()))
+                    .filter(Files::isRegularFile)
+                    .findFirst();
+        } catch (IOException e) {
+            throw ArtifactException.local("list", artifact, e);
+        }
     }
 
     @Override

@@ -57,6 +57,11 @@ public record Coordinate(String group, String artifact, String version, String c
         return group.equals(OWN_GROUP);
     }
 
+    /** The same file in another version. */
+    public Coordinate withVersion(String other) {
+        return new Coordinate(group, artifact, other, classifier, extension);
+    }
+
     /** Whether the content of this version can change. */
     public boolean changing() {
         return version.endsWith("-SNAPSHOT");

@@ -91,7 +91,7 @@ public final class MavenRepositories implements AutoCloseable {
             PreorderNodeListGenerator nodes = new PreorderNodeListGenerator();
             tree.accept(
                     new FilteringDependencyVisitor(nodes, DependencyFilterUtils.classpathFilter(JavaScopes.RUNTIME)));
-            return files(nodes);
+            return files(nodes).stream().map(request::inRequestedVersion).toList();
         } catch (DependencyCollectionException e) {
             cancellation.check();
             throw unresolved("cannot resolve " + request, e);

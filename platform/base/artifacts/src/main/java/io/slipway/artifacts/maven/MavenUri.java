@@ -75,6 +75,21 @@ public record MavenUri(
         return new MavenUri(roots, exclusions, null);
     }
 
+    /**
+     * Gives a module of Slipway the version that this address asks for, so that its lock file is the same whichever
+     * release writes it.
+     */
+    Coordinate inRequestedVersion(Coordinate file) {
+        if (!file.own() || roots.contains(file)) {
+            return file;
+        }
+        return roots.stream()
+                .filter(Coordinate::own)
+                .findFirst()
+                .map(root -> file.withVersion(root.version()))
+                .orElse(file);
+    }
+
     /** A copy with this lock. */
     public MavenUri lockedBy(LockFile file) {
         return new MavenUri(roots, exclusions, file.sha256());

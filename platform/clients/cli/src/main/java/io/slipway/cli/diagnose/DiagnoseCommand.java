@@ -3,10 +3,10 @@ package io.slipway.cli.diagnose;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.status.Version;
 import io.slipway.cli.terminal.Progress;
 import io.slipway.client.json.Json;
 import io.slipway.http.HttpTransport;
+import io.slipway.runtime.version.Build;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -120,7 +120,7 @@ public final class DiagnoseCommand extends ApiCommand {
     }
 
     private String about() {
-        return "Collected by slipway diagnose " + Version.own() + " at " + now() + ", from " + asked
+        return "Collected by slipway diagnose " + Build.VERSION + " at " + now() + ", from " + asked
                 + " and this machine.\n";
     }
 

@@ -14,6 +14,7 @@ import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.loop.ThreadEventLoop;
 import io.slipway.runtime.metrics.Metrics;
 import io.slipway.runtime.time.Clock;
+import io.slipway.runtime.version.Build;
 import io.slipway.scheduler.Scheduler;
 import io.slipway.scheduler.SchedulerConfig;
 import io.slipway.scheduler.http.SchedulerApi;
@@ -41,7 +42,7 @@ final class ControlPlane implements AutoCloseable {
         masterLoop = loop("master-" + config.self());
         schedulerLoop = loop("scheduler-" + config.self());
         master = Master.start(
-                MasterConfig.of("benchmark", "127.0.0.1", 7070, "0.1.0"),
+                MasterConfig.of("benchmark", "127.0.0.1", 7070, Build.VERSION),
                 new ComponentContext(masterLoop, ids, metrics),
                 log);
         scheduler = Scheduler.start(

@@ -15,6 +15,7 @@ import io.slipway.resources.Resources;
 import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.loop.ThreadEventLoop;
 import io.slipway.runtime.time.Clock;
+import io.slipway.runtime.version.Build;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -83,7 +84,7 @@ final class Fleet implements AutoCloseable {
         Resources each = Resources.parse(resources);
         for (int i = 0; i < agents; i++) {
             Agent agent = new Agent(
-                    new AgentInfo(null, "10.0." + i / 250 + "." + i % 250, 5051, each, Attributes.NONE, "0.1.0"));
+                    new AgentInfo(null, "10.0." + i / 250 + "." + i % 250, 5051, each, Attributes.NONE, Build.VERSION));
             loop.execute(() -> all.add(agent));
             loop.execute(agent::open);
         }

@@ -8,6 +8,7 @@ import io.slipway.runtime.files.FileTree;
 import io.slipway.runtime.loop.ThreadEventLoop;
 import io.slipway.runtime.metrics.Metrics;
 import io.slipway.runtime.time.Clock;
+import io.slipway.runtime.version.Build;
 import io.slipway.scheduler.events.EventHub;
 import io.slipway.scheduler.http.MarathonApi;
 import io.slipway.scheduler.http.ServerInfo;
@@ -57,7 +58,7 @@ public final class LargeCluster {
             LargeCluster cluster = new LargeCluster(new MarathonApi(
                     leader.api(),
                     new EventHub(events, metrics, "benchmark"),
-                    new ServerInfo("0.1.0", "127.0.0.1:7070", 7070, false, "marathon", "*", 0),
+                    new ServerInfo(Build.VERSION, "127.0.0.1:7070", 7070, false, "marathon", "*", 0),
                     metrics,
                     Clock.system()));
             double rate = cluster.launchRate(leader, fleet);

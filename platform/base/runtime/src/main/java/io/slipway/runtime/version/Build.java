@@ -1,0 +1,50 @@
+package io.slipway.runtime.version;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * A build of Slipway.
+ *
+ * @param version such as {@code 1.2.3}
+ * @param commit the abbreviated commit of its sources; empty if it is not known
+ */
+public record Build(String version, String commit) {
+    /** The version of this program, from the Maven property {@code revision}. */
+    public static final String VERSION = readVersion();
+
+    private static final Build OWN = new Build(VERSION, readCommit());
+
+    /** The build of this process. Its commit is known if the launcher has started it. */
+    public static Build own() {
+        return OWN;
+    }
+
+    private static String readVersion() {
+        try (InputStream in = Build.class.getResourceAsStream("version.txt")) {
+            if (in == null) {
+                throw new IllegalStateException("version.txt is missing from the program's jar");
+            }
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8).strip();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static String readCommit() {
+        String distribution = System.getProperty("slipway.dist");
+        if (distribution == null) {
+            return "";
+        }
+        Path file = Path.of(distribution, "commit");
+        try {
+            return Files.isReadable(file) ? Files.readString(file).strip() : "";
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
