@@ -1,7 +1,6 @@
 package io.slipway.artifacts.maven;
 
 import io.slipway.artifacts.transfer.ArtifactException;
-import io.slipway.benchmarks.Result;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
