@@ -2,21 +2,31 @@ package io.slipway.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.access.Auth;
 import io.slipway.access.AuthConfig;
 import io.slipway.access.secrets.Secrets;
 import io.slipway.admission.Admission;
+import io.slipway.autoscale.AutoscaleApi;
+import io.slipway.autoscale.Autoscaler;
+import io.slipway.autoscale.measure.Sources;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.LoopbackTransport;
+import io.slipway.jobs.Jobs;
+import io.slipway.jobs.JobsConfig;
+import io.slipway.jobs.http.JobsApi;
+import io.slipway.json.Json;
 import io.slipway.master.Master;
 import io.slipway.master.MasterConfig;
 import io.slipway.membership.Leadership;
 import io.slipway.node.master.Components;
+import io.slipway.node.master.PrometheusClient;
 import io.slipway.packages.Packages;
 import io.slipway.packages.PackagesConfig;
+import io.slipway.replication.ReplicatedLog;
 import io.slipway.replication.raft.RaftLog;
 import io.slipway.replication.raft.RaftLogConfig;
 import io.slipway.runtime.component.ComponentContext;
@@ -32,8 +42,12 @@ import io.slipway.scheduler.SchedulerConfig;
 import io.slipway.scheduler.events.EventHub;
 import io.slipway.scheduler.http.MarathonApi;
 import io.slipway.scheduler.http.ServerInfo;
+import io.slipway.scheduler.launch.TaskFactory;
+import io.slipway.services.Services;
+import io.slipway.testing.Commands;
 import java.io.IOException;
 import java.net.URI;
+import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,6 +59,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
@@ -61,8 +76,13 @@ record EarlierHome(
         Packages packages,
         Secrets secrets,
         Auth auth,
-        HttpHandler gate)
+        HttpHandler gate,
+        HttpHandler jobs,
+        HttpHandler plans,
+        HttpHandler autoscale)
         implements AutoCloseable {
+    private static final String URL = "http://localhost:7070";
+
     /** Unpacks a fixture. */
     static void unpack(String name, Path home) throws IOException {
         try (ZipInputStream zip = new ZipInputStream(EarlierHome.class.getResourceAsStream(name))) {
@@ -76,9 +96,15 @@ record EarlierHome(
 
     /** @param written when the home was written, so that tokens of that time are still valid */
     static EarlierHome lead(Path home, Instant written) {
+        return lead(home, written, UnaryOperator.identity());
+    }
+
+    /** @param wrapper returns the log that the components join */
+    static EarlierHome lead(Path home, Instant written, UnaryOperator<ReplicatedLog> wrapper) {
         Closers closers = new Closers();
         Clock clock = new Then(written, Clock.system().nanoTime());
-        RaftLog log = new RaftLog(RaftLogConfig.single(home.resolve("log")));
+        RaftLog raft = new RaftLog(RaftLogConfig.single(home.resolve("log")));
+        ReplicatedLog log = wrapper.apply(raft);
         Metrics metrics = closers.add("metrics", new Metrics());
         Ids ids = Ids.secure();
         MasterConfig config = MasterConfig.of("test", "localhost", 7070, "0.1.0");
@@ -102,13 +128,16 @@ record EarlierHome(
         ComponentContext node = context(closers, "node", clock, ids, metrics);
         Secrets secrets = Secrets.start(node, log);
         Admission.start(node, log);
+        Jobs jobs = jobs(node, log, master);
+        Services services = Services.start(node, log, new LoopbackTransport(marathon), scheduler.endpoints());
+        HttpHandler autoscale = autoscale(node, log, marathon, scheduler, services);
         Leadership leadership = new Leadership(
                 new Leadership.Self("1", URI.create("http://localhost:7070")),
                 node.loop(),
                 log,
-                log::leader,
+                raft::leader,
                 () -> scheduler.api().isLeading(),
-                log::majorityContactMs,
+                raft::majorityContactMs,
                 failure -> {});
         Auth auth = closers.add(
                 "auth",
@@ -120,10 +149,55 @@ record EarlierHome(
                         new Auth.AuditLog(EventLog.NONE, last -> CompletableFuture.completedFuture(List.of()))));
         closers.onClose("log", log::close);
         closers.onClose("packages", packages::close);
+        closers.onClose("jobs", jobs::close);
         closers.onClose("leadership", leadership::close);
         log.start();
         await(() -> scheduler.api().isLeading());
-        return new EarlierHome(closers, master, scheduler, packages, secrets, auth, auth.gate(marathon));
+        // The log's calls to a loop run before its mailbox, so the components on this one have read everything then.
+        CompletableFuture.runAsync(() -> {}, node.loop()::execute).join();
+        JobsApi jobsApi = new JobsApi(jobs, metrics, "0.1.0", URL);
+        return new EarlierHome(
+                closers,
+                master,
+                scheduler,
+                packages,
+                secrets,
+                auth,
+                auth.gate(marathon),
+                jobsApi,
+                services.api(),
+                autoscale);
+    }
+
+    private static Jobs jobs(ComponentContext node, ReplicatedLog log, Master master) {
+        JobsConfig config = new JobsConfig(
+                "localhost", () -> URL, (app, id, offer, fit) -> TaskFactory.single(app, id, offer, fit, URL));
+        return Jobs.start(config, node, log, master.schedulerGateway());
+    }
+
+    private static HttpHandler autoscale(
+            ComponentContext node, ReplicatedLog log, HttpHandler marathon, Scheduler scheduler, Services services) {
+        Sources sources = new Sources(
+                agent -> CompletableFuture.completedFuture(Optional.empty()),
+                scheduler.proxies(),
+                new LoopbackTransport(services.api()),
+                PrometheusClient.of(Optional.empty()));
+        return new AutoscaleApi(new Autoscaler(
+                node,
+                log,
+                new LoopbackTransport(marathon),
+                scheduler.endpoints(),
+                scheduler.api()::isLeading,
+                sources));
+    }
+
+    /** The body of a successful GET; components take over one after the other. */
+    static JsonNode read(HttpHandler handler, String path) {
+        return Commands.await("GET " + path, Duration.ofSeconds(60), () -> {
+            var response = (HttpResponse.Full)
+                    handler.handle(HttpRequest.get(path)).toCompletableFuture().join();
+            return response.status() < 300 ? Json.parse(response.body()) : null;
+        });
     }
 
     private static ComponentContext context(Closers closers, String name, Clock clock, Ids ids, Metrics metrics) {

@@ -2,6 +2,7 @@ package io.slipway.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.agent.checkpoint.Checkpoints;
 import io.slipway.http.Headers;
 import io.slipway.json.Json;
@@ -16,6 +17,7 @@ import io.slipway.vips.copy.VipFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +43,10 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>{@code state-6.zip}, from before the times of backups and of the use of tokens: an admin with an API token.
  *
+ * <p>{@code state-7.zip}, by release ba52d426: two jobs with a schedule and runs, a pod, a waiting plan, an autoscaled
+ * app, a held release and a secret. All exist twice: below {@code /snapshot} in a snapshot, below {@code /records} in
+ * the records after it.
+ *
  * <p>Fixtures are never replaced. Whoever changes a form adds the next one, made by the version before the change.
  */
 class StateFormatTest {
@@ -48,6 +54,7 @@ class StateFormatTest {
     private static final Instant FIRST = Instant.parse("2026-11-22T21:49:00Z");
     private static final Instant SECOND = Instant.parse("2026-12-21T21:38:10Z");
     private static final Instant THIRD = Instant.parse("2026-12-22T05:03:21Z");
+    private static final Instant SEVENTH = Instant.parse("2026-12-29T16:15:17Z");
     private static final PathId WEB = PathId.absolute("/shop/web");
 
     /** An API token of ann's, made for 366 days. */
@@ -261,6 +268,69 @@ class StateFormatTest {
                     .contains("\"name\":\"ci\"", "2027-12-28T00:48:13Z")
                     .doesNotContain("used");
         }
+    }
+
+    @Test
+    void readsJobsPodsPlansAutoscalingAndHeldReleasesFromSnapshotAndRecords() throws Exception {
+        EarlierHome.unpack("state-7.zip", home);
+        try (EarlierHome today = EarlierHome.lead(home, SEVENTH)) {
+            Snapshot apps = today.scheduler().api().snapshot();
+            assertThat(apps.releases())
+                    .hasSize(2)
+                    .allSatisfy(release ->
+                            assertThat(String.valueOf(release.status().stage())).contains("HOLDING"));
+            assertThat(EarlierHome.read(today.jobs(), "/v1/jobs")).hasSize(4);
+            for (String group : List.of("snapshot", "records")) {
+                JsonNode report =
+                        EarlierHome.read(today.jobs(), "/v1/jobs/" + group + ".report?embed=schedules&embed=history");
+                assertThat(report.at("/schedules/0/nextRunAt").asText()).startsWith("2026-12-30T01:30");
+                assertThat(report.at("/history/successCount").asInt()).isOne();
+                assertThat(EarlierHome.read(today.jobs(), "/v1/jobs/" + group + ".long/runs")
+                                .at("/0/status")
+                                .asText())
+                        .isEqualTo("ACTIVE");
+                assertThat(apps.podInstances(PathId.absolute("/" + group + "/pair")))
+                        .hasSize(1);
+                assertThat(apps.tasks(PathId.absolute("/" + group + "/web")))
+                        .as("two old tasks and the canary")
+                        .hasSize(3);
+                assertThat(apps.tasks(PathId.absolute("/" + group + "/db")))
+                        .hasSize(2)
+                        .allMatch(task -> task.localVolumes().size() == 1);
+                JsonNode plan = EarlierHome.read(today.plans(), "/services/" + group + "/db/v1/plans/careful");
+                assertThat(plan.path("startedAt").asText()).startsWith("2026-12-29T16:1");
+                assertThat(plan.at("/phases/0/steps").findValuesAsText("status"))
+                        .containsExactly("WAITING", "WAITING");
+                assertThat(EarlierHome.read(today.autoscale(), "/slipway/v1/autoscale/" + group + "/scaled")
+                                .path("changes")
+                                .toString())
+                        .contains("\"from\":1", "\"to\":2");
+                assertThat(today.secrets().find(group + "/password")).contains("fixture-value");
+            }
+        }
+        Checkpoints.Found found = new Checkpoints(home.resolve("agents/0")).find();
+        assertThat(found.damaged()).isEmpty();
+        assertThat(found.tasks()).hasSize(20);
+    }
+
+    /** A codec that adds, renames or drops something would prevent a rollback, or lose data. */
+    @Test
+    void writesTheStateOfThePreviousReleaseAsThatReleaseDid() throws Exception {
+        EarlierHome.unpack("state-7.zip", home);
+        RewrittenState state = new RewrittenState();
+        EarlierHome.lead(home, SEVENTH, state::watch).close();
+
+        assertThat(state.compared())
+                .contains(
+                        "scheduler snapshot",
+                        "scheduler record",
+                        "jobs record",
+                        "services record",
+                        "autoscale record",
+                        "master snapshot");
+        assertThat(state.differences())
+                .as("see 'Formats on disk' in docs/develop/internals.md")
+                .isEmpty();
     }
 
     private static AppDefinition app(Snapshot apps, String id) {
