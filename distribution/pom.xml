@@ -217,6 +217,12 @@
                                     </includes>
                                 </resource>
                                 <resource>
+                                    <directory>${project.basedir}</directory>
+                                    <includes>
+                                        <include>format-level</include>
+                                    </includes>
+                                </resource>
+                                <resource>
                                     <directory>${project.basedir}/..</directory>
                                     <targetPath>bin</targetPath>
                                     <includes>

@@ -13,6 +13,11 @@ public interface LogChannel {
         return MAX_APPEND_BYTES;
     }
 
+    /** The {@link FormatLevel} at which appends have to be readable. It does not fall while this process leads. */
+    default int formatLevel() {
+        return FormatLevel.LATEST;
+    }
+
     /**
      * Appends records atomically: after a crash either all of them are in the log or none. The appends of a term are
      * committed in call order. Appends that arrive while an entry is in flight are written together (group commit).

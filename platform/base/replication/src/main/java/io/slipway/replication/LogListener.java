@@ -9,6 +9,11 @@ public interface LogListener {
     /** The component's event loop. */
     EventLoop loop();
 
+    /** The first {@link FormatLevel} with this component; snapshots of lower levels leave it out. Any thread. */
+    default int firstLevel() {
+        return FormatLevel.FIRST;
+    }
+
     /** Replaces the whole state; no bytes mean the empty state. Never called while this process leads. */
     void restore(byte[] snapshot);
 

@@ -78,6 +78,11 @@ public final class MeasuredLog implements ReplicatedLog {
         }
 
         @Override
+        public int formatLevel() {
+            return channel.formatLevel();
+        }
+
+        @Override
         public CompletableFuture<Void> append(long term, List<byte[]> records) {
             long begin = clock.nanoTime();
             CompletableFuture<Void> durable = channel.append(term, records);
@@ -104,6 +109,11 @@ public final class MeasuredLog implements ReplicatedLog {
         @Override
         public EventLoop loop() {
             return listener.loop();
+        }
+
+        @Override
+        public int firstLevel() {
+            return listener.firstLevel();
         }
 
         @Override

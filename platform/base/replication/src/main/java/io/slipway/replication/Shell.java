@@ -45,6 +45,7 @@ public final class Shell<S extends Core<R>, R, E> implements LogListener {
     private final ArrayDeque<Pending<E>> pending = new ArrayDeque<>();
     private final LogChannel channel;
     private final DecisionParts parts = new DecisionParts();
+    private LevelCheck levelCheck = new LevelCheck(FormatLevel.FIRST);
     private long term = -1;
     private boolean releasing;
     private boolean broken;
@@ -93,7 +94,7 @@ public final class Shell<S extends Core<R>, R, E> implements LogListener {
     /**
      * Decides on the loop and replies when the records are durable.
      *
-     * @return fails with {@link NotLeadingException}, with the exception of the decider (nothing is changed then), or
+     * @return fails with {@link NotLeadingException}, with {@link FormatLevelException} or the exception of the decider (nothing is changed then), or
      *     with {@link RejectedExecutionException} if the loop is full or too many decisions wait for the log
      */
     public <T> CompletableFuture<T> submit(Decider<S, R, E, T> decider) {
@@ -139,6 +140,7 @@ public final class Shell<S extends Core<R>, R, E> implements LogListener {
         List<List<byte[]>> appends;
         try {
             decision = decider.decide(core, loop.clock().now());
+            checkLevel(decision.records());
             List<byte[]> encoded = decision.records().stream().map(core::encode).toList();
             appends = encoded.isEmpty() ? List.of() : DecisionParts.appends(encoded, channel.maxAppendBytes());
         } catch (RuntimeException | Error e) {
@@ -169,6 +171,27 @@ public final class Shell<S extends Core<R>, R, E> implements LogListener {
                             + " a restart rebuilds it from the log",
                     e));
         }
+    }
+
+    private void checkLevel(List<R> records) {
+        int level = formatLevel();
+        if (level < FormatLevel.LATEST) {
+            if (levelCheck.level() != level) {
+                levelCheck = new LevelCheck(level);
+            }
+            records.forEach(record -> levelCheck.check(core, record));
+        }
+    }
+
+    /** The {@link FormatLevel} of the log, for components that do without a new record until the upgrade is finalized. */
+    public int formatLevel() {
+        return channel.formatLevel();
+    }
+
+    @Override
+    public int firstLevel() {
+        Since since = core.getClass().getAnnotation(Since.class);
+        return since == null ? FormatLevel.FIRST : since.level();
     }
 
     private void onAppended(Pending<E> entry, @Nullable Throwable failure) {

@@ -9,6 +9,7 @@ import java.util.Optional;
 /** The members of the log, and backups of its state: {@code /system/v1}. Thread-safe. */
 public final class Masters {
     private static final String PATH = "/system/v1/masters";
+    private static final String FORMAT = "/system/v1/format";
 
     private final ApiClient api;
 
@@ -58,5 +59,27 @@ public final class Masters {
         return api.call(HttpRequest.of(
                         "GET", "/system/v1/backup", Headers.of("Accept", "application/octet-stream"), new byte[0]))
                 .body();
+    }
+
+    /** The format level of the log; empty if the leader runs 0.1.0, which has no levels. */
+    public Optional<LogFormat> format() {
+        try {
+            return Optional.of(LogFormat.of(api.get(FORMAT)));
+        } catch (ClientException e) {
+            // 0.1.0 tells only admins that a path does not exist.
+            if (e.status() == 404 || e.status() == 403) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    /**
+     * Raises the log to the latest format level, after which earlier releases cannot read it. Can be repeated.
+     *
+     * @throws ClientException if a master or an agent is not upgraded, or a master does not respond
+     */
+    public LogFormat finalizeUpgrade() {
+        return LogFormat.of(api.send("POST", FORMAT + "/finalize", Json.object()));
     }
 }

@@ -187,6 +187,7 @@ public final class LeaderForwarder implements HttpHandler {
             return local.handle(pending.request())
                     .thenApply(response ->
                             pending.rule() == Follower.REDIRECT ? with(response, LEADER, ownUrl()) : response)
+                    .exceptionally(FormatApi::explain)
                     .thenCompose(response -> finish(pending, response, "this master"));
         }
         if (leader instanceof LeaderLocation.Remote remote) {

@@ -266,7 +266,7 @@ public final class MastersApi implements HttpHandler {
                                 bytes));
     }
 
-    private static HttpResponse failed(Throwable failure) {
+    static HttpResponse failed(Throwable failure) {
         Throwable cause = unwrapped(failure);
         String why = String.valueOf(cause.getMessage());
         if (cause instanceof NotLeadingException) {
@@ -275,7 +275,7 @@ public final class MastersApi implements HttpHandler {
         return HttpResponse.message(cause instanceof ConfigException ? 409 : 503, why);
     }
 
-    private static Throwable unwrapped(Throwable failure) {
+    static Throwable unwrapped(Throwable failure) {
         return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
     }
 

@@ -7,6 +7,7 @@ import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.HttpTransport;
 import io.slipway.http.Peer;
+import io.slipway.replication.FormatLevelException;
 import io.slipway.replication.LogChannel;
 import io.slipway.replication.LogListener;
 import io.slipway.replication.ReplicatedLog;
@@ -59,6 +60,9 @@ class LeaderForwarderTest {
             leadership,
             request -> {
                 inside.add(request);
+                if (request.path().equals("/v2/apps/later")) {
+                    return CompletableFuture.failedStage(new FormatLevelException("an alert", 3, 2));
+                }
                 return CompletableFuture.completedStage(HttpResponse.text(200, "inside"));
             },
             loop,
@@ -486,5 +490,16 @@ class LeaderForwarderTest {
 
         assertThat(write.join().status()).isEqualTo(503);
         assertThat(text(write)).contains("this master is stopping");
+    }
+
+    @Test
+    void tellsTheUserToFinalizeIfAChangeNeedsAHigherFormatLevel() {
+        lead();
+        CompletableFuture<HttpResponse> answer = ask("PUT", "/v2/apps/later");
+        time.advance(SOON);
+
+        HttpResponse.Full refusal = (HttpResponse.Full) answer.join();
+        assertThat(refusal.status()).isEqualTo(422);
+        assertThat(refusal.text()).contains("an alert needs format level 3", "slipway install finalize");
     }
 }

@@ -9,6 +9,7 @@ import io.slipway.dns.source.VipNames;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.jetty.HttpServer;
 import io.slipway.master.MasterConfig;
+import io.slipway.membership.LocalUpgrade;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.node.agent.LocalAgents;
 import io.slipway.node.frontdoor.AgentRoutes;
@@ -124,6 +125,7 @@ public final class LocalCluster implements Node {
                         PrometheusClient.of(settings.prometheusUrl())),
                 home,
                 onFailure);
+        LocalUpgrade.complete(controlPlane.log(), settings.home());
         List<AgentConfig> configs = settings.agentConfigs(home, server.port());
         LocalAgents agents = LocalAgents.start(
                 process,

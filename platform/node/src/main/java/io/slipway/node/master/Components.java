@@ -16,6 +16,8 @@ import io.slipway.http.paths.PathTable;
 import io.slipway.jobs.http.JobsApi;
 import io.slipway.master.health.HealthApi;
 import io.slipway.master.http.MasterHttp;
+import io.slipway.master.view.AgentVersions;
+import io.slipway.membership.FormatApi;
 import io.slipway.membership.LogMembership;
 import io.slipway.membership.MastersApi;
 import io.slipway.node.frontdoor.AboutApi;
@@ -35,6 +37,7 @@ import io.slipway.replication.raft.LogTls;
 import io.slipway.routing.EndpointsApi;
 import io.slipway.routing.ServiceProxy;
 import io.slipway.routing.TrafficApi;
+import io.slipway.runtime.version.Build;
 import io.slipway.scheduler.http.MarathonApi;
 import io.slipway.services.http.ServicesApi;
 import io.slipway.ui.UiPages;
@@ -87,6 +90,14 @@ public final class Components {
             Wiring.fullPath(
                     AuthApi.COMPONENT, context -> context.controlPlane().auth().api()),
             Wiring.fullPath(MastersApi.COMPONENT, context -> masters(context.controlPlane())),
+            Wiring.fullPath(
+                    FormatApi.COMPONENT,
+                    context -> new FormatApi(
+                            context.controlPlane().log(),
+                            () -> context.controlPlane()
+                                    .master()
+                                    .view()
+                                    .thenApply(view -> AgentVersions.problems(view, Build.VERSION)))),
             Wiring.fullPath(
                     JoinApi.COMPONENT,
                     context -> context.joinApi().<HttpHandler>map(api -> api).orElse(PrefixRouter.NOT_FOUND)),

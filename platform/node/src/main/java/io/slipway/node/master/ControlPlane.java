@@ -164,6 +164,7 @@ public record ControlPlane(
         RaftLog raft = new RaftLog(config.membership().log(home).withTls(config.logTls()));
         ReplicatedLog log = new MeasuredLog(raft, process.metrics(), process.clock());
         ComponentContext shared = process.component("node");
+        raft.keepFormatLevel(shared.loop());
         CompletableFuture<SchedulerApi> scheduling = new CompletableFuture<>();
         Leadership.Self self = new Leadership.Self(config.membership().self(), config.frontDoor());
         BooleanSupplier schedules =

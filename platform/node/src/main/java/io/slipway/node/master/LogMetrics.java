@@ -1,5 +1,6 @@
 package io.slipway.node.master;
 
+import io.slipway.replication.FormatLevel;
 import io.slipway.replication.raft.MemberStatus;
 import io.slipway.replication.raft.RaftLog;
 import io.slipway.runtime.metrics.Meter;
@@ -9,6 +10,10 @@ import java.util.List;
 /** Metrics of the members of the log. */
 final class LogMetrics {
     static final List<Meter> METERS = List.of(
+            Meter.gauge("log.format.level", "Format level of the log."),
+            Meter.gauge(
+                    "log.format.latest",
+                    "Highest format level of this release; above the level until an upgrade is finalized."),
             Meter.gauge("log.member.leads", "1 for the member of the log that leads, else 0.", "member"),
             Meter.gauge("log.member.index", "Index of the last entry that a member has.", "member"),
             Meter.gauge("log.member.lag", "Entries that a member is behind; only the leader knows.", "member"),
@@ -19,6 +24,8 @@ final class LogMetrics {
     /** Shows the members of a log that has been started. */
     static void register(Metrics metrics, RaftLog log) {
         metrics.declare(METERS);
+        metrics.gauge("log.format.level", log::formatLevel);
+        metrics.gauge("log.format.latest", () -> FormatLevel.LATEST);
         metrics.gauges(
                 "log.member.leads",
                 () -> samples(log, member -> member.role() == MemberStatus.Role.LEADER ? 1.0 : 0.0));

@@ -47,6 +47,10 @@ public final class Commands {
 
     /** Runs one to its end with this input and these variables more. */
     public static Outcome attempt(List<String> command, String input, Map<String, String> environment) {
+        return attempt(command, input, environment, LIMIT);
+    }
+
+    static Outcome attempt(List<String> command, String input, Map<String, String> environment, Duration limit) {
         try {
             Path out = Files.createTempFile("command", ".out");
             Path err = Files.createTempFile("command", ".err");
@@ -59,7 +63,7 @@ public final class Commands {
             } catch (IOException e) {
                 // It has ended without reading: its exit code tells.
             }
-            if (!process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)) {
+            if (!process.waitFor(limit.toSeconds(), TimeUnit.SECONDS)) {
                 process.destroyForcibly();
                 throw new AssertionError(String.join(" ", command) + " does not end:\n" + text(out) + text(err));
             }

@@ -19,6 +19,7 @@ public enum Need {
     DOCKER("Docker (apt-get install docker.io iptables)", programs("dockerd", "docker", "iptables")),
     GIT("Git (apt-get install git)", programs("git")),
     HAPROXY("HAProxy (apt-get install haproxy)", programs("/usr/sbin/haproxy")),
+    HISTORY("a clone with its Git history (git fetch --unshallow)", "git cat-file -e " + PreviousRelease.COMMIT),
     IMAGES(
             "a registry and programs for images (apt-get install docker-registry redis-tools busybox-static)",
             programs("docker-registry", "redis-check-rdb", "busybox")),

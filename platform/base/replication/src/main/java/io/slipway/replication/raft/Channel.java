@@ -119,6 +119,11 @@ final class Channel implements LogChannel {
     }
 
     @Override
+    public int formatLevel() {
+        return pipeline.formatLevel();
+    }
+
+    @Override
     public CompletableFuture<Void> append(long term, List<byte[]> records) {
         int bytes = LogChannel.checkedSize(records, maxAppendBytes());
         CompletableFuture<Void> reply = new CompletableFuture<>();

@@ -1,5 +1,6 @@
 package io.slipway.replication.raft;
 
+import io.slipway.replication.FormatLevel;
 import io.slipway.replication.LogException;
 import io.slipway.replication.LogListener;
 import io.slipway.replication.NotLeadingException;
@@ -8,6 +9,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -42,6 +45,7 @@ final class CommitPipeline {
     private static final long REASON_TIMEOUT_MS = 1000;
 
     private final LogErrors errors;
+    private final boolean awaited;
     private final Object lock = new Object();
     private final Map<String, Channel> channels = new LinkedHashMap<>();
     private final Appends appends = new Appends();
@@ -54,14 +58,18 @@ final class CommitPipeline {
 
     private @Nullable LogFolder folder;
     private @Nullable RatisMember member;
+    private volatile @Nullable StoredLevel level;
     private Position applied = Position.START;
     private long term = -1;
     private boolean delivering = true;
+    private boolean empty = true;
     private boolean pumping;
     private boolean closing;
     private boolean failed;
 
-    CommitPipeline(LogErrors errors, long snapshotAfterBytes) {
+    /** @param awaited whether the start waits for {@link #ready}, and so reports entries that cannot be read */
+    CommitPipeline(LogErrors errors, long snapshotAfterBytes, boolean awaited) {
+        this.awaited = awaited;
         this.errors = errors;
         this.snapshots = new Snapshots(this, snapshotAfterBytes);
     }
@@ -76,15 +84,50 @@ final class CommitPipeline {
         }
     }
 
+    /** Stores the format level in the log from now on. */
+    void keepLevel(StoredLevel stored) {
+        join(StoredLevel.NAME, stored);
+        level = stored;
+    }
+
+    int formatLevel() {
+        StoredLevel stored = level;
+        return stored == null ? FormatLevel.LATEST : stored.current();
+    }
+
+    /** Appends the latest level; completes when that is committed. */
+    CompletableFuture<Void> raiseLevel() {
+        synchronized (lock) {
+            return Objects.requireNonNull(channels.get(StoredLevel.NAME))
+                    .append(term, List.of(StoredLevel.encode(FormatLevel.LATEST)));
+        }
+    }
+
+    private void applyLevel(String channel, List<byte[]> records) {
+        StoredLevel stored = level;
+        if (stored != null && channel.equals(StoredLevel.NAME)) {
+            records.forEach(record -> stored.apply(record, Objects.requireNonNull(folder)));
+        }
+    }
+
+    /** @throws LogException if a later version has written the snapshot */
+    private void admit(Snapshot snapshot) {
+        Snapshot.State state = snapshot.of(StoredLevel.NAME);
+        applyLevel(StoredLevel.NAME, List.of(state.bytes()));
+        applyLevel(StoredLevel.NAME, state.records());
+        refuseUnknown(snapshot.states().keySet());
+        empty = snapshot.states().isEmpty();
+    }
+
     /**
      * Delivers the {@code snapshot} in {@code opened}; Ratis continues with the entries after it.
      *
      * @throws LogException if it has states of components that did not join
      */
     void begin(LogFolder opened, Snapshot snapshot) {
-        refuseUnknown(snapshot.states().keySet());
         synchronized (lock) {
             folder = opened;
+            admit(snapshot);
             applied = snapshot.base();
             snapshots.setLatest(snapshot);
             deliver(snapshot);
@@ -197,7 +240,7 @@ final class CommitPipeline {
             }
         } catch (RuntimeException e) {
             LogException cause = errors.of(e);
-            if (!ready.completeExceptionally(cause)) {
+            if (!awaited || !ready.completeExceptionally(cause)) {
                 fail(cause);
             }
         }
@@ -212,9 +255,11 @@ final class CommitPipeline {
             return;
         }
         applied = applied.after(stamp, foundInTerm, index);
+        empty = false;
         List<Appends.Unit> own = appends.committed(stamp);
         if (own == null) {
             Entry entry = Entry.decode(bytes);
+            entry.appends().forEach(append -> applyLevel(append.channel(), append.records()));
             if (delivering && !closing) {
                 deliver(entry, index);
             }
@@ -222,6 +267,7 @@ final class CommitPipeline {
         }
         Map<Channel, List<Appends.Unit>> byChannel = new LinkedHashMap<>();
         for (Appends.Unit unit : own) {
+            applyLevel(unit.channel.name(), unit.records);
             byChannel.computeIfAbsent(unit.channel, unused -> new ArrayList<>()).add(unit);
             snapshots.committed(unit, applied);
         }
@@ -271,7 +317,7 @@ final class CommitPipeline {
             snapshots.setLatest(snapshot);
             applied = snapshot.base();
             try {
-                refuseUnknown(snapshot.states().keySet());
+                admit(snapshot);
             } catch (LogException e) {
                 fail(e);
                 return;
@@ -296,6 +342,11 @@ final class CommitPipeline {
             }
             term = newTerm;
             appends.begin(newTerm);
+            StoredLevel stored = level;
+            if (stored != null && empty) {
+                stored.founding(true);
+                var unused = raiseLevel();
+            }
             LOG.info("became leader in term {} at entry {}", newTerm, applied.index());
             ready.complete(null);
             channels.values().forEach(channel -> channel.leading(newTerm));
@@ -315,6 +366,7 @@ final class CommitPipeline {
             String why = "leadership was lost during the write: " + of.lostBecause(term)
                     + ". The write may have taken effect";
             term = -1;
+            Optional.ofNullable(level).ifPresent(stored -> stored.founding(false));
             snapshots.giveUp();
             appends.drop().forEach(unit -> refuse(unit, why));
             if (closing) {

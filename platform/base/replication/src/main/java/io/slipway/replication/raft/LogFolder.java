@@ -1,5 +1,6 @@
 package io.slipway.replication.raft;
 
+import io.slipway.replication.FormatLevel;
 import io.slipway.replication.LogException;
 import io.slipway.runtime.files.FileTree;
 import io.slipway.runtime.id.Ids;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,7 +37,7 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>
  * lock                  locked by the process that uses the log
- * format                "slipway-log 1", and "new" in a second line until the log is started
+ * format                "slipway-log &lt;level&gt;", and "new" in a second line until the log is started
  * cluster               "cluster &lt;name&gt;" and "member &lt;id&gt;": the owner
  * id                    random id of this folder: another one means that earlier votes are forgotten
  * founders              "&lt;member&gt; &lt;id of its folder&gt;" for each founder, once they have started
@@ -50,8 +52,8 @@ import org.slf4j.LoggerFactory;
  */
 final class LogFolder implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LogFolder.class);
-    private static final String FORMAT = "slipway-log 1";
-    private static final String NEW = FORMAT + "\nnew";
+    private static final String FORMAT = "slipway-log ";
+    private static final String NEW = FORMAT + FormatLevel.FIRST + "\nnew";
     private static final String CLUSTER = "cluster";
     private static final String ID = "id";
     private static final String FOUNDERS = "founders";
@@ -67,6 +69,7 @@ final class LogFolder implements AutoCloseable {
     private final FileLock lock;
     private final FlushMark flushed;
     private final boolean fresh;
+    private int level = FormatLevel.FIRST;
 
     private LogFolder(Path folder, FileChannel lockFile, FileLock lock, FlushMark flushed, boolean fresh) {
         this.folder = folder;
@@ -222,10 +225,11 @@ final class LogFolder implements AutoCloseable {
             Files.deleteIfExists(folder.resolve(FLUSHED));
             return true;
         }
-        if (!format.equals(FORMAT)) {
+        if (IntStream.rangeClosed(FormatLevel.FIRST, FormatLevel.LATEST)
+                .noneMatch(known -> format.equals(FORMAT + known))) {
             throw new LogException(
-                    "the log in " + folder + " has format '" + format + "', this version reads '" + FORMAT
-                            + "'; start the version that wrote it",
+                    "the log in " + folder + " has format '" + format + "', this version reads up to '" + FORMAT
+                            + FormatLevel.LATEST + "'; start the version that wrote it",
                     null);
         }
         return false;
@@ -264,15 +268,32 @@ final class LogFolder implements AutoCloseable {
      *
      * @param founders the ids of the folders with which the founders start, by member; empty for a member that is added
      */
-    void keep(Map<String, String> founders) throws IOException {
+    synchronized void keep(Map<String, String> founders) throws IOException {
         if (fresh) {
             StringBuilder lines = new StringBuilder();
             new TreeMap<>(founders).forEach((member, id) -> lines.append(member + " " + id + "\n"));
             if (!founders.isEmpty()) {
                 write(folder.resolve(FOUNDERS), lines.toString().getBytes(StandardCharsets.UTF_8));
             }
-            write(folder.resolve("format"), FORMAT.getBytes(StandardCharsets.UTF_8));
+            writeFormat();
         }
+    }
+
+    /** Notes a committed format level, so that earlier versions refuse the folder before they take part. */
+    synchronized void markLevel(int committed) {
+        level = committed;
+        String marked = text("format").strip();
+        try {
+            if (!marked.equals(NEW) && Integer.parseInt(marked.substring(FORMAT.length())) < committed) {
+                writeFormat();
+            }
+        } catch (IOException e) {
+            throw new LogErrors(folder).notWritten(e);
+        }
+    }
+
+    private void writeFormat() throws IOException {
+        write(folder.resolve("format"), (FORMAT + level).getBytes(StandardCharsets.UTF_8));
     }
 
     /** The folder from which Ratis sends snapshots. */

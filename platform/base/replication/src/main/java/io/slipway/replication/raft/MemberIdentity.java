@@ -1,5 +1,6 @@
 package io.slipway.replication.raft;
 
+import io.slipway.replication.FormatLevel;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -12,7 +13,7 @@ import java.util.TreeMap;
 /**
  * The identity and state of a member, which members exchange before they take part. Format, big-endian: format (1 byte,
  * 1), cluster, member, folder, stage and founders (2 bytes + UTF-8 each), then the number of folders (4 bytes) and each
- * as member and folder.
+ * as member and folder, then the latest level (4 bytes), which 0.1.0 neither sends nor reads.
  *
  * @param cluster its cluster
  * @param member its id
@@ -21,9 +22,16 @@ import java.util.TreeMap;
  * @param founders the founders in its configuration; empty for a member that joins
  * @param folders the ids of the folders with which the founders started, by member; empty for a member that was not a
  *     founder, or started before these ids were recorded
+ * @param latestLevel the highest format level that its version reads
  */
 record MemberIdentity(
-        String cluster, String member, String folder, Stage stage, String founders, Map<String, String> folders) {
+        String cluster,
+        String member,
+        String folder,
+        Stage stage,
+        String founders,
+        Map<String, String> folders,
+        int latestLevel) {
     private static final int FORMAT = 1;
 
     /** The progress of a member. */
@@ -40,6 +48,12 @@ record MemberIdentity(
         folders = Map.copyOf(folders);
     }
 
+    /** A member that runs this version. */
+    MemberIdentity(
+            String cluster, String member, String folder, Stage stage, String founders, Map<String, String> folders) {
+        this(cluster, member, folder, stage, founders, folders, FormatLevel.LATEST);
+    }
+
     byte[] encode() {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(bytes)) {
@@ -54,6 +68,7 @@ record MemberIdentity(
                 out.writeUTF(other.getKey());
                 out.writeUTF(other.getValue());
             }
+            out.writeInt(latestLevel);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -76,7 +91,8 @@ record MemberIdentity(
             for (int left = in.readInt(); left > 0; left--) {
                 folders.put(in.readUTF(), in.readUTF());
             }
-            return new MemberIdentity(cluster, member, folder, stage, founders, folders);
+            int latestLevel = in.available() > 0 ? in.readInt() : FormatLevel.FIRST;
+            return new MemberIdentity(cluster, member, folder, stage, founders, folders, latestLevel);
         } catch (IOException e) {
             throw new IllegalArgumentException("a truncated member identity", e);
         }

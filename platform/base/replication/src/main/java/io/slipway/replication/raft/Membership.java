@@ -1,5 +1,6 @@
 package io.slipway.replication.raft;
 
+import io.slipway.replication.FormatLevel;
 import io.slipway.replication.LogException;
 import io.slipway.replication.NotLeadingException;
 import io.slipway.runtime.config.Problems;
@@ -250,6 +251,32 @@ final class Membership {
         return peers().stream().anyMatch(peer -> peer.getId().toString().equals(id));
     }
 
+    CompletableFuture<Void> raiseLevel() {
+        return change("raise the format level", members -> {
+            if (pipeline.formatLevel() < FormatLevel.LATEST) {
+                Problems problems = new Problems();
+                members.stream()
+                        .filter(member -> !member.id().equals(own.id()))
+                        .forEach(member -> checkLevel(problems, member, FormatLevel.LATEST));
+                problems.throwIfAny();
+                pipeline.raiseLevel().join();
+            }
+            return members;
+        });
+    }
+
+    private void checkLevel(Problems problems, RaftLogConfig.Member member, int needed) {
+        String who = "master '" + member.id() + "' at " + member.address();
+        try (IdentityService.Client line = new IdentityService.Client(member, config.tls())) {
+            int reads = line.who(identity.get(), INTRODUCTION_TIMEOUT_MS).latestLevel();
+            problems.check(
+                    reads >= needed,
+                    who + " reads up to format level " + reads + ", expected " + needed + ": upgrade it");
+        } catch (IOException e) {
+            problems.check(false, who + " does not answer (" + e.getMessage() + "): start it, or remove it");
+        }
+    }
+
     private interface Ask {
         MemberIdentity of(IdentityService.Client line, MemberIdentity asker, long timeoutMs) throws IOException;
     }
@@ -275,6 +302,13 @@ final class Membership {
                     who + "is member '" + found.member() + "' of cluster '" + found.cluster() + "', expected '"
                             + added.id() + "' of '" + config.cluster() + "'. Nothing was changed; correct the address,"
                             + " or the configuration of that member",
+                    null);
+        }
+        if (found.latestLevel() < pipeline.formatLevel()) {
+            throw new LogException(
+                    who + "runs a version that reads up to format level " + found.latestLevel()
+                            + ", but the log has level " + pipeline.formatLevel()
+                            + ". Nothing was changed; upgrade it, then try again",
                     null);
         }
         if (found.stage() == MemberIdentity.Stage.FOUNDING) {

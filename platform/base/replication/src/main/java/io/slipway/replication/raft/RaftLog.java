@@ -5,6 +5,7 @@ import io.slipway.replication.LogException;
 import io.slipway.replication.LogListener;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.runtime.config.Problems;
+import io.slipway.runtime.loop.EventLoop;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -57,7 +58,7 @@ public final class RaftLog implements ReplicatedLog {
     public RaftLog(RaftLogConfig config) {
         this.config = config;
         this.errors = new LogErrors(config.folder());
-        this.pipeline = new CommitPipeline(errors, config.snapshotAfterBytes());
+        this.pipeline = new CommitPipeline(errors, config.snapshotAfterBytes(), !config.isNetworked());
         this.membershipWatcher = new MembershipWatcher(config.own());
         this.failover = new FastFailover(config, new KnownMembers());
     }
@@ -91,6 +92,31 @@ public final class RaftLog implements ReplicatedLog {
             throw new IllegalStateException("'" + name + "' cannot join: the log has already been started");
         }
         return pipeline.join(name, listener);
+    }
+
+    /**
+     * Stores a {@link FormatLevel} in this log: the latest if the log is new. An existing or restored log keeps its level.
+     * Call it before {@link #start}, on all members.
+     *
+     * @param loop on which {@link #raiseFormatLevel} completes
+     */
+    public void keepFormatLevel(EventLoop loop) {
+        pipeline.keepLevel(new StoredLevel(loop));
+    }
+
+    /** The {@link FormatLevel}, as far as this member knows. */
+    public int formatLevel() {
+        return pipeline.formatLevel();
+    }
+
+    /**
+     * Raises the log to {@link FormatLevel#LATEST}, unless it has that level. No member is added meanwhile.
+     *
+     * @return fails with {@link io.slipway.runtime.config.ConfigException} if a member does not answer or does not read
+     * that level, and with {@link io.slipway.replication.NotLeadingException} if another member leads
+     */
+    public CompletableFuture<Void> raiseFormatLevel() {
+        return membership().raiseLevel();
     }
 
     /**

@@ -43,11 +43,15 @@ final class Snapshots {
         private record Ahead(Channel channel, Supplier<byte[]> state) {}
 
         /** A component's state, and the last entry that it contains. */
-        private record Given(long index, Supplier<byte[]> state) {}
+        private record Given(long index, Supplier<byte[]> state, int firstLevel) {}
 
-        private Snapshot encode(Position earliest) {
+        private Snapshot encode(Position earliest, int level) {
             Map<String, Snapshot.State> states = new HashMap<>();
-            given.forEach((name, of) -> states.put(name, new Snapshot.State(of.index, of.state.get())));
+            given.forEach((name, of) -> {
+                if (of.firstLevel <= level) {
+                    states.put(name, new Snapshot.State(of.index, of.state.get()));
+                }
+            });
             return Snapshot.of(states, earliest);
         }
     }
@@ -95,7 +99,9 @@ final class Snapshots {
         if (!of.equals(attempt)) {
             return;
         }
-        of.given.put(channel.name(), new Attempt.Given(position.index(), state));
+        of.given.put(
+                channel.name(),
+                new Attempt.Given(position.index(), state, channel.listener().firstLevel()));
         Position base = of.base;
         if (base == null || position.index() < base.index()) {
             of.base = position;
@@ -146,11 +152,14 @@ final class Snapshots {
         long size = 0;
         try {
             if (earliest.index() >= 0) {
-                Snapshot snapshot = of.encode(earliest);
+                Snapshot snapshot = of.encode(earliest, pipeline.formatLevel());
                 size = where.writeSnapshot(snapshot);
                 stateMachine.snapshotWritten(earliest);
                 shortened.purge();
-                LOG.info("wrote a snapshot of {} components up to entry {}", of.given.size(), earliest.index());
+                LOG.info(
+                        "wrote a snapshot of {} components up to entry {}",
+                        snapshot.states().size(),
+                        earliest.index());
             }
         } catch (IOException | RuntimeException e) {
             pipeline.snapshotFailed(e);

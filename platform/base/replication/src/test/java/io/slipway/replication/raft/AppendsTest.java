@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 class AppendsTest {
     private final Appends appends = new Appends();
-    private final CommitPipeline pipeline = new CommitPipeline(new LogErrors(Path.of("unused")), 1);
+    private final CommitPipeline pipeline = new CommitPipeline(new LogErrors(Path.of("unused")), 1, true);
     private final Channel a = new Channel("a", new Silent(), pipeline);
     private final Channel b = new Channel("b", new Silent(), pipeline);
 

@@ -252,9 +252,9 @@ class RaftLogTest extends LogContract {
     @Test
     void refusesALogOfANewerFormat() throws IOException {
         makeLog(1);
-        Files.writeString(folder.resolve("format"), "slipway-log 2");
+        Files.writeString(folder.resolve("format"), "slipway-log 99");
 
-        refuses("'slipway-log 2'", "reads 'slipway-log 1'", "start the version that wrote it");
+        refuses("'slipway-log 99'", "reads up to 'slipway-log ", "start the version that wrote it");
     }
 
     @Test

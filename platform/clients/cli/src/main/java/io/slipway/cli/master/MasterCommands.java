@@ -7,14 +7,21 @@ import picocli.CommandLine.Command;
 /** The subcommands for the masters of a running cluster. */
 @Command(
         name = "master",
-        description = "Lists, adds and removes masters.",
+        description = "Lists, adds and removes masters, and finalizes upgrades.",
         mixinStandardHelpOptions = true,
-        subcommands = {MasterList.class, MasterAdd.class, MasterRemove.class})
+        subcommands = {MasterList.class, MasterAdd.class, MasterRemove.class, MasterFinalize.class})
 public final class MasterCommands {
     /** Its subcommands by name. */
-    public static final Map<String, Class<?>> BY_NAME =
-            Map.of("list", MasterList.class, "add", MasterAdd.class, "remove", MasterRemove.class);
+    public static final Map<String, Class<?>> BY_NAME = Map.of(
+            "list",
+            MasterList.class,
+            "add",
+            MasterAdd.class,
+            "remove",
+            MasterRemove.class,
+            "finalize",
+            MasterFinalize.class);
 
     /** In the order of the help. */
-    public static final List<String> NAMES = List.of("list", "add", "remove");
+    public static final List<String> NAMES = List.of("list", "add", "remove", "finalize");
 }

@@ -1,9 +1,11 @@
 package io.slipway.cli.master;
 
+import io.slipway.cli.command.Finalization;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Format;
 import io.slipway.cli.terminal.Table;
+import io.slipway.client.ClientException;
 import io.slipway.client.Master;
 import io.slipway.client.json.Json;
 import java.time.Duration;
@@ -41,6 +43,14 @@ final class MasterList extends ApiCommand {
                     master.url().isEmpty() ? "-" : master.url());
         }
         table.print(terminal());
+        try {
+            client().masters()
+                    .format()
+                    .filter(format -> !format.isFinalized())
+                    .ifPresent(format -> terminal().note(Finalization.describe(format, "slipway master finalize")));
+        } catch (ClientException e) {
+            terminal().note("The format level is not known: " + e.getMessage());
+        }
     }
 
     private static String known(OptionalLong number) {

@@ -12,6 +12,7 @@ import io.slipway.cosmosapi.MediaTypes;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
+import io.slipway.replication.FormatLevelException;
 import io.slipway.replication.NotLeadingException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -147,6 +148,10 @@ record Rpc(String request, List<String> responses) {
                             "ServiceUnavailable",
                             "The package manager cannot serve this now: " + cause.getMessage() + ". Try again.")
                     .withStatus(503);
+        }
+        if (cause instanceof FormatLevelException) {
+            return CosmosError.of("UpgradeNotFinalized", String.valueOf(cause.getMessage()))
+                    .withStatus(422);
         }
         LOG.error("packages: a request failed", cause);
         return CosmosError.of("unhandled_exception", String.valueOf(cause)).withStatus(500);

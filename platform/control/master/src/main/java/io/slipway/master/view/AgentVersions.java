@@ -1,0 +1,25 @@
+package io.slipway.master.view;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Checks whether an upgrade has reached the agents. Pure. */
+public final class AgentVersions {
+    private AgentVersions() {}
+
+    /** Returns a message for each agent that may run another version. Unreachable agents do not count. */
+    public static List<String> problems(MasterView view, String version) {
+        return Stream.concat(
+                        view.agents().stream()
+                                .map(AgentView::info)
+                                .filter(agent -> !agent.version().equals(version))
+                                .map(agent -> "agent " + agent.hostname() + " runs " + agent.version() + ", the leader "
+                                        + version + ": upgrade it"),
+                        view.awaited().values().stream()
+                                .map(
+                                        agent -> "agent " + agent.hostname()
+                                                + " has not registered with this leader yet: wait until it has, or is unreachable"))
+                .sorted()
+                .toList();
+    }
+}

@@ -1,0 +1,106 @@
+package io.slipway.membership;
+
+import io.slipway.http.HttpHandler;
+import io.slipway.http.HttpRequest;
+import io.slipway.http.HttpResponse;
+import io.slipway.http.Router;
+import io.slipway.http.paths.Component;
+import io.slipway.http.paths.Follower;
+import io.slipway.http.paths.Need;
+import io.slipway.json.Json;
+import io.slipway.replication.FormatLevel;
+import io.slipway.replication.FormatLevelException;
+import io.slipway.replication.raft.RaftLog;
+import io.slipway.runtime.config.ConfigException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The format level of the log, on the leader: {@code GET /system/v1/format} shows it, and {@code POST
+ * /system/v1/format/finalize} raises it to the latest. Thread-safe.
+ */
+public final class FormatApi implements HttpHandler {
+    private static final String PATH = MastersApi.PREFIX + "/format";
+    private static final String FINALIZE = PATH + "/finalize";
+
+    /** What it serves. */
+    public static final Component COMPONENT = Component.of("format", PATH)
+            .serves("GET", PATH, Need.VIEW, "the format level of the log")
+            .serves("POST", FINALIZE, Need.ADMINISTER, "finalizing an upgrade")
+            .followers("GET HEAD", PATH, Follower.READ)
+            .measured(MastersApi.PREFIX);
+
+    private static final Logger LOG = LoggerFactory.getLogger(FormatApi.class);
+    private static final int PROBLEMS_SHOWN = 10;
+
+    private final Router router = new Router()
+            .on("GET", PATH, (request, path) -> CompletableFuture.completedFuture(status()))
+            .on("POST", FINALIZE, (request, path) -> finalizeUpgrade());
+    private final RaftLog log;
+    private final Supplier<CompletableFuture<List<String>>> agentProblems;
+
+    /** @param agentProblems returns a message for each agent that is not known to be upgraded */
+    public FormatApi(RaftLog log, Supplier<CompletableFuture<List<String>>> agentProblems) {
+        this.log = log;
+        this.agentProblems = agentProblems;
+    }
+
+    @Override
+    public CompletionStage<? extends HttpResponse> handle(HttpRequest request) {
+        return router.handle(request);
+    }
+
+    private HttpResponse status() {
+        int level = log.formatLevel();
+        return HttpResponse.json(
+                200,
+                Json.object()
+                        .put("level", level)
+                        .put("latest", FormatLevel.LATEST)
+                        .put("finalized", level == FormatLevel.LATEST)
+                        .toString());
+    }
+
+    private CompletionStage<HttpResponse> finalizeUpgrade() {
+        if (log.formatLevel() == FormatLevel.LATEST) {
+            return CompletableFuture.completedFuture(status());
+        }
+        return agentProblems
+                .get()
+                .thenCompose(
+                        problems -> problems.isEmpty() ? raise() : CompletableFuture.completedFuture(refusal(problems)))
+                .exceptionally(failure -> MastersApi.unwrapped(failure) instanceof ConfigException masters
+                        ? refusal(masters.problems())
+                        : MastersApi.failed(failure));
+    }
+
+    private CompletableFuture<HttpResponse> raise() {
+        return log.raiseFormatLevel().thenApply(done -> {
+            LOG.info("the upgrade is finalized: the log has format level {}", log.formatLevel());
+            return status();
+        });
+    }
+
+    private static HttpResponse refusal(List<String> problems) {
+        int shown = Math.min(problems.size(), PROBLEMS_SHOWN);
+        return HttpResponse.message(
+                409,
+                "cannot finalize the upgrade: " + String.join("; ", problems.subList(0, shown))
+                        + (shown < problems.size() ? "; and " + (problems.size() - shown) + " more" : "")
+                        + ". Nothing was changed.");
+    }
+
+    /** Answers a request of any API that failed because it needs a higher level; other failures are passed on. */
+    static HttpResponse explain(Throwable failure) {
+        Throwable cause = MastersApi.unwrapped(failure);
+        if (cause instanceof FormatLevelException) {
+            return HttpResponse.message(422, String.valueOf(cause.getMessage()));
+        }
+        throw new CompletionException(cause);
+    }
+}

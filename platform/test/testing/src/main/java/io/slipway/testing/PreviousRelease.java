@@ -1,0 +1,72 @@
+package io.slipway.testing;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The release from which clusters are upgraded. It is built once from the Git history, and kept in the user's cache
+ * folder. Tests that use it need {@link Need#HISTORY}, and do not change its files.
+ */
+public final class PreviousRelease {
+    /** The commit of the release. */
+    public static final String COMMIT = "ba52d426219fec2976e7f0a8dc818f6df38d4ca8";
+
+    /** The version of the release. */
+    public static final String VERSION = "0.1.0";
+
+    private static final Duration BUILD_LIMIT = Duration.ofMinutes(20);
+    private static final String BUILD = """
+        rm -rf "$FOLDER.part"
+        mkdir -p "$FOLDER.part/source"
+        cd "$FOLDER.part"
+        git -C "$CHECKOUT" archive "$COMMIT" | tar -xf - -C source
+        MAVEN_OPTS="-XX:TieredStopAtLevel=1 $MAVEN_OPTS" source/slipway dist --output .
+        rm -rf source
+        tar -xzf slipway-*.tar.gz
+        mv "$FOLDER.part" "$FOLDER"
+        """;
+
+    private PreviousRelease() {}
+
+    /** Returns the archive, as {@code ./slipway dist} of that commit writes it. */
+    public static Path archive() {
+        return built().resolve("slipway-" + VERSION + ".tar.gz");
+    }
+
+    /** Returns the folder with {@code bin/slipway}. */
+    public static Path unpacked() {
+        return built().resolve("slipway-" + VERSION);
+    }
+
+    private static synchronized Path built() {
+        String named = System.getenv().getOrDefault("XDG_CACHE_HOME", "");
+        Path cache = named.isEmpty() ? Path.of(System.getProperty("user.home"), ".cache") : Path.of(named);
+        Path releases = cache.toAbsolutePath().resolve("slipway/test-releases");
+        Path folder = releases.resolve(COMMIT);
+        try (FileChannel lock = FileChannel.open(
+                Files.createDirectories(releases).resolve("lock"),
+                StandardOpenOption.CREATE,
+                StandardOpenOption.WRITE)) {
+            lock.lock(); // another test process may be building it
+            if (!Files.isDirectory(folder)) {
+                Map<String, String> variables = Map.of(
+                        "FOLDER", folder.toString(),
+                        "CHECKOUT", Checkout.root().toString(),
+                        "COMMIT", COMMIT,
+                        "JAVA_HOME", System.getProperty("java.home"));
+                Commands.attempt(List.of("sh", "-ec", BUILD), "", variables, BUILD_LIMIT)
+                        .orFail();
+            }
+            return folder;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
