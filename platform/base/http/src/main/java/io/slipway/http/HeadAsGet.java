@@ -17,6 +17,16 @@ public final class HeadAsGet implements HttpHandler {
 
     @Override
     public CompletionStage<? extends HttpResponse> handle(HttpRequest request) {
-        return handler.handle(request.method().equals("HEAD") ? request.withMethod("GET") : request);
+        return handler.handle(
+                request.method().equals("HEAD") ? request.withMethod("GET").with(Sent.class, Sent.HEAD) : request);
+    }
+
+    /** Returns the method that the client has sent. Permissions go by it. */
+    public static String sentMethod(HttpRequest request) {
+        return request.method().equals("GET") && request.attached(Sent.class).isPresent() ? "HEAD" : request.method();
+    }
+
+    private enum Sent {
+        HEAD
     }
 }

@@ -51,7 +51,7 @@ class AuthSystemTest {
     }
 
     @Test
-    void fromTheFirstPasswordToTheAuditLog() throws IOException {
+    void fromTheFirstPasswordToTheAuditLog() throws IOException, InterruptedException {
         try (Slipway slipway = Slipway.up(folder.resolve("home"), "--auth")) {
             String url = slipway.url();
             String password = passwordIn(slipway);
@@ -88,6 +88,7 @@ class AuthSystemTest {
             assertThat(logs)
                     .contains("\"concerns\":\"/team/a\"", "\"who\":\"dev\"")
                     .doesNotContain(password, DEV_PASSWORD, text, "$2a$");
+            PermissionTable.check(slipway);
         }
     }
 

@@ -2,6 +2,7 @@ package io.slipway.systemtests;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.slipway.testing.Await;
 import io.slipway.testing.Checkout;
 import io.slipway.testing.Commands;
 import io.slipway.testing.Ports;
@@ -133,7 +134,7 @@ final class Slipway implements AutoCloseable {
             builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
             builder.environment().putAll(environment);
             Process run = builder.start();
-            if (!run.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!run.waitFor(Await.scaled(limit).toMillis(), TimeUnit.MILLISECONDS)) {
                 run.destroyForcibly();
                 throw new AssertionError(
                         command + " took longer than " + limit + ":\n" + Files.readString(out) + Files.readString(err));
@@ -224,8 +225,8 @@ final class Slipway implements AutoCloseable {
         return builder;
     }
 
-    /** Logs in; later requests are sent as this user. */
-    void logIn(String uid, String password) {
+    /** Logs in; later requests are sent as this user. Returns the token. */
+    String logIn(String uid, String password) {
         String body = "{\"uid\":\"" + uid + "\",\"password\":\"" + password + "\"}";
         HttpResponse<String> answer = await("logins to be possible", Duration.ofSeconds(60), () -> {
             HttpResponse<String> attempt = send("POST", "/acs/api/v1/auth/login", body);
@@ -233,6 +234,7 @@ final class Slipway implements AutoCloseable {
         });
         try {
             token = JSON.readTree(answer.body()).path("token").asText();
+            return token;
         } catch (IOException e) {
             throw new AssertionError("login: " + answer.statusCode() + " " + answer.body(), e);
         }

@@ -1,5 +1,6 @@
 package io.slipway.http.paths;
 
+import io.slipway.http.HeadAsGet;
 import io.slipway.http.HttpRequest;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +32,9 @@ public final class PathTable {
 
     /** The permission that a request needs. */
     public Need need(HttpRequest request) {
-        return find(request.method(), request.path()).map(ServedPath::need).orElse(Need.ADMINISTER);
+        return find(HeadAsGet.sentMethod(request), request.path())
+                .map(ServedPath::need)
+                .orElse(Need.ADMINISTER);
     }
 
     /** Whether a permission is defined for the path. */
