@@ -12,6 +12,7 @@ import io.slipway.marathonapi.Volume;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.resources.Attributes;
 import io.slipway.resources.Resources;
+import io.slipway.testing.RandomSeeds;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -20,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -42,10 +42,7 @@ class PlacementOracleTest {
 
     /** Fixed seeds and twenty random ones; the failure names the seed. */
     static LongStream seeds() {
-        return LongStream.concat(
-                LongStream.concat(LongStream.range(0, SAME), LongStream.of(OWN_KEPT_PORT)),
-                LongStream.generate(() -> ThreadLocalRandom.current().nextLong())
-                        .limit(20));
+        return RandomSeeds.of(LongStream.concat(LongStream.range(0, SAME), LongStream.of(OWN_KEPT_PORT)), 20);
     }
 
     @ParameterizedTest(name = "seed {0}")

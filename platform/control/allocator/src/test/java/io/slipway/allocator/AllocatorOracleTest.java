@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.resources.Resources;
 import io.slipway.resources.Value;
+import io.slipway.testing.RandomSeeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +12,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -31,10 +31,7 @@ class AllocatorOracleTest {
 
     /** Thirty fixed seeds and ten random ones; the failure names the seed. */
     static LongStream seeds() {
-        return LongStream.concat(
-                LongStream.range(0, 30),
-                LongStream.generate(() -> ThreadLocalRandom.current().nextLong())
-                        .limit(10));
+        return RandomSeeds.of(LongStream.range(0, 30), 10);
     }
 
     @ParameterizedTest(name = "seed {0}")

@@ -39,7 +39,8 @@ public final class JobMain {
 
         boolean includes(TestDescriptor test) {
             return test.getSource().orElse(null) instanceof MethodSource source
-                    && (source.getClassName() + "$").startsWith(className + "$")
+                    && test.getUniqueId().getSegments().stream()
+                            .anyMatch(part -> part.getValue().equals(className))
                     && (method.isEmpty() || method.equals(source.getMethodName()))
                     && (withLong || !test.getTags().contains(TestTag.create(LongTest.TAG)));
         }

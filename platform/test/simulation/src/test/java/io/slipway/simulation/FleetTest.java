@@ -2,6 +2,7 @@ package io.slipway.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.testing.RandomSeeds;
 import java.time.Duration;
 import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,7 +14,7 @@ class FleetTest {
 
     /** Two fixed seeds, one with three masters and one with five, or the requested one. */
     static LongStream seeds() {
-        return Seeds.isAnySeed() ? LongStream.of(1, 2) : Seeds.all();
+        return !RandomSeeds.isOneRequested() ? LongStream.of(1, 2) : Seeds.all();
     }
 
     @ParameterizedTest

@@ -2,10 +2,9 @@ package io.slipway.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
-import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.time.Clock;
+import io.slipway.testing.RandomSeeds;
 import java.time.Duration;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
 /** Repeats runs with faults for a time, each with a new seed. */
@@ -16,18 +15,15 @@ class FreshSeedsTest {
 
     @Test
     void losesNothingAcknowledgedWithNewSeeds() {
-        Assumptions.assumeTrue(Seeds.isAnySeed(), "a single seed was requested");
-        Ids ids = Ids.secure();
         long end = Clock.system().nanoTime() + TIME.toNanos();
         int courses = 0;
-        while (Clock.system().nanoTime() < end) {
-            long seed = ids.random().nextLong(1_000, Long.MAX_VALUE / 2);
+        while (courses == 0 || (!RandomSeeds.isOneRequested() && Clock.system().nanoTime() < end)) {
+            long seed = RandomSeeds.next();
             try {
                 // a run takes some tenths of a second
                 assertTimeoutPreemptively(TIMEOUT, () -> FaultRun.of(seed).run());
             } catch (AssertionError | RuntimeException e) {
-                throw new AssertionError(
-                        "seed " + seed + " failed; to repeat it: ./slipway test --only simulation --seed " + seed, e);
+                throw RandomSeeds.keep(seed, FreshSeedsTest.class, e);
             }
             courses++;
         }

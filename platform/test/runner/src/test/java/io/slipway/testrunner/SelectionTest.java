@@ -1,0 +1,71 @@
+package io.slipway.testrunner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.slipway.testing.Part;
+import io.slipway.testrunner.TestClass.Trait;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class SelectionTest {
+    private static final TestClass JOURNEY = system("Up", 50, 0, Trait.JOURNEY, Trait.DEFAULT_PORTS);
+    private static final TestClass PARTLY_LONG = system("Ui", 90, 100, Trait.DEFAULT_PORTS);
+    private static final TestClass LONG = system("AirGap", 0, 200, Trait.ONLY_LONG);
+    private static final TestClass VERY_LONG = system("Load", 0, 2 * LongShares.SECONDS, Trait.ONLY_LONG);
+    private static final List<TestClass> ALL = List.of(unit("A"), unit("B"), JOURNEY, PARTLY_LONG, LONG, VERY_LONG);
+
+    private static TestClass unit(String name) {
+        return new TestClass("base/json", "p." + name, Part.UNIT, "base/json", 1, 0, Set.of());
+    }
+
+    private static TestClass system(String name, int seconds, int longSeconds, Trait... traits) {
+        return new TestClass("system", "p." + name, Part.SYSTEM, name, seconds, longSeconds, Set.of(traits));
+    }
+
+    private static List<Job> parts(List<TestClass> withLong, String... parts) {
+        return new Selection(Set.of(parts), List.of(), test -> true, withLong::contains).jobs(ALL);
+    }
+
+    private static List<Job> named(String name) {
+        return new Selection(Set.of(), List.of(name), test -> true, test -> false).jobs(ALL);
+    }
+
+    @Test
+    void aJourneyAlsoBelongsToItsPart() {
+        assertThat(parts(List.of(), "unit", "journeys")).extracting(Job::name).containsExactly("Up", "base/json");
+        assertThat(parts(List.of(), "system", "journeys")).extracting(Job::name).containsExactly("Ui", "Up");
+    }
+
+    @Test
+    void longTestsRunWhenTheyHaveTheirTurn() {
+        assertThat(parts(List.of(LONG, PARTLY_LONG), "system"))
+                .extracting(Job::seconds)
+                .containsExactly(200, 190, 50);
+    }
+
+    @Test
+    void eachLongTestIsInOneShare() {
+        assertThat(LongShares.of(ALL)).containsExactly(List.of(VERY_LONG), List.of(LONG, PARTLY_LONG));
+    }
+
+    @Test
+    void namesSelectModulesClassesAndMethods() {
+        assertThat(named("base/json/")).flatExtracting(Job::entries).hasSize(2);
+        assertThat(named("AirGap")).flatExtracting(Job::entries).containsExactly(new Job.Entry(LONG, "", true));
+        assertThat(named("Ui#x")).flatExtracting(Job::entries).containsExactly(new Job.Entry(PARTLY_LONG, "x", true));
+        assertThatThrownBy(() -> named("Uii")).hasMessageContaining("'Uii'");
+    }
+
+    @Test
+    void onlyOneJobAtATimeHasTheDefaultPorts() {
+        JobQueue queue = new JobQueue(parts(List.of(), "system", "unit"));
+        Job first = queue.take().orElseThrow();
+
+        assertThat(queue.take()).map(Job::name).contains("base/json");
+        assertThat(queue.take()).isEmpty();
+        queue.finished(first);
+        assertThat(queue.take()).map(Job::name).contains("Up");
+    }
+}
