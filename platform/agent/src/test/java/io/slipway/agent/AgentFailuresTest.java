@@ -3,7 +3,6 @@ package io.slipway.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.agent.fetch.FetchException;
-import io.slipway.agent.testing.Await;
 import io.slipway.agent.testing.RecordingMaster;
 import io.slipway.agent.testing.SwitchedFetcher;
 import io.slipway.agent.testing.TestTasks;
@@ -19,6 +18,7 @@ import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.loop.ThreadEventLoop;
 import io.slipway.runtime.metrics.Metrics;
 import io.slipway.runtime.time.Clock;
+import io.slipway.testing.Await;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
 import java.io.IOException;

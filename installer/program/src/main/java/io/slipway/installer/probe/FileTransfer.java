@@ -16,7 +16,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -69,7 +68,7 @@ public final class FileTransfer {
                 }
             }
         });
-        boolean unused = new CountDownLatch(1).await(seconds, TimeUnit.SECONDS);
+        TimeUnit.SECONDS.sleep(seconds);
         System.exit(0);
     }
 

@@ -14,7 +14,6 @@ import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -64,7 +63,7 @@ public final class Probe {
         }
         System.out.println("listening");
         System.out.flush();
-        boolean unused = new CountDownLatch(1).await(seconds, TimeUnit.SECONDS);
+        TimeUnit.SECONDS.sleep(seconds);
         System.exit(0);
     }
 

@@ -4,10 +4,9 @@ import io.slipway.client.ClientException;
 import io.slipway.installer.credentials.CredentialsException;
 import io.slipway.installer.host.HostException;
 import io.slipway.runtime.time.Clock;
+import io.slipway.runtime.time.Pause;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** Waits for conditions. */
@@ -48,7 +47,7 @@ public final class Poller {
 
     private static void pause() {
         try {
-            boolean unused = new CountDownLatch(1).await(PAUSE_MS, TimeUnit.MILLISECONDS);
+            Pause.sleep(Duration.ofMillis(PAUSE_MS));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new RolloutException("interrupted; run the command again to continue");

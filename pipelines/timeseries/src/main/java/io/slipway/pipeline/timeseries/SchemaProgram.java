@@ -2,7 +2,7 @@ package io.slipway.pipeline.timeseries;
 
 import io.slipway.pipeline.timeseries.cassandra.PointStore;
 import io.slipway.pipeline.timeseries.cassandra.StoreAddress;
-import io.slipway.pipeline.timeseries.cassandra.StoreException;
+import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.retention.Expiry;
 import io.slipway.pipeline.timeseries.retention.RetentionRules;
 import io.slipway.pipeline.timeseries.schema.Migrator;

@@ -2,9 +2,9 @@ package io.slipway.agent.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slipway.agent.testing.Await;
 import io.slipway.runtime.loop.ThreadEventLoop;
 import io.slipway.runtime.time.Clock;
+import io.slipway.testing.Await;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;

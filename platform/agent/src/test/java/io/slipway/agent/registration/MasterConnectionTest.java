@@ -2,7 +2,6 @@ package io.slipway.agent.registration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slipway.agent.testing.Await;
 import io.slipway.agent.testing.RecordingMaster;
 import io.slipway.mesosapi.agent.AgentGateway;
 import io.slipway.mesosapi.agent.AgentInfo;
@@ -15,6 +14,7 @@ import io.slipway.runtime.loop.ThreadEventLoop;
 import io.slipway.runtime.testing.SimulatedLoop;
 import io.slipway.runtime.testing.SimulatedTime;
 import io.slipway.runtime.time.Clock;
+import io.slipway.testing.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

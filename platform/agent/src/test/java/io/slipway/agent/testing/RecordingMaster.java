@@ -7,6 +7,7 @@ import io.slipway.mesosapi.TaskStatus;
 import io.slipway.mesosapi.agent.AgentGateway;
 import io.slipway.mesosapi.agent.FromAgent;
 import io.slipway.mesosapi.agent.ToAgent;
+import io.slipway.testing.Await;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -3,11 +3,10 @@ package io.slipway.client;
 import io.slipway.client.json.Json;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpTransport;
+import io.slipway.runtime.time.Pause;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -42,7 +41,7 @@ public final class SlipwayClient {
 
     private static void sleep(Duration duration) {
         try {
-            boolean unused = new CountDownLatch(1).await(duration.toMillis(), TimeUnit.MILLISECONDS);
+            Pause.sleep(duration);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -8,12 +8,12 @@ import io.slipway.http.HttpResponse;
 import io.slipway.http.HttpTransport;
 import io.slipway.json.Json;
 import io.slipway.json.JsonPart;
+import io.slipway.runtime.time.Pause;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -61,7 +61,7 @@ public final class TrafficReporter implements AutoCloseable {
         try {
             while (!Thread.currentThread().isInterrupted()) {
                 if ((wanted.isEmpty() && !source.used().getAsBoolean()) || !reportToAny()) {
-                    LockSupport.parkNanos(PAUSE.toNanos());
+                    Pause.unlessInterrupted(PAUSE);
                 }
             }
         } catch (InterruptedException e) {

@@ -1,12 +1,13 @@
 package io.slipway.node.cluster;
 
+import io.slipway.runtime.time.Pause;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.ToIntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -71,7 +72,7 @@ final class ClientTrainingRun {
             if (url.find()) {
                 return url.group(1);
             }
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
+            Pause.unlessInterrupted(Duration.ofMillis(10));
         }
     }
 

@@ -18,6 +18,7 @@ import io.slipway.runtime.metrics.Meter;
 import io.slipway.runtime.metrics.Metrics;
 import io.slipway.scheduler.SchedulerMeters;
 import io.slipway.testing.Checkout;
+import io.slipway.testing.SourceTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,12 +82,11 @@ class MetricsTest {
     @Test
     void everyUsedMetricIsDeclaredAndViceVersa() throws IOException {
         Set<String> used = new TreeSet<>();
-        try (Stream<Path> files = Files.walk(Checkout.path("platform"))) {
-            for (Path file : files.filter(MetricsTest::isSource).toList()) {
-                Matcher matcher = USE.matcher(Files.readString(file));
-                while (matcher.find()) {
-                    used.add(matcher.group(1));
-                }
+        for (Path file :
+                SourceTree.files(".java").stream().filter(MetricsTest::isSource).toList()) {
+            Matcher matcher = USE.matcher(Files.readString(file));
+            while (matcher.find()) {
+                used.add(matcher.group(1));
             }
         }
 
@@ -95,7 +95,9 @@ class MetricsTest {
 
     private static boolean isSource(Path file) {
         String path = file.toString();
-        return path.contains("/src/main/java/") && path.endsWith(".java") && !path.contains("/simulation/");
+        return path.contains("/src/main/java/")
+                && file.startsWith(Checkout.path("platform"))
+                && !path.contains("/simulation/");
     }
 
     /** The metrics of a process without components. */

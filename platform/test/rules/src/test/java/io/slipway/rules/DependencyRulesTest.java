@@ -9,24 +9,37 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
+import io.slipway.testing.Checkout;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** The table of modules in docs/architecture.md, as a build step. */
 class DependencyRulesTest {
     private static final String API = "json mesosapi marathonapi cosmosapi";
+    private static final String SERVICE_SDK = "universe.discovery client http runtime";
+    private static final String FRAMEWORK_SDK = "universe.framework framework placement http runtime resources " + API;
+
+    /** {@code runtime}, and the programs that run without it on their class path. */
+    private static final String WITH_OWN_TIME = "io\\.slipway\\.(runtime|pipeline|universe\\.sparkmanager)\\..*"
+            + "|io\\.slipway\\.(installer\\..*\\.(Probe|FileTransfer)|universe\\.jenkins\\..*BuildGuard)";
 
     /**
      * Module to the modules it may import. A module that is missing here may import nothing and be imported by none.
      */
-    private static final Map<String, Set<String>> LAW = new TreeMap<>(Map.ofEntries(
+    private static final Map<String, Set<String>> MODULES = new TreeMap<>(Map.ofEntries(
             may("resources", ""),
             may("runtime", ""),
             may("certificates", "runtime"),
@@ -59,6 +72,17 @@ class DependencyRulesTest {
             may("autoscale", "endpoints membership replication http runtime json marathonapi"),
             may("overview", "master scheduler jobs events replication http runtime resources " + API),
             may("ui", "http"),
+            may("universe.discovery", "client http runtime"),
+            may("universe.framework", "framework placement http runtime resources " + API),
+            may("universe.kafka", SERVICE_SDK),
+            may("universe.cassandra", SERVICE_SDK),
+            may("universe.edge", SERVICE_SDK),
+            may("universe.controller", SERVICE_SDK),
+            may("universe.jenkins", FRAMEWORK_SDK),
+            may("universe.spark", FRAMEWORK_SDK),
+            may("universe.sparkmanager", ""),
+            may("pipeline.timeseries", ""),
+            may("pipeline.batch", "pipeline.timeseries"),
             may("client", "http runtime resources " + API),
             may("installer", "cli client certificates settings http runtime"),
             may("cli", "client packages artifacts http runtime resources " + API),
@@ -102,38 +126,39 @@ class DependencyRulesTest {
     private static JavaClasses classes;
 
     @BeforeAll
-    static void read() {
-        classes = new ClassFileImporter()
-                .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-                .importPackages("io.slipway");
+    static void read() throws IOException {
+        List<Path> folders = Pattern.compile("<module>(?!platform/test/)([^<]+)")
+                .matcher(Files.readString(Checkout.path("pom.xml")))
+                .results()
+                .map(module -> Checkout.path(module.group(1) + "/target/classes/io/slipway"))
+                .filter(Files::isDirectory)
+                .toList();
+        classes = new ClassFileImporter().importPaths(folders);
     }
 
     @Test
-    void everyModuleImportsOnlyWhatTheLawAllows() {
-        LAW.forEach((module, allowed) -> {
-            for (String other : LAW.keySet()) {
-                if (!other.equals(module) && !allowed.contains(other)) {
-                    noClasses()
-                            .that()
-                            .resideInAPackage("io.slipway." + module + "..")
-                            .should()
-                            .dependOnClassesThat()
-                            .resideInAPackage("io.slipway." + other + "..")
-                            .allowEmptyShould(true)
-                            .because(module + " may import only " + allowed)
-                            .check(classes);
-                }
-            }
+    void everyModuleImportsOnlyWhatTheTableAllows() {
+        MODULES.forEach((module, allowed) -> {
+            String[] permitted = Stream.concat(Stream.of(module), allowed.stream())
+                    .map(name -> "io.slipway." + name + "..")
+                    .toArray(String[]::new);
+            noClasses()
+                    .that()
+                    .resideInAPackage(permitted[0])
+                    .should()
+                    .dependOnClassesThat(resideInAPackage("io.slipway..").and(resideOutsideOfPackages(permitted)))
+                    .because(module + " may import only " + allowed)
+                    .check(classes);
         });
     }
 
     @Test
-    void everyClassLivesInAModuleOfTheLaw() {
+    void everyClassLivesInAModuleOfTheTable() {
         noClasses()
-                .that(new DescribedPredicate<JavaClass>("lie outside the modules of the law") {
+                .that(new DescribedPredicate<JavaClass>("lie outside the modules of the table") {
                     @Override
                     public boolean test(JavaClass javaClass) {
-                        return LAW.keySet().stream()
+                        return MODULES.keySet().stream()
                                 .noneMatch(module ->
                                         (javaClass.getPackageName() + ".").startsWith("io.slipway." + module + "."));
                     }
@@ -146,7 +171,7 @@ class DependencyRulesTest {
 
     @Test
     void packagesInsideAModuleHaveNoCycles() {
-        for (String module : LAW.keySet()) {
+        for (String module : MODULES.keySet()) {
             slices().matching("io.slipway." + module + ".(*)..")
                     .should()
                     .beFreeOfCycles()
@@ -196,10 +221,10 @@ class DependencyRulesTest {
     }
 
     @Test
-    void onlyRuntimeReadsClocksAndDrawsRandomness() {
+    void onlyRuntimeReadsClocksSleepsAndDrawsRandomness() {
         noClasses()
                 .that()
-                .resideOutsideOfPackage("io.slipway.runtime..")
+                .haveNameNotMatching(WITH_OWN_TIME)
                 .should()
                 .callMethod(System.class, "currentTimeMillis")
                 .orShould()
@@ -210,31 +235,43 @@ class DependencyRulesTest {
                 .callConstructor(Random.class)
                 .orShould()
                 .callMethod(Thread.class, "sleep", long.class)
+                .orShould()
+                .callMethod(TimeUnit.class, "sleep", long.class)
+                .orShould()
+                .dependOnClassesThat()
+                .areAssignableTo(LockSupport.class)
+                .because("Clock, Ids and Pause of the module runtime do that")
                 .check(classes);
     }
 
     @Test
-    void everyLibraryLivesInItsRoom() {
-        room("org.apache.ratis..", "io.slipway.replication.raft..");
-        room("org.apache.mesos..", "io.slipway.mesoswire..");
-        room("com.google.protobuf..", "io.slipway.mesoswire..");
-        room("org.xbill..", "io.slipway.dns.server..");
-        room("org.bouncycastle..", "io.slipway.certificates..");
-        room("org.apache.sshd..", "io.slipway.installer.ssh..");
-        room("org.eclipse.jetty..", "io.slipway.http.jetty..");
-        room("com.github.dockerjava..", "io.slipway.agent.container.docker..");
-        room("picocli..", "io.slipway.cli..", "io.slipway.node.command..", "io.slipway.installer.cli..");
-        room("com.github.mustachejava..", "io.slipway.packages.render..");
-        room("com.networknt..", "io.slipway.packages.options..");
-        room("org.eclipse.aether..", "io.slipway.artifacts..");
-        room("org.apache.maven..", "io.slipway.artifacts..");
-        room("org.apache.commons.compress..", "io.slipway.artifacts..");
-        room("com.nimbusds..", "io.slipway.access.tokens..");
-        room("at.favre.lib..", "io.slipway.access.passwords..");
-        room("io.micrometer..", "io.slipway.runtime.metrics..");
+    void everyLibraryIsUsedInItsOwnPackages() {
+        onlyIn("org.apache.ratis..", "io.slipway.replication.raft..");
+        onlyIn("org.apache.mesos..", "io.slipway.mesoswire..");
+        onlyIn("com.google.protobuf..", "io.slipway.mesoswire..", "io.slipway.pipeline.timeseries..");
+        onlyIn("org.xbill..", "io.slipway.dns.server..");
+        onlyIn("org.bouncycastle..", "io.slipway.certificates..", "io.slipway.universe.edge..");
+        onlyIn("org.apache.sshd..", "io.slipway.installer.ssh..");
+        onlyIn("org.eclipse.jetty..", "io.slipway.http.jetty..", "io.slipway.universe.controller..");
+        onlyIn("com.github.dockerjava..", "io.slipway.agent.container.docker..");
+        onlyIn("picocli..", "io.slipway.cli..", "io.slipway.node.command..", "io.slipway.installer.cli..");
+        onlyIn("com.github.mustachejava..", "io.slipway.packages.render..");
+        onlyIn("com.networknt..", "io.slipway.packages.options..");
+        onlyIn("org.eclipse.aether..", "io.slipway.artifacts..");
+        onlyIn("org.apache.maven..", "io.slipway.artifacts..");
+        onlyIn("org.apache.commons.compress..", "io.slipway.artifacts..");
+        onlyIn("com.nimbusds..", "io.slipway.access.tokens..");
+        onlyIn("at.favre.lib..", "io.slipway.access.passwords..");
+        onlyIn("org.shredzone..", "io.slipway.universe.edge..");
+        onlyIn("software.amazon..", "io.slipway.universe.cassandra..");
+        onlyIn("org.apache.kafka..", "io.slipway.universe.kafka..", "io.slipway.pipeline.timeseries..");
+        onlyIn("org.apache.spark..", "io.slipway.universe.sparkmanager..", "io.slipway.pipeline.batch..");
+        onlyIn("com.datastax..", "io.slipway.pipeline.timeseries..");
+        onlyIn("org.flywaydb..", "io.slipway.pipeline.timeseries..");
+        onlyIn("io.micrometer..", "io.slipway.runtime.metrics..");
     }
 
-    private static void room(String library, String... homes) {
+    private static void onlyIn(String library, String... homes) {
         noClasses()
                 .that()
                 .resideOutsideOfPackages(homes)

@@ -3,6 +3,7 @@ package io.slipway.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.testing.Checkout;
+import io.slipway.testing.SourceTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -11,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -33,12 +33,7 @@ class TidyTest {
 
     @BeforeAll
     static void read() throws IOException {
-        try (Stream<Path> files = Files.walk(ROOT)) {
-            sources = files.filter(file -> file.toString().endsWith(".java"))
-                    .filter(file -> !ROOT.relativize(file).toString().contains("target/"))
-                    .map(Source::read)
-                    .toList();
-        }
+        sources = SourceTree.files(".java").stream().map(Source::read).toList();
         assertThat(sources).hasSizeGreaterThan(50);
     }
 
@@ -117,26 +112,16 @@ class TidyTest {
     }
 
     @Test
-    void pipelinesKnowNothingOfThePlatform() {
-        List<Source> pipelines = under("pipelines/");
-        assertThat(matches(pipelines, Pattern.compile("import (static )?io\\.slipway\\.(?!pipeline)")))
+    void noLatchIsASleepInDisguise() {
+        assertThat(matches(sources, Pattern.compile("new CountDownLatch\\(1\\)\\.await\\([^)]")))
                 .isEmpty();
     }
 
+    /** Other ways to skip a test do not tell the user what to install. */
     @Test
-    void programsOfPackagesSeeOnlyThePublicContracts() {
-        Pattern forbidden = Pattern.compile("import (static )?io\\.slipway\\."
-                + "(?!universe|client|json|placement|framework|http|runtime|resources|mesosapi|marathonapi|cosmosapi)");
-        List<Source> programs = under("universe-packages/").stream()
-                .filter(source -> !source.isTest())
-                .toList();
-        assertThat(matches(programs, forbidden)).isEmpty();
-    }
-
-    private static List<Source> under(String folder) {
-        return sources.stream()
-                .filter(source -> source.toString().startsWith(folder))
-                .toList();
+    void testsDeclareWhatTheyNeed() {
+        assertThat(matches(sources, Pattern.compile("org\\.junit\\.jupiter\\.api\\.(Assumptions|Disabled|condition)")))
+                .isEmpty();
     }
 
     private static List<String> matches(List<Source> among, Pattern pattern) {

@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /** Programs that run to their end, and waiting for what they bring about. */
@@ -84,17 +83,6 @@ public final class Commands {
 
     /** Waits for a value that is not null. A probe that starts a program gets at most half of the time. */
     public static <T> T await(String what, Duration limit, Supplier<T> probe) {
-        long end = System.nanoTime() + limit.toNanos();
-        while (true) {
-            long start = System.nanoTime();
-            T value = probe.get();
-            if (value != null) {
-                return value;
-            }
-            if (System.nanoTime() > end) {
-                throw new AssertionError("waited " + limit + " for " + what);
-            }
-            LockSupport.parkNanos(Math.max(20_000_000, Math.min(1_000_000_000, System.nanoTime() - start)));
-        }
+        return Await.value(what, limit, probe::get);
     }
 }

@@ -2,6 +2,7 @@ package io.slipway.universe.cassandra;
 
 import io.slipway.client.json.Json;
 import io.slipway.runtime.config.ConfigException;
+import io.slipway.runtime.time.Pause;
 import io.slipway.universe.cassandra.beans.CassandraException;
 import io.slipway.universe.cassandra.beans.MBeans;
 import io.slipway.universe.cassandra.beans.Tables;
@@ -22,7 +23,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /**
@@ -113,7 +113,7 @@ public final class CassandraNode {
                 System.err.println("this node could not copy its data and stops, to try again; the log above says why");
                 System.exit(3);
             }
-            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+            Pause.unlessInterrupted(POLL_INTERVAL);
         }
         try {
             ReplaceAttempts.in(data).clear();

@@ -1,6 +1,7 @@
 package io.slipway.universe.cassandra;
 
 import io.slipway.runtime.time.Clock;
+import io.slipway.runtime.time.Pause;
 import io.slipway.universe.cassandra.beans.StorageService;
 import io.slipway.universe.cassandra.cluster.CleanupMark;
 import io.slipway.universe.cassandra.cluster.CleanupTurn;
@@ -14,7 +15,6 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * What a node does by itself once it has joined: it cleans up after others have joined, and warns every day of nodes
@@ -32,7 +32,7 @@ record Housekeeping(StorageService storage, Peers peers, NodeOperation cleanup, 
         CleanupMark.in(data).begin(storage.members().values());
         RepairStatus repairs = new RepairStatus(storage, data, Clock.system());
         for (long check = 1; !Thread.currentThread().isInterrupted(); check++) {
-            LockSupport.parkNanos(INTERVAL.toNanos());
+            Pause.unlessInterrupted(INTERVAL);
             try {
                 cleanUpIfDue();
                 if (AutoRepair.isOn() && check % CHECKS_PER_DAY == 0) {

@@ -1,6 +1,7 @@
 package io.slipway.universe.cassandra;
 
 import io.slipway.runtime.time.Clock;
+import io.slipway.runtime.time.Pause;
 import io.slipway.universe.cassandra.backup.Database;
 import io.slipway.universe.cassandra.backup.Definition;
 import io.slipway.universe.cassandra.backup.Member;
@@ -18,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** The Cassandra in this JVM, for backups. */
@@ -83,7 +83,7 @@ record LocalDatabase(StorageService storage, Tables tables, Maintenance maintena
                                 + " versions of the schema: check that all nodes serve, and try again",
                         null);
             }
-            TimeUnit.MILLISECONDS.sleep(SCHEMA_POLL_MS);
+            Pause.sleep(Duration.ofMillis(SCHEMA_POLL_MS));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.slipway.universe.edge;
 
+import io.slipway.runtime.time.Clock;
 import io.slipway.universe.edge.haproxy.Balancer;
 import io.slipway.universe.edge.haproxy.Front;
 import io.slipway.universe.edge.haproxy.HaProxy;
@@ -13,7 +14,6 @@ import io.slipway.universe.edge.tls.Certificates;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -98,7 +98,7 @@ final class Edge {
             return;
         }
         List<String> problems = new ArrayList<>(routes.problems());
-        problems.addAll(certificates.problems(Instant.now()));
+        problems.addAll(certificates.problems(Clock.system().now()));
         problems.addAll(ofAcme);
         boolean serves = state.serves();
         try {

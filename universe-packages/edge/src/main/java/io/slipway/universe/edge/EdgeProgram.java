@@ -7,6 +7,8 @@ import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.HttpTransport;
 import io.slipway.runtime.files.FileTree;
+import io.slipway.runtime.time.Clock;
+import io.slipway.runtime.time.Pause;
 import io.slipway.universe.discovery.TaskConnection;
 import io.slipway.universe.discovery.health.HealthServer;
 import io.slipway.universe.edge.haproxy.Balancer;
@@ -23,7 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.time.Instant;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,7 +35,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 import org.slf4j.Logger;
@@ -168,7 +169,7 @@ public final class EdgeProgram {
                 Map.of("/status", any -> status().toString()));
         try (server) {
             while (!haproxy.hasEnded()) {
-                Thread.sleep(RETRY_MS);
+                Pause.sleep(Duration.ofMillis(RETRY_MS));
             }
         }
         exit("HAProxy has ended");
@@ -200,7 +201,7 @@ public final class EdgeProgram {
                             }
                             failing = true;
                         }
-                        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pause));
+                        Pause.unlessInterrupted(Duration.ofMillis(pause));
                     }
                 },
                 name);
@@ -240,6 +241,8 @@ public final class EdgeProgram {
                 .flatMap(route -> route.rules().stream())
                 .map(Route.Rule::host)
                 .collect(Collectors.toCollection(TreeSet::new));
-        return acme.isPresent() && state.serves() && acme.get().renew(hosts, state.certificates(), Instant.now());
+        return acme.isPresent()
+                && state.serves()
+                && acme.get().renew(hosts, state.certificates(), Clock.system().now());
     }
 }

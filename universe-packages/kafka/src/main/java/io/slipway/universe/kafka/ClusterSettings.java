@@ -1,5 +1,6 @@
 package io.slipway.universe.kafka;
 
+import io.slipway.runtime.time.Pause;
 import io.slipway.universe.kafka.access.BrokerConnection;
 import java.io.IOException;
 import java.io.StringReader;
@@ -9,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -63,7 +63,7 @@ final class ClusterSettings {
                 Thread.currentThread().interrupt();
                 return;
             }
-            LockSupport.parkNanos(RETRY_INTERVAL.toNanos());
+            Pause.unlessInterrupted(RETRY_INTERVAL);
         }
     }
 }

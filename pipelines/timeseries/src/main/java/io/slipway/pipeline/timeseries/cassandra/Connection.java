@@ -7,6 +7,7 @@ import com.datastax.oss.driver.api.core.connection.FrameTooLongException;
 import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
 import com.datastax.oss.driver.api.core.servererrors.SyntaxError;
 import com.datastax.oss.driver.api.core.type.codec.CodecNotFoundException;
+import io.slipway.pipeline.timeseries.core.StoreException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;

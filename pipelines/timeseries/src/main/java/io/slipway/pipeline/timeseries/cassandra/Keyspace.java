@@ -2,6 +2,7 @@ package io.slipway.pipeline.timeseries.cassandra;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import io.slipway.pipeline.timeseries.core.StoreException;
 import java.time.Duration;
 import java.util.Objects;
 

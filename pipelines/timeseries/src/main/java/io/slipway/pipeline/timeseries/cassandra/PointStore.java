@@ -15,6 +15,7 @@ import com.datastax.oss.driver.api.core.type.codec.TypeCodecs;
 import io.slipway.pipeline.timeseries.core.Bucket;
 import io.slipway.pipeline.timeseries.core.Series;
 import io.slipway.pipeline.timeseries.core.Store;
+import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.core.StoredPoint;
 import io.slipway.pipeline.timeseries.core.Tags;
 import io.slipway.pipeline.timeseries.core.Value;

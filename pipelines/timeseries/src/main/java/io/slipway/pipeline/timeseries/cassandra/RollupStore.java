@@ -9,6 +9,7 @@ import com.datastax.oss.driver.api.core.cql.ResultSet;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.uuid.Uuids;
+import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.rollups.Group;
 import io.slipway.pipeline.timeseries.rollups.HotSpot;
 import io.slipway.pipeline.timeseries.rollups.RollupRun;

@@ -3,6 +3,7 @@ package io.slipway.pipeline.timeseries.cassandra;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.sinks.SinkReport;
 import io.slipway.pipeline.timeseries.sinks.SinkReports;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.slipway.pipeline.timeseries.influx;
 
-import io.slipway.pipeline.timeseries.cassandra.StoreException;
 import io.slipway.pipeline.timeseries.core.Point;
 import io.slipway.pipeline.timeseries.core.Store;
+import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.query.PointWriter;
 import io.slipway.pipeline.timeseries.serving.Endpoint;
 import io.slipway.pipeline.timeseries.serving.Request;

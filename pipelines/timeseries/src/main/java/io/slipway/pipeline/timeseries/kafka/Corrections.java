@@ -1,8 +1,8 @@
 package io.slipway.pipeline.timeseries.kafka;
 
 import io.slipway.pipeline.timeseries.cassandra.PointStore;
-import io.slipway.pipeline.timeseries.cassandra.StoreException;
 import io.slipway.pipeline.timeseries.core.Layout;
+import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.core.StoredPoint;
 import java.time.InstantSource;
 import java.util.concurrent.atomic.LongAdder;

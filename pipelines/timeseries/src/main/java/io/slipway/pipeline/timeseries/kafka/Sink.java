@@ -1,10 +1,10 @@
 package io.slipway.pipeline.timeseries.kafka;
 
 import io.slipway.pipeline.timeseries.cassandra.PointStore;
-import io.slipway.pipeline.timeseries.cassandra.StoreException;
 import io.slipway.pipeline.timeseries.core.Parsed;
 import io.slipway.pipeline.timeseries.core.Point;
 import io.slipway.pipeline.timeseries.core.PointJson;
+import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.core.StoredPoint;
 import io.slipway.pipeline.timeseries.core.StoredPointReader;
 import io.slipway.pipeline.timeseries.serving.Backoff;

@@ -1,8 +1,8 @@
 package io.slipway.pipeline.timeseries.loading;
 
-import io.slipway.pipeline.timeseries.cassandra.StoreException;
 import io.slipway.pipeline.timeseries.core.Point;
 import io.slipway.pipeline.timeseries.core.Store;
+import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.query.PointWriter;
 import io.slipway.pipeline.timeseries.serving.Backoff;
 import io.slipway.pipeline.timeseries.tables.Options;

@@ -1,9 +1,9 @@
 package io.slipway.pipeline.timeseries.query;
 
-import io.slipway.pipeline.timeseries.cassandra.StoreException;
 import io.slipway.pipeline.timeseries.core.Bucket;
 import io.slipway.pipeline.timeseries.core.Point;
 import io.slipway.pipeline.timeseries.core.Store;
+import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.core.StoredPoint;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.slipway.pipeline.timeseries.rollups;
 
-import io.slipway.pipeline.timeseries.cassandra.StoreException;
+import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.serving.Endpoint;
 import io.slipway.pipeline.timeseries.serving.Request;
 import io.slipway.pipeline.timeseries.serving.Response;

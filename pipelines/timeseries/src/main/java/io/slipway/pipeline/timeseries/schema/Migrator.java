@@ -41,7 +41,7 @@ public final class Migrator {
     /**
      * Migrates. Returns null if another migrator is working.
      *
-     * @throws io.slipway.pipeline.timeseries.cassandra.StoreException if Cassandra cannot be reached
+     * @throws io.slipway.pipeline.timeseries.core.StoreException if Cassandra cannot be reached
      * @throws FlywayException if a migration fails
      */
     public @Nullable Outcome migrate() {

@@ -1,6 +1,6 @@
 package io.slipway.pipeline.timeseries.sinks;
 
-import io.slipway.pipeline.timeseries.cassandra.StoreException;
+import io.slipway.pipeline.timeseries.core.StoreException;
 import java.time.InstantSource;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;

@@ -1,6 +1,6 @@
 package io.slipway.pipeline.timeseries.benchmark;
 
-import io.slipway.pipeline.timeseries.testing.Await;
+import io.slipway.testing.Await;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
@@ -16,7 +16,7 @@ final class Quiet {
 
     static void await() {
         System.gc();
-        Await.until("Kafka and Cassandra are idle", Duration.ofMinutes(2), () -> {
+        Await.despiteErrors("Kafka and Cassandra are idle", Duration.ofMinutes(2), () -> {
             Duration before = used();
             long end = System.nanoTime() + LOOK.toNanos();
             for (long left = LOOK.toNanos(); left > 0; left = end - System.nanoTime()) {

@@ -13,7 +13,7 @@ import io.slipway.pipeline.timeseries.kafka.Topics;
 import io.slipway.pipeline.timeseries.rows.Row;
 import io.slipway.pipeline.timeseries.rows.RowReader;
 import io.slipway.pipeline.timeseries.serving.ProgramStatus;
-import io.slipway.pipeline.timeseries.testing.Await;
+import io.slipway.testing.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -114,7 +114,7 @@ record Round(
     }
 
     private void create(String use) {
-        Await.until("the topics are there", Duration.ofMinutes(3), () -> {
+        Await.despiteErrors("the topics are there", Duration.ofMinutes(3), () -> {
             try (var topics = new Topics(address(use))) {
                 topics.create();
                 return true;
@@ -229,7 +229,7 @@ record Round(
                     vitals);
             var thread = new Thread(sink::run, "sink");
             thread.start();
-            Await.until(
+            Await.despiteErrors(
                     "the sink has its partitions",
                     Duration.ofMinutes(1),
                     () -> ((List<?>) sink.counters().get("partitions")).size() == 4);

@@ -2,8 +2,8 @@ package io.slipway.pipeline.timeseries.influx;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slipway.pipeline.timeseries.cassandra.StoreException;
 import io.slipway.pipeline.timeseries.core.Store;
+import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.core.StoredPoint;
 import io.slipway.pipeline.timeseries.serving.Request;
 import io.slipway.pipeline.timeseries.serving.Response;

@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.slipway.pipeline.timeseries.serving.Request;
 import io.slipway.pipeline.timeseries.serving.Response;
-import io.slipway.pipeline.timeseries.testing.Await;
 import io.slipway.pipeline.timeseries.testing.MemoryStore;
+import io.slipway.testing.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -72,7 +72,7 @@ class FilesApiTest {
 
     private JsonNode run(String file, String work, Map<String, String> options) throws Exception {
         assertThat(answer("POST", file + "/" + work, options, "").status()).isEqualTo(202);
-        Await.until("the file to be ready", Duration.ofSeconds(30), () -> {
+        Await.despiteErrors("the file to be ready", Duration.ofSeconds(30), () -> {
             String state = json(answer("GET", file, Map.of(), "")).path("state").asText();
             return !state.equals("checking") && !state.equals("loading");
         });

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.slipway.pipeline.timeseries.testing.Await;
 import io.slipway.pipeline.timeseries.testing.HttpJson;
 import io.slipway.pipeline.timeseries.testing.KairosServer;
 import io.slipway.pipeline.timeseries.testing.ProgramProcess;
+import io.slipway.testing.Await;
 import io.slipway.testing.LongTest;
 import io.slipway.testing.Part;
 import io.slipway.testing.SystemTest;
@@ -49,7 +49,7 @@ class KairosParityTest {
             for (HttpJson either : List.of(query.http(), theirs)) {
                 either.post("/api/v1/datapoints", mixed());
             }
-            Await.until(
+            Await.despiteErrors(
                     "KairosDB has stored everything",
                     Duration.ofMinutes(1),
                     () -> size(theirs, "crimes") == 1000 && size(theirs, "m") == 8 && size(theirs, "d") == 4);

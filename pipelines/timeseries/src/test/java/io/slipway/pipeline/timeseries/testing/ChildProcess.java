@@ -1,5 +1,6 @@
 package io.slipway.pipeline.timeseries.testing;
 
+import io.slipway.testing.Await;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -78,7 +79,7 @@ public final class ChildProcess implements AutoCloseable {
 
     /** Waits until its output contains {@code text}. */
     public void awaitOutput(String text, Duration time) {
-        Await.until(text + " in " + log, time, () -> {
+        Await.despiteErrors(text + " in " + log, time, () -> {
             if (!process.isAlive()) {
                 throw new IllegalStateException(
                         "the process exited with code " + process.exitValue() + ": " + output());

@@ -1,5 +1,6 @@
 package io.slipway.pipeline.timeseries.testing;
 
+import io.slipway.testing.Await;
 import io.slipway.testing.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -75,7 +76,7 @@ public final class KairosServer implements AutoCloseable {
                         "run",
                         "-p",
                         "k.conf"));
-        Await.until(
+        Await.despiteErrors(
                 "KairosDB serves",
                 Duration.ofMinutes(2),
                 () -> new HttpJson(url())

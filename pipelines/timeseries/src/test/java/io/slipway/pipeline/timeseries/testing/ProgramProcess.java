@@ -1,6 +1,7 @@
 package io.slipway.pipeline.timeseries.testing;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.testing.Await;
 import io.slipway.testing.Ports;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -65,7 +66,7 @@ public final class ProgramProcess implements AutoCloseable {
     /** Waits for a condition. On a timeout, reports the program's output. */
     public void await(String what, Duration time, java.util.concurrent.Callable<Boolean> condition) {
         try {
-            Await.until(what, time, () -> {
+            Await.despiteErrors(what, time, () -> {
                 if (!process.isAlive()) {
                     throw new IllegalStateException("the program has exited");
                 }

@@ -5,12 +5,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.agent.container.CommandOutcome;
 import io.slipway.agent.container.Exec;
 import io.slipway.json.Json;
+import io.slipway.runtime.time.Pause;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Runs commands inside a container. Blocks. */
@@ -136,7 +136,7 @@ record ContainerExec(Engine engine, Started container) {
     private int exitCode(String path) throws EngineException, InterruptedException {
         JsonNode state = engine.get(path + "/json");
         while (state.path("Running").asBoolean()) {
-            TimeUnit.MILLISECONDS.sleep(EXIT_POLL_MS);
+            Pause.sleep(Duration.ofMillis(EXIT_POLL_MS));
             state = engine.get(path + "/json");
         }
         return state.path("ExitCode").asInt();

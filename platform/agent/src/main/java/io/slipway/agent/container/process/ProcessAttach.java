@@ -2,6 +2,7 @@ package io.slipway.agent.container.process;
 
 import io.slipway.agent.container.ContainerSpec;
 import io.slipway.agent.container.Exec;
+import io.slipway.runtime.time.Pause;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -11,7 +12,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -37,7 +38,7 @@ record ProcessAttach(ContainerSpec spec, long script, BooleanSupplier ended) {
                 do {
                     last = ended.getAsBoolean();
                     position = copy(stdout, position, output);
-                    TimeUnit.MILLISECONDS.sleep(CHECK_MS);
+                    Pause.sleep(Duration.ofMillis(CHECK_MS));
                 } while (!last);
             } finally {
                 feeding.interrupt();

@@ -1,13 +1,14 @@
 package io.slipway.agent.container.process;
 
 import io.slipway.agent.container.Exec;
+import io.slipway.runtime.time.Pause;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /** Terminals for processes. Java cannot open one; the program {@code script} of util-linux does. Blocks. */
@@ -52,7 +53,7 @@ final class PseudoTerminal {
     /** Changes the size of the terminal of a process of {@link #around}, which may still be starting. */
     static void resize(long script, Exec.Terminal size) throws IOException, InterruptedException {
         for (int check = 0; check < CHILD_CHECKS && inside(script).isEmpty(); check++) {
-            TimeUnit.MILLISECONDS.sleep(CHECK_MS);
+            Pause.sleep(Duration.ofMillis(CHECK_MS));
         }
         Optional<ProcessHandle> inside = inside(script);
         if (inside.isPresent()) {

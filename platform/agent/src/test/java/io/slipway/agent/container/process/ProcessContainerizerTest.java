@@ -9,7 +9,7 @@ import io.slipway.agent.container.ContainerExit;
 import io.slipway.agent.container.ContainerSpec;
 import io.slipway.agent.container.Exec;
 import io.slipway.agent.container.LaunchException;
-import io.slipway.agent.testing.Await;
+import io.slipway.testing.Await;
 import io.slipway.testing.Commands;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slipway.agent.container.Container;
 import io.slipway.agent.container.ContainerSpec;
 import io.slipway.agent.container.Exec;
-import io.slipway.agent.testing.Await;
+import io.slipway.testing.Await;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
 import java.io.IOException;

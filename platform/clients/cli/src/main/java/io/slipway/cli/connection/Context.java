@@ -15,8 +15,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
@@ -171,7 +169,7 @@ public record Context(
 
     private static void realPause(Duration duration) {
         try {
-            boolean unused = new CountDownLatch(1).await(duration.toMillis(), TimeUnit.MILLISECONDS);
+            io.slipway.runtime.time.Pause.sleep(duration);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.dns.source.Names;
 import io.slipway.dns.source.VipNames;
 import io.slipway.runtime.time.Clock;
+import io.slipway.runtime.time.Pause;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.DataInputStream;
@@ -16,12 +17,12 @@ import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.time.Duration;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -171,7 +172,7 @@ public final class DnsServer implements AutoCloseable {
                 thread("dns-connection", () -> serve(connection));
             } catch (IOException e) {
                 LOG.debug("cannot accept a connection", e);
-                LockSupport.parkNanos(ACCEPT_PAUSE_NANOS);
+                Pause.unlessInterrupted(Duration.ofNanos(ACCEPT_PAUSE_NANOS));
             }
         }
     }

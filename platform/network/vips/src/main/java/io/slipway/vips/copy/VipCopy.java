@@ -5,12 +5,12 @@ import io.slipway.http.HttpResponse;
 import io.slipway.http.HttpTransport;
 import io.slipway.json.Json;
 import io.slipway.json.JsonPart;
+import io.slipway.runtime.time.Pause;
 import io.slipway.vips.table.VipJson;
 import io.slipway.vips.table.VipTable;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -45,7 +45,7 @@ public final class VipCopy implements AutoCloseable {
         try {
             for (int failures = 0; !Thread.currentThread().isInterrupted(); ) {
                 failures = askAny() ? 0 : Math.min(PAUSES_MAX, failures + 1);
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(failures * PAUSE_MS));
+                Pause.unlessInterrupted(Duration.ofMillis(failures * PAUSE_MS));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -1,12 +1,13 @@
 package io.slipway.universe.cassandra.maintenance;
 
+import io.slipway.runtime.time.Pause;
 import io.slipway.universe.cassandra.beans.CassandraException;
 import io.slipway.universe.cassandra.beans.MBeans;
 import io.slipway.universe.cassandra.beans.StorageService;
 import io.slipway.universe.discovery.operation.NodeOperation;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Repairs ranges of this node.
@@ -50,7 +51,7 @@ record Repair(MBeans beans, boolean firstRanges) {
                                     + "; see the log of this node, and run it again when all nodes serve",
                             null);
                 }
-                TimeUnit.SECONDS.sleep(1);
+                Pause.sleep(Duration.ofSeconds(1));
             }
         } catch (InterruptedException e) {
             Object unused = beans.call(StorageService.NAME, "forceTerminateAllRepairSessions");

@@ -1,5 +1,6 @@
 package io.slipway.universe.edge.haproxy;
 
+import io.slipway.runtime.time.Pause;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
@@ -7,6 +8,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -91,7 +93,7 @@ public final class HaProxy implements AutoCloseable {
             if (hasEnded() || waited > TimeUnit.SECONDS.toMillis(START_SECONDS)) {
                 throw new IOException("HAProxy has not started with its configuration; the task's stderr says why");
             }
-            Thread.sleep(POLL_MS);
+            Pause.sleep(Duration.ofMillis(POLL_MS));
         }
     }
 

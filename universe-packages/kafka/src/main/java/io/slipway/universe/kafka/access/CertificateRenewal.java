@@ -1,12 +1,12 @@
 package io.slipway.universe.kafka.access;
 
 import io.slipway.runtime.config.ConfigException;
+import io.slipway.runtime.time.Pause;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * Loads the certificate of this node, and again after its secrets have changed, without a restart. It looks once an
@@ -49,7 +49,7 @@ public final class CertificateRenewal {
                 () -> {
                     String last = "";
                     while (!Thread.currentThread().isInterrupted()) {
-                        LockSupport.parkNanos(INTERVAL.toNanos());
+                        Pause.unlessInterrupted(INTERVAL);
                         String result = tried();
                         if (!result.equals(last)) {
                             log.println(result);

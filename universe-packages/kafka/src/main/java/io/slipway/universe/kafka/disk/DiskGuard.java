@@ -1,6 +1,7 @@
 package io.slipway.universe.kafka.disk;
 
 import io.slipway.runtime.time.Clock;
+import io.slipway.runtime.time.Pause;
 import io.slipway.universe.kafka.access.BrokerConnection;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -19,7 +20,6 @@ import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -86,7 +86,7 @@ public final class DiskGuard {
 
     private void run(BooleanSupplier serves) {
         while (!Thread.currentThread().isInterrupted()) {
-            LockSupport.parkNanos(INTERVAL.toNanos());
+            Pause.unlessInterrupted(INTERVAL);
             if (!serves.getAsBoolean()) {
                 continue;
             }
@@ -97,7 +97,7 @@ public final class DiskGuard {
                     if (rises || i % INTERVALS_PER_CHECK == 0) {
                         check(admin);
                     }
-                    LockSupport.parkNanos(INTERVAL.toNanos());
+                    Pause.unlessInterrupted(INTERVAL);
                 }
             } catch (ExecutionException | TimeoutException | IOException | KafkaException e) {
                 report(e);

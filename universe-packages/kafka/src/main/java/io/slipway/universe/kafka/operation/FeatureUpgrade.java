@@ -2,10 +2,10 @@ package io.slipway.universe.kafka.operation;
 
 import static io.slipway.universe.kafka.operation.KafkaAdmin.get;
 
+import io.slipway.runtime.time.Pause;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.FeatureMetadata;
@@ -75,7 +75,7 @@ final class FeatureUpgrade {
             if (left.isEmpty()) {
                 return;
             }
-            LockSupport.parkNanos(INTERVAL.toNanos());
+            Pause.unlessInterrupted(INTERVAL);
         }
         throw new IllegalStateException("Kafka accepted the new levels, but has not raised " + text(left)
                 + ". Repeat the step with 'plan retry'");

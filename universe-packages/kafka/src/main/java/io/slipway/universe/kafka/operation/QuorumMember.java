@@ -2,6 +2,7 @@ package io.slipway.universe.kafka.operation;
 
 import static io.slipway.universe.kafka.operation.KafkaAdmin.get;
 
+import io.slipway.runtime.time.Pause;
 import io.slipway.universe.discovery.Discovery;
 import io.slipway.universe.discovery.operation.NodeOperation;
 import io.slipway.universe.kafka.access.BrokerConnection;
@@ -23,7 +24,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.RaftVoterEndpoint;
@@ -69,7 +69,7 @@ public final class QuorumMember {
         Thread thread = new Thread(
                 () -> {
                     while (!KafkaOperations.isListening(broker.address()) && !Thread.interrupted()) {
-                        LockSupport.parkNanos(INTERVAL_START.toNanos());
+                        Pause.unlessInterrupted(INTERVAL_START);
                     }
                     while (!Thread.interrupted()) {
                         String before = obstacle;
@@ -77,7 +77,7 @@ public final class QuorumMember {
                         if (!obstacle.equals(before) && !obstacle.isEmpty()) {
                             log.println("this node is not ready in the quorum: " + obstacle);
                         }
-                        LockSupport.parkNanos((done ? INTERVAL : INTERVAL_CHANGING).toNanos());
+                        Pause.unlessInterrupted(done ? INTERVAL : INTERVAL_CHANGING);
                     }
                 },
                 "quorum-member");

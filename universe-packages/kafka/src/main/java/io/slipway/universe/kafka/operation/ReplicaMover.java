@@ -2,7 +2,9 @@ package io.slipway.universe.kafka.operation;
 
 import static io.slipway.universe.kafka.operation.KafkaAdmin.get;
 
+import io.slipway.runtime.time.Pause;
 import io.slipway.universe.discovery.operation.NodeOperation;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -12,7 +14,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.LogDirDescription;
@@ -73,7 +74,7 @@ final class ReplicaMover {
     /** Waits until no replica moves. */
     static void awaitNone(Admin admin) throws InterruptedException {
         while (!get(admin.listPartitionReassignments().reassignments()).isEmpty()) {
-            LockSupport.parkNanos(POLL_NANOS);
+            Pause.unlessInterrupted(Duration.ofNanos(POLL_NANOS));
             if (Thread.interrupted()) {
                 throw new InterruptedException();
             }

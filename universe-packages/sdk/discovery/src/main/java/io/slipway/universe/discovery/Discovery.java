@@ -4,11 +4,11 @@ import io.slipway.client.App;
 import io.slipway.client.ClientException;
 import io.slipway.client.SlipwayClient;
 import io.slipway.runtime.time.Clock;
+import io.slipway.runtime.time.Pause;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -47,7 +47,7 @@ public final class Discovery {
     }
 
     private static void pause(Duration duration) {
-        LockSupport.parkNanos(duration.toNanos());
+        Pause.unlessInterrupted(duration);
         if (Thread.currentThread().isInterrupted()) {
             throw new DiscoveryException("interrupted while waiting");
         }

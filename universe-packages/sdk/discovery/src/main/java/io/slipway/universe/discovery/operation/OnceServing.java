@@ -1,8 +1,9 @@
 package io.slipway.universe.discovery.operation;
 
+import io.slipway.runtime.time.Pause;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -23,7 +24,7 @@ public record OnceServing(BooleanSupplier serves, NodeOperation operation) imple
     public String run(Map<String, String> parameters, Progress progress) throws InterruptedException {
         while (!serves.getAsBoolean()) {
             progress.report(0, 1, "nodes started");
-            TimeUnit.MILLISECONDS.sleep(POLL_INTERVAL_MS);
+            Pause.sleep(Duration.ofMillis(POLL_INTERVAL_MS));
         }
         progress.report(0, 0, "");
         return operation.run(parameters, progress);

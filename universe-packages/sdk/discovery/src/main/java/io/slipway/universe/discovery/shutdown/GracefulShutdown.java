@@ -2,6 +2,7 @@ package io.slipway.universe.discovery.shutdown;
 
 import io.slipway.client.ClientException;
 import io.slipway.runtime.time.Clock;
+import io.slipway.runtime.time.Pause;
 import io.slipway.universe.discovery.AppState;
 import io.slipway.universe.discovery.Discovery;
 import java.io.IOException;
@@ -12,7 +13,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -76,7 +76,7 @@ public final class GracefulShutdown {
                 () -> Discovery.ofTask(environment, System.err).find(appId),
                 decommissioner,
                 Clock.system(),
-                duration -> LockSupport.parkNanos(duration.toNanos()),
+                Pause::unlessInterrupted,
                 System.err);
         AtomicBoolean started = new AtomicBoolean();
         Sigterm.handle(() -> {
@@ -153,7 +153,7 @@ public final class GracefulShutdown {
                     try {
                         for (int beat = 0; ; beat++) {
                             Files.writeString(file, Integer.toString(beat));
-                            LockSupport.parkNanos(HEARTBEAT_INTERVAL.toNanos());
+                            Pause.unlessInterrupted(HEARTBEAT_INTERVAL);
                         }
                     } catch (IOException e) {
                         log.println("cannot write the heartbeat file " + file.toAbsolutePath() + ": " + e);

@@ -1,4 +1,4 @@
-package io.slipway.pipeline.timeseries.cassandra;
+package io.slipway.pipeline.timeseries.core;
 
 /** A request to the store failed. */
 public final class StoreException extends RuntimeException {
