@@ -1,6 +1,6 @@
 #!/bin/sh
 # Runs Maven: the one on the PATH when it is new enough, else one that is downloaded once and checked.
-#   MVNW_REPOURL  a Maven repository to take it from instead of the Apache archive (behind a firewall)
+#   MVNW_REPOURL  a Maven repository to take it from instead of Maven Central (behind a firewall)
 #   MVNW_FORCE    any value: do not use the Maven on the PATH
 set -eu
 version=3.9.12
@@ -8,8 +8,8 @@ sha512=0ef0d074761a55e7b982fd7f2cd6ea2da028289c73156ebd488c0513efbff8a64ac5bc0c1
 here=$(cd "$(dirname "$0")" && pwd)
 
 new_enough() { # at least 3.8.7
-  mvn --version 2>/dev/null | sed 's/\x1b\[[0-9;]*m//g' | awk '
-    /^Apache Maven / { split($3, v, "."); ok = v[1] > 3 || v[1] == 3 && (v[2] > 8 || v[2] == 8 && v[3] + 0 >= 7) }
+  mvn --version 2>/dev/null | awk '
+    /Apache Maven [0-9]/ { split($3, v, "."); ok = v[1] > 3 || v[1] == 3 && (v[2] > 8 || v[2] == 8 && v[3] + 0 >= 7) }
     END { exit !ok }'
 }
 
@@ -20,13 +20,16 @@ fi
 dists=${MAVEN_USER_HOME:-$HOME/.m2}/wrapper/dists
 home=$dists/apache-maven-$version
 if [ ! -x "$home/bin/mvn" ]; then
-  if [ -n "${MVNW_REPOURL:-}" ]; then
-    url=${MVNW_REPOURL%/}/org/apache/maven/apache-maven/$version/apache-maven-$version-bin.zip
-  else
-    url=https://archive.apache.org/dist/maven/maven-3/$version/binaries/apache-maven-$version-bin.zip
+  repository=${MVNW_REPOURL:-https://repo.maven.apache.org/maven2}
+  url=${repository%/}/org/apache/maven/apache-maven/$version/apache-maven-$version-bin.zip
+  # The java on the PATH may only forward to a JDK, and have no jar beside it.
+  jdk=${JAVA_HOME:-$(java -XshowSettings:properties -version 2>&1 | sed -n 's/^ *java[.]home = //p')}
+  java=$jdk/bin/java
+  jar=$jdk/bin/jar
+  if [ -z "$jdk" ] || [ ! -x "$jar" ]; then
+    echo "mvnw: there is no JDK in ${jdk:-the PATH}. Set JAVA_HOME to the folder of a JDK 17 or newer." >&2
+    exit 1
   fi
-  java=${JAVA_HOME:+$JAVA_HOME/bin/}java
-  jar=${JAVA_HOME:+$JAVA_HOME/bin/}jar
   work=$dists/.$version.$$
   mkdir -p "$work"
   trap 'rm -rf "$work"' EXIT

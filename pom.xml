@@ -777,12 +777,7 @@
         <profile>
             <!-- The first build on a user's machine: compile and package, no checks. CI and developers build without it. -->
             <id>quick</id>
-            <properties>
-                <skipTests>true</skipTests>
-                <maven.test.skip>true</maven.test.skip>
-                <spotless.check.skip>true</spotless.check.skip>
-                <enforcer.skip>true</enforcer.skip>
-            </properties>
+            <!-- A plugin that is only skipped is still downloaded, and so are the libraries of tests. -->
             <build>
                 <plugins>
                     <plugin>
@@ -792,6 +787,42 @@
                             <parameters>true</parameters>
                             <proc>none</proc>
                         </configuration>
+                        <executions>
+                            <execution>
+                                <id>default-testCompile</id>
+                                <phase>none</phase>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-resources-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>default-testResources</id>
+                                <phase>none</phase>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-surefire-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>default-test</id>
+                                <phase>none</phase>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-enforcer-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>frame</id>
+                                <phase>none</phase>
+                            </execution>
+                        </executions>
                     </plugin>
                 </plugins>
             </build>
