@@ -42,7 +42,7 @@ class CommandPageTest {
     }
 
     /** The installer is a separate program; the command tree of this module has a placeholder for it. */
-    private static List<CommandLine> nouns() {
+    static List<CommandLine> nouns() {
         PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
         SimulatedTime time = new SimulatedTime();
         Context context = new Context(

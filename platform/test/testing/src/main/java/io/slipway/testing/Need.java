@@ -7,6 +7,10 @@ import java.util.concurrent.ConcurrentHashMap;
 /** What a test may need beyond a JDK and a POSIX system. {@code .ci/run} provides all of them. */
 public enum Need {
     LINUX("Linux", "[ \"$(uname)\" = Linux ]"),
+    LOOPBACK_ADDRESSES(
+            "the addresses 127.0.0.2 to 127.0.0.7 (macOS, for each: sudo ifconfig lo0 alias 127.0.0.2 up)",
+            "[ \"$(uname)\" = Linux ] || [ \"$(ifconfig lo0 | grep -c 'inet 127.0.0.[2-7] ')\" = 6 ]"),
+    UUTILS("uutils (apt-get install rust-coreutils)", programs(ShellTools.UUTILS + "/dd")),
     ROOT("root on Linux", "[ \"$(id -u)\" = 0 ] && command -v setpriv"),
     NAMESPACES("root with the right to mount and to create namespaces", "unshare --net --mount --pid --fork true"),
     USER_NAMESPACES("user namespaces, or root", "unshare --user --map-root-user --mount true"),

@@ -38,10 +38,10 @@ read_start() { # PID: sets started to its start time, which distinguishes it fro
 copy() { # BYTES: copies at most so many bytes from stdin to descriptor 4; fails when nothing can be written
     if [ "$1" -ge 65536 ]; then
         reads=$(($1 / 65536))
-        report=$(dd bs=65536 count="$reads" 2>&1 >&4) || return 1
+        report=$(dd bs=65536 count="$reads" conv=notrunc ${append:+"$append"} 2>&1 >&4) || return 1
     else
         reads=1
-        report=$(dd bs="$1" count=1 2>&1 >&4) || return 1
+        report=$(dd bs="$1" count=1 conv=notrunc ${append:+"$append"} 2>&1 >&4) || return 1
     fi
     report=${report%% records in*} # "whole+partial", possibly after a warning
     report=${report##*
@@ -61,11 +61,17 @@ shift_files() { # NAME FILES: renames NAME to NAME.1 and so on, and deletes the 
 
 pump() { # NAME BYTES FILES: copies stdin to the file NAME until it ends
     trap '' HUP INT TERM
+    # The dd of uutils truncates its standard output without conv=notrunc. Its older versions also write from the start
+    # without oflag=append, which not every dd knows, and lose input after a block of less than 8 KiB.
+    append=oflag=append
+    dd conv=notrunc "$append" </dev/null >/dev/null 2>&1 || append=
+    least=1
+    [ "$2" -lt 65536 ] || least=8192
     ended=
     while [ -z "$ended" ]; do
         room=$2
         [ -f "$1" ] && room=$(($2 - $(wc -c <"$1")))
-        if [ "$room" -le 0 ]; then
+        if [ "$room" -lt "$least" ]; then
             shift_files "$1" "$3"
         elif ! copy "$room" 4>>"$1"; then
             # The disk is full or the file cannot be opened. This must not block the task: drop some output and retry.
