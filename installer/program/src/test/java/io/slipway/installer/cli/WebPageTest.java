@@ -10,6 +10,8 @@ import io.slipway.installer.report.ProgressListener;
 import io.slipway.installer.ssh.Prompts;
 import io.slipway.installer.testing.ShellSshd;
 import io.slipway.runtime.time.Clock;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -24,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The page runs the real commands, over SSH to this machine; only commands that do not change it. */
+@Needs(Need.LOOPBACK_ADDRESSES)
 class WebPageTest {
     @TempDir
     private Path folder;

@@ -10,6 +10,8 @@ import io.slipway.agent.testing.ScriptedContainer;
 import io.slipway.mesosapi.CheckResults;
 import io.slipway.mesosapi.HealthCheck;
 import io.slipway.testing.Await;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -246,6 +248,7 @@ class NetworkProberTest {
     }
 
     @Test
+    @Needs(Need.LOOPBACK_ADDRESSES)
     void findsATaskThatListensOnLoopbackOnly() throws Exception {
         HttpServer server = serve(HttpServer.create(anyPort(), 0), 503);
         int port = server.getAddress().getPort();

@@ -115,6 +115,7 @@ class PipelineSystemTest {
 
     @Test
     @Order(4)
+    @Needs(Need.LINUX)
     void aKilledBrokerRestartsWithItsDataAndNoStoredPointIsLost() throws IOException {
         JsonNode before =
                 slipway.awaitRunning("kafka", 1, Duration.ofMinutes(1)).get(0);

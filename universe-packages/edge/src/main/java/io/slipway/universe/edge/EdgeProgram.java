@@ -86,10 +86,12 @@ public final class EdgeProgram {
                         + " change the options listen.http-port and listen.https-port, or service.user");
             }
         }
-        String program = setting("EDGE_HAPROXY", "/usr/sbin/haproxy");
+        String configured = setting("EDGE_HAPROXY", HaproxyLocation.USUAL);
+        String program = HaproxyLocation.find(configured, setting("PATH", ""), Files::isExecutable)
+                .orElse(configured);
         if (!Files.isExecutable(Path.of(program))) {
             exit("there is no program " + program + " on this agent; install HAProxy 2.6 or later"
-                    + " (apt-get install haproxy), or change the option service.haproxy");
+                    + " (apt-get, dnf or brew install haproxy), or change the option service.haproxy");
         }
         if (!setting("EDGE_ACME_CA", "").isEmpty()) {
             SSLContext.setDefault(Acme.trusting(setting("EDGE_ACME_CA", "")));

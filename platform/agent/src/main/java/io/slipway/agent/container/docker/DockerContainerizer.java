@@ -15,6 +15,7 @@ import io.slipway.agent.container.Owner;
 import io.slipway.artifacts.image.ImageName;
 import io.slipway.json.Json;
 import io.slipway.mesosapi.ContainerId;
+import io.slipway.mesosapi.ContainerInfo.Network;
 import io.slipway.runtime.loop.EventLoop;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -193,6 +194,12 @@ public final class DockerContainerizer implements Containerizer {
 
     private Container watch(ContainerSpec spec, Started started, ContainerOutput output) {
         DockerContainer container = new DockerContainer(engine, loop.clock(), spec, started, output);
+        Network network = image(spec).container().network();
+        DesktopNetwork.warning(
+                        network == null ? Network.Mode.HOST : network.mode(),
+                        System.getProperty("os.name"),
+                        settings.socket())
+                .ifPresent(container.warning()::complete);
         wanted.add(spec.id());
         container.exited().thenRun(() -> wanted.remove(spec.id()));
         GroupNetworks.holderOf(image(spec)).ifPresent(holder -> {

@@ -72,6 +72,7 @@ class ProcessContainerizerTest {
     }
 
     @Test
+    @Needs(Need.LINUX)
     void runsTheTaskInItsSandboxAsLeaderOfASessionWithoutTheSupervisor() throws Exception {
         ContainerSpec spec = fixture.shell("pwd; echo pid $$; cat /proc/$$/stat; sleep 1000");
         Container container = fixture.launch(spec);
@@ -86,6 +87,7 @@ class ProcessContainerizerTest {
     }
 
     @Test
+    @Needs(Need.LINUX)
     void doesNotPassOnIgnoredSignals() throws Exception {
         ContainerSpec spec = fixture.shell("grep SigIgn /proc/$$/status");
         Await.get(fixture.launch(spec).exited());

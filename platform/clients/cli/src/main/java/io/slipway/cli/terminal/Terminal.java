@@ -28,6 +28,9 @@ public record Terminal(PrintWriter out, PrintWriter err, boolean live, int width
     /** Set to {@code true} by a launcher that knows that standard error is a terminal. */
     public static final String LIVE_PROPERTY = "slipway.live";
 
+    /** Set by the launcher: the descriptors that are terminals, such as {@code 02}. Not every system has /proc. */
+    private static final String TERMINALS_PROPERTY = "slipway.terminals";
+
     private static final int WIDTH_DEFAULT = 100;
 
     /** Output that is not shown on a terminal directly. */
@@ -43,11 +46,11 @@ public record Terminal(PrintWriter out, PrintWriter err, boolean live, int width
     /** The terminal of this process. */
     public static Terminal ofProcess(Map<String, String> environment) {
         boolean dumb = environment.getOrDefault("TERM", "dumb").equals("dumb");
-        boolean screen = isTerminal(Path.of("/proc/self/fd/1"));
+        boolean screen = isTerminal(1).orElse(false);
         return new Terminal(
                 writer(System.out),
                 writer(System.err),
-                !dumb && (Boolean.getBoolean(LIVE_PROPERTY) || isTerminal(Path.of("/proc/self/fd/2"))),
+                !dumb && (Boolean.getBoolean(LIVE_PROPERTY) || isTerminal(2).orElse(false)),
                 width(environment.getOrDefault("COLUMNS", "")),
                 screen,
                 screen && !dumb && environment.getOrDefault("NO_COLOR", "").isEmpty());
@@ -97,8 +100,7 @@ public record Terminal(PrintWriter out, PrintWriter err, boolean live, int width
 
     /** Whether the input of this process is typed, not read from a program or file; true if this is unknown. */
     public static boolean inputIsTyped() {
-        Path input = Path.of("/proc/self/fd/0");
-        return !Files.isSymbolicLink(input) || isTerminal(input);
+        return isTerminal(0).orElse(true);
     }
 
     /** Asks for a secret, which is not shown while it is typed. Empty if the input is not typed. */
@@ -121,12 +123,19 @@ public record Terminal(PrintWriter out, PrintWriter err, boolean live, int width
         return inputIsTyped() ? Optional.ofNullable(System.console()) : Optional.empty();
     }
 
-    private static boolean isTerminal(Path descriptor) {
+    /** Empty if it is unknown. */
+    private static Optional<Boolean> isTerminal(int descriptor) {
+        String terminals = System.getProperty(TERMINALS_PROPERTY);
+        if (terminals != null) {
+            return Optional.of(terminals.contains(String.valueOf(descriptor)));
+        }
         try {
-            String target = Files.readSymbolicLink(descriptor).toString();
-            return target.startsWith("/dev/pts/") || target.startsWith("/dev/tty") || target.equals("/dev/console");
+            String target = Files.readSymbolicLink(Path.of("/proc/self/fd/" + descriptor))
+                    .toString();
+            return Optional.of(
+                    target.startsWith("/dev/pts/") || target.startsWith("/dev/tty") || target.equals("/dev/console"));
         } catch (IOException | UnsupportedOperationException e) {
-            return false;
+            return Optional.empty();
         }
     }
 
