@@ -13,6 +13,7 @@ import io.slipway.agent.http.DiskApi;
 import io.slipway.agent.http.ExecutorApi;
 import io.slipway.agent.http.FilesApi;
 import io.slipway.agent.http.ImagesApi;
+import io.slipway.agent.http.JavaApi;
 import io.slipway.agent.identity.AgentEvents;
 import io.slipway.agent.identity.AgentIdentity;
 import io.slipway.agent.jdk.JdkSearch;
@@ -132,6 +133,7 @@ public final class Agent {
                 .handler(List.of(
                         usage::register,
                         disk::register,
+                        new JavaApi(services.jdks(), services.fetcher().java(), threads.executor())::register,
                         new ImagesApi(services.containerizers().catalog())::register));
     }
 
@@ -166,7 +168,10 @@ public final class Agent {
                     config.hostname(),
                     config.port(),
                     resources,
-                    containers.describe(jdks.describe(config.attributes())),
+                    containers.describe(jdks.describe(
+                            fetcher.java().isPresent()
+                                    ? jdks.withFetchable(config.attributes())
+                                    : config.attributes())),
                     config.version());
             TaskServices services = new TaskServices(
                     loop,

@@ -4,6 +4,7 @@ import io.slipway.installer.inventory.HostSpec;
 import io.slipway.installer.inventory.Inventory;
 import io.slipway.installer.inventory.Ports;
 import io.slipway.installer.plan.BundledJava;
+import io.slipway.runtime.jdk.JavaAdvice;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -145,8 +146,7 @@ final class Checks {
                         ? "included in the archive"
                         : homes.isEmpty() ? "no Java 17 or newer" : homes.get(0),
                 "Java 17 or newer",
-                "apt-get install openjdk-17-jre-headless (dnf: java-17-openjdk-headless), or use an archive with a"
-                        + " JRE");
+                new JavaAdvice(facts.one("os").orElse("")).install(List.of(17, 21)) + ", or use an archive with a JRE");
     }
 
     private void size() {

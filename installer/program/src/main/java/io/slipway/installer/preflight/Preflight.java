@@ -74,6 +74,9 @@ public final class Preflight {
             });
         });
         findings.addAll(DuplicateHosts.among(facts));
+        if (bundledJava.isEmpty()) {
+            findings.addAll(new PackageJavaCheck(fleet, inventory, facts).findings());
+        }
         progress.accept("checking the connections between the hosts");
         findings.addAll(new Reachability(fleet, inventory, facts).findings());
         findings.sort(Comparator.comparing(Finding::severity).reversed());

@@ -14,6 +14,8 @@ import io.slipway.installer.inventory.InventoryReader;
 import io.slipway.installer.plan.BundledJava;
 import io.slipway.installer.testing.FakeHost;
 import io.slipway.runtime.time.Clock;
+import io.slipway.testing.Commands;
+import io.slipway.testing.JavaMirror;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -81,6 +83,10 @@ class PreflightTest {
                 long clock = Clock.system().now().plus(skew).toEpochMilli();
                 String line = "clock=%d.%03d000000%n".formatted(clock / 1000, clock % 1000);
                 return new Result(0, line + facts, "");
+            }
+            if (program.startsWith("index='/")) { // a folder of the test
+                Commands.Outcome outcome = Commands.attempt(List.of("sh"), program, Map.of());
+                return new Result(outcome.exitCode(), outcome.out(), outcome.err());
             }
             if (program.contains(" reach ")) {
                 reached = program;
@@ -358,5 +364,22 @@ class PreflightTest {
                         "warning 10.0.0.2 docker log driver: [journald]",
                         "warning 10.0.0.2 docker cgroup driver: cgroupfs",
                         "warning 10.0.0.2 docker registries: /etc/docker/daemon.json of another author");
+    }
+
+    @Test
+    void warnsIfAnAgentNeitherHasNorCanFetchTheJavaOfCassandra(@TempDir Path mirror) throws IOException {
+        JavaMirror.add(mirror, 17, "linux", "aarch64");
+        machine(2).facts = good(2).replace("java=17", "java=21").replace("debian 12", "debian 13");
+        machine(3).facts = good(3).replace("java=17", "java=25").replace("x86_64", "aarch64");
+
+        assertThat(check(4, "agent-settings:\n  java-source: " + mirror).findings())
+                .filteredOn(finding -> finding.check().equals("java for packages"))
+                .satisfiesExactly(
+                        lacking -> {
+                            assertThat(lacking.severity()).isEqualTo(Severity.WARNING);
+                            assertThat(lacking.found()).contains("no Java 17 for linux/x64", "lists no such archive");
+                            assertThat(lacking.remedy()).startsWith("unpack a JDK 17");
+                        },
+                        served -> assertThat(served.severity()).isEqualTo(Severity.OK));
     }
 }

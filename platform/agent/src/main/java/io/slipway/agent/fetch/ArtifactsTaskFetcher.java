@@ -11,6 +11,7 @@ import io.slipway.artifacts.transfer.ArtifactException;
 import io.slipway.artifacts.transfer.Cancellation;
 import io.slipway.artifacts.transfer.FetchProgress;
 import io.slipway.mesosapi.CommandInfo;
+import io.slipway.runtime.jdk.JavaSource;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -30,22 +31,43 @@ public final class ArtifactsTaskFetcher implements TaskFetcher {
 
     private final Fetcher fetcher;
     private final Executor threads;
+    private final Optional<JavaSource> javaSource;
     private volatile String problem = "";
 
     /**
      * @param fetcher the caller closes it
      * @param threads run the fetches; their number is the number of parallel fetches
+     * @param javaSource empty to fetch no Java runtimes
      */
-    public ArtifactsTaskFetcher(Fetcher fetcher, Executor threads) {
+    public ArtifactsTaskFetcher(Fetcher fetcher, Executor threads, Optional<JavaSource> javaSource) {
+        this.javaSource = javaSource;
         this.fetcher = fetcher;
         this.threads = threads;
     }
 
     @Override
     public Fetching start(Order order, Consumer<String> progress) {
+        return submit(cancellation -> {
+            List<FetchItem> items =
+                    order.uris().stream().map(ArtifactsTaskFetcher::item).toList();
+            List<String> asUser =
+                    items.stream().anyMatch(FetchItem::local) ? order.asUser().get() : List.of();
+            FetchRequest request = new FetchRequest(items, order.sandbox(), order.locks(), order.token(), asUser);
+            cancellation.check();
+            fetcher.fetch(request, step -> progress.accept(words(step)), cancellation);
+        });
+    }
+
+    @Override
+    public Optional<JavaFetcher> java() {
+        return javaSource.map(source -> new SourceJavaFetcher(fetcher, source, this));
+    }
+
+    /** Runs a fetch when a thread is free. */
+    Fetching submit(Consumer<Cancellation> work) {
         Running running = new Running(new CompletableFuture<>(), new Cancellation());
         try {
-            threads.execute(() -> run(order, progress, running));
+            threads.execute(() -> run(work, running));
         } catch (RejectedExecutionException e) {
             running.done.completeExceptionally(new FetchException(
                     "too many tasks are waiting for their files on this agent; try again", false, e));
@@ -76,15 +98,10 @@ public final class ArtifactsTaskFetcher implements TaskFetcher {
         return problem;
     }
 
-    private void run(Order order, Consumer<String> progress, Running running) {
+    private void run(Consumer<Cancellation> work, Running running) {
         try {
-            List<FetchItem> items =
-                    order.uris().stream().map(ArtifactsTaskFetcher::item).toList();
-            List<String> asUser =
-                    items.stream().anyMatch(FetchItem::local) ? order.asUser().get() : List.of();
-            FetchRequest request = new FetchRequest(items, order.sandbox(), order.locks(), order.token(), asUser);
             running.cancellation.check();
-            fetcher.fetch(request, step -> progress.accept(words(step)), running.cancellation);
+            work.accept(running.cancellation);
             problem = "";
             running.done.complete(null);
         } catch (ArtifactException e) {

@@ -40,6 +40,11 @@ public interface TaskFetcher {
         return 0;
     }
 
+    /** Fetches Java runtimes; empty if the agent only uses installed ones. */
+    default Optional<JavaFetcher> java() {
+        return Optional.empty();
+    }
+
     /** The problem of this node that prevents fetches at present; empty without one. */
     default String problem() {
         return "";

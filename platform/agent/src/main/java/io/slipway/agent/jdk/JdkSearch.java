@@ -24,7 +24,9 @@ public final class JdkSearch {
     private static final Logger LOG = LoggerFactory.getLogger(JdkSearch.class);
     private static final Pattern RELEASE = Pattern.compile("(?m)^JAVA_VERSION=\"?([^\"\\s]+)\"?\\s*$");
     private static final Pattern PRINTED_VERSION = Pattern.compile("version \"([^\"]+)\"");
+    private static final Pattern PRINTED_HOME = Pattern.compile("(?m)^ *java\\.home = (.+)$");
     private static final Pattern MAJOR = Pattern.compile("(?:1\\.)?(\\d+).*");
+    private static final String JAVA = "bin/java";
     private static final long TIMEOUT_SECONDS = 10;
 
     private final Map<String, String> environment;
@@ -54,6 +56,10 @@ public final class JdkSearch {
                 Path.of("/opt/java"),
                 Path.of("/opt/jdk"),
                 Path.of("/Library/Java/JavaVirtualMachines"),
+                Path.of(System.getenv().getOrDefault("HOMEBREW_PREFIX", "/opt/homebrew"), "opt"),
+                Path.of("/usr/local/opt"),
+                Path.of("/home/linuxbrew/.linuxbrew/opt"),
+                home.resolve("Library/Java/JavaVirtualMachines"),
                 home.resolve(".sdkman/candidates/java"),
                 home.resolve(".jdks"),
                 home.resolve(".local/share/mise/installs/java"));
@@ -63,11 +69,12 @@ public final class JdkSearch {
     /** All JDKs that were found. */
     public Jdks find() {
         Map<Path, Jdk> found = new LinkedHashMap<>();
+        Set<Path> examined = new LinkedHashSet<>();
         for (Path candidate : candidates()) {
             try {
-                Path real = candidate.toRealPath();
-                if (Files.isExecutable(real.resolve("bin/java")) && !found.containsKey(real)) {
-                    describe(real).ifPresent(jdk -> found.put(real, jdk));
+                Path java = candidate.toRealPath();
+                if (Files.isExecutable(java) && examined.add(java)) {
+                    describe(java).ifPresent(jdk -> found.putIfAbsent(jdk.home(), jdk));
                 }
             } catch (IOException e) {
                 LOG.debug("no JDK in {}", candidate, e); // most candidates do not exist
@@ -76,40 +83,33 @@ public final class JdkSearch {
         return new Jdks(List.copyOf(found.values()));
     }
 
+    /** The JDK in this folder; empty if there is none. */
+    public static Optional<Jdk> at(Path home) {
+        return describe(home.resolve(JAVA));
+    }
+
+    /** Where a program {@code java} may be. */
     private Set<Path> candidates() {
         Set<Path> candidates = new LinkedHashSet<>();
         String javaHome = environment.getOrDefault("JAVA_HOME", "");
         if (!javaHome.isBlank()) {
-            candidates.add(Path.of(javaHome));
+            candidates.add(Path.of(javaHome, JAVA));
         }
         for (String folder : environment.getOrDefault("PATH", "").split(":")) {
-            Path java = Path.of(folder.isEmpty() ? "." : folder, "java");
-            if (Files.isExecutable(java)) {
-                onPath(java).ifPresent(candidates::add);
-            }
+            candidates.add(Path.of(folder.isEmpty() ? "." : folder, "java"));
         }
         if (own != null) {
-            candidates.add(own);
+            candidates.add(own.resolve(JAVA));
         }
         for (Path folder : folders) {
             if (Files.isDirectory(folder)) {
                 children(folder).forEach(child -> {
-                    candidates.add(child);
-                    candidates.add(child.resolve("Contents/Home"));
+                    candidates.add(child.resolve(JAVA));
+                    candidates.add(child.resolve("Contents/Home").resolve(JAVA));
                 });
             }
         }
         return candidates;
-    }
-
-    /** The home of a {@code java} program on the path, with symbolic links resolved. */
-    private static Optional<Path> onPath(Path java) {
-        try {
-            @Nullable Path bin = java.toRealPath().getParent();
-            return bin == null || !bin.endsWith("bin") ? Optional.empty() : Optional.ofNullable(bin.getParent());
-        } catch (IOException e) {
-            return Optional.empty(); // a dangling link
-        }
     }
 
     private static List<Path> children(Path folder) {
@@ -123,19 +123,28 @@ public final class JdkSearch {
         return children;
     }
 
-    private static Optional<Jdk> describe(Path home) {
-        Optional<String> version = fromRelease(home).or(() -> printedVersion(home));
-        if (version.isEmpty()) {
-            LOG.warn("cannot read the version of the JDK in {}; it is not used", home);
+    /** Without a file {@code release} the program is asked: it may only forward to a JDK elsewhere. */
+    private static Optional<Jdk> describe(Path java) {
+        Path home = java.resolve("../..").normalize();
+        Optional<String> released = java.endsWith(JAVA) ? fromRelease(home) : Optional.empty();
+        if (released.isPresent()) {
+            return jdk(home, released.get());
+        }
+        String printed = printedSettings(java).orElse("");
+        Matcher version = PRINTED_VERSION.matcher(printed);
+        Matcher ownHome = PRINTED_HOME.matcher(printed);
+        if (!version.find()) {
+            LOG.warn("{} does not print its version; it is not used", java);
             return Optional.empty();
         }
-        Matcher major = MAJOR.matcher(version.get());
+        return jdk(ownHome.find() ? Path.of(ownHome.group(1)) : home, version.group(1));
+    }
+
+    private static Optional<Jdk> jdk(Path home, String version) {
+        Matcher major = MAJOR.matcher(version);
         return major.matches()
                 ? Optional.of(new Jdk(
-                        Integer.parseInt(major.group(1)),
-                        version.get(),
-                        home,
-                        Files.isExecutable(home.resolve("bin/javac"))))
+                        Integer.parseInt(major.group(1)), version, home, Files.isExecutable(home.resolve("bin/javac"))))
                 : Optional.empty();
     }
 
@@ -152,19 +161,18 @@ public final class JdkSearch {
         }
     }
 
-    private static Optional<String> printedVersion(Path home) {
-        ProcessBuilder builder = new ProcessBuilder(home.resolve("bin/java").toString(), "-version");
+    private static Optional<String> printedSettings(Path java) {
+        ProcessBuilder builder = new ProcessBuilder(java.toString(), "-XshowSettings:properties", "-version");
         builder.redirectErrorStream(true);
         builder.environment().remove("JAVA_TOOL_OPTIONS");
+        builder.environment().remove("JAVA_HOME"); // a stub in that folder would call itself for ever
         try {
             Process process = builder.start();
             if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
                 return Optional.empty();
             }
-            String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            Matcher matcher = PRINTED_VERSION.matcher(printed);
-            return matcher.find() ? Optional.of(matcher.group(1)) : Optional.empty();
+            return Optional.of(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
         } catch (IOException e) {
             return Optional.empty(); // the caller reports it
         } catch (InterruptedException e) {

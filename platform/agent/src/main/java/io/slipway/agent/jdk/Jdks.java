@@ -3,6 +3,8 @@ package io.slipway.agent.jdk;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.resources.Attributes;
 import io.slipway.resources.Value;
+import io.slipway.runtime.jdk.JavaAdvice;
+import io.slipway.runtime.jdk.JavaBuild;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -44,6 +46,41 @@ public record Jdks(List<Jdk> all) {
                     + "); this agent has " + describe() + ". Install one, or set JAVA_HOME for the agent");
         }
         return fit;
+    }
+
+    /**
+     * The versions of which a task with this label needs one fetched, newest first. Empty if an installed one fits, or
+     * if {@link #choose} has to refuse the label.
+     */
+    public List<Integer> toFetch(@Nullable String label) {
+        if (label == null) {
+            return List.of();
+        }
+        try {
+            JdkRange range = JdkRange.parse(label);
+            return majors().stream().anyMatch(range::contains)
+                    ? List.of()
+                    : JavaBuild.MAJORS.stream().filter(range::contains).toList();
+        } catch (IllegalArgumentException e) {
+            return List.of();
+        }
+    }
+
+    /** What gives this machine's agent one of these versions. Blocks. */
+    public static String remedy(List<Integer> majors) {
+        return "On the agent's machine, " + JavaAdvice.forThisMachine().install(majors)
+                + " or set java-source (SLIPWAY_JAVA_SOURCE) to a mirror, and restart the agent";
+    }
+
+    /** These attributes and {@link TaskInfo#JDK_FETCH_ATTRIBUTE}, unless the operator has listed the versions. */
+    public Attributes withFetchable(Attributes attributes) {
+        TreeSet<String> lacking = new TreeSet<>();
+        JavaBuild.MAJORS.stream()
+                .filter(major -> !majors().contains(major))
+                .forEach(major -> lacking.add(major.toString()));
+        return lacking.isEmpty() || attributes.values().containsKey(TaskInfo.JDK_ATTRIBUTE)
+                ? attributes
+                : attributes.with(TaskInfo.JDK_FETCH_ATTRIBUTE, new Value.Items(lacking));
     }
 
     /** The major versions, for people. */

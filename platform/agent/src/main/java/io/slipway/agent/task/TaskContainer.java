@@ -80,7 +80,8 @@ final class TaskContainer {
      */
     void check() {
         containerizer();
-        if (ContainerKind.of(record.task()) != ContainerKind.PROCESS) {
+        if (ContainerKind.of(record.task()) != ContainerKind.PROCESS
+                || !javaToFetch().isEmpty()) {
             return;
         }
         try {
@@ -90,6 +91,19 @@ final class TaskContainer {
         } catch (IllegalArgumentException e) {
             throw new LaunchException(String.valueOf(e.getMessage()), e);
         }
+    }
+
+    /** The versions of Java of which one has to be fetched before the launch; empty if none has. */
+    List<Integer> javaToFetch() {
+        return ContainerKind.of(record.task()) == ContainerKind.PROCESS
+                        && services.fetcher().java().isPresent()
+                ? services.jdks().toFetch(record.task().labels().get(TaskInfo.JDK_LABEL))
+                : List.of();
+    }
+
+    /** Launches the task with a Java that was fetched for it. */
+    void use(Jdk fetched) {
+        jdk = fetched;
     }
 
     private Containerizer containerizer() {

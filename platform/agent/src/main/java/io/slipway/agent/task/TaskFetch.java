@@ -4,10 +4,13 @@ import io.slipway.agent.checkpoint.TaskRecord;
 import io.slipway.agent.container.ContainerKind;
 import io.slipway.agent.container.ImageSource;
 import io.slipway.agent.fetch.FetchException;
+import io.slipway.agent.fetch.JavaFetcher;
 import io.slipway.agent.fetch.TaskFetcher;
+import io.slipway.agent.jdk.Jdk;
 import io.slipway.artifacts.cache.Sha256;
 import io.slipway.artifacts.image.ImageArchive;
 import java.net.URI;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -15,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Fetches the files of one task and then its image, and logs the progress in its sandbox. Owner: the agent's loop. */
+/** Fetches the files of one task and then its image or Java, and logs the progress. Owner: the agent's loop. */
 final class TaskFetch {
     private static final Logger LOG = LoggerFactory.getLogger(TaskFetch.class);
 
@@ -52,24 +55,32 @@ final class TaskFetch {
             log.progress(message);
             threads.onLoop(() -> listener.progress(message));
         };
-        Runnable image = () -> {
-            if (cancelled || ContainerKind.of(record.task()) == ContainerKind.PROCESS) {
+        Runnable runtime = () -> {
+            List<Integer> java = container.javaToFetch();
+            if (!cancelled && !java.isEmpty()) {
+                Consumer<Jdk> use = jdk -> threads.onLoop(() -> container.use(jdk));
+                JavaFetcher fetcher = services.fetcher().java().orElseThrow();
+                await(fetcher.start(java, order, progress, use), "Java", log, listener, listener::fetched);
+            } else if (cancelled || ContainerKind.of(record.task()) == ContainerKind.PROCESS) {
                 listener.fetched();
             } else {
                 provideImage(container.provideImage(bundled(order), progress), log, listener);
             }
         };
         if (order.uris().isEmpty()) {
-            image.run();
-            return;
+            runtime.run();
+        } else {
+            await(services.fetcher().start(order, progress), "all files", log, listener, runtime);
         }
-        TaskFetcher.Fetching fetching = services.fetcher().start(order, progress);
+    }
+
+    private void await(TaskFetcher.Fetching fetching, String what, FetchLog log, Listener listener, Runnable next) {
         cancellation = fetching::cancel;
         fetching.done().whenComplete((done, failure) -> {
             @Nullable Throwable cause = Failures.cause(failure);
             threads.blocking(() -> {
-                log.end(cause == null ? "fetched all files" : "cannot fetch: " + cause.getMessage());
-                threads.onLoop(cause == null ? image : () -> listener.failed(message(cause)));
+                log.end(cause == null ? "fetched " + what : "cannot fetch: " + cause.getMessage());
+                threads.onLoop(cause == null ? next : () -> listener.failed(message(cause)));
             });
         });
     }

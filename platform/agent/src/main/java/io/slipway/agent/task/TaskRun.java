@@ -86,7 +86,9 @@ public final class TaskRun {
         this.container = new TaskContainer(record, agentId, services, threads, secrets, new ContainerEvents());
         this.machine = new TaskMachine(
                 !record.task().command().secrets().isEmpty(),
-                !record.task().command().uris().isEmpty() || ContainerKind.of(record.task()) != ContainerKind.PROCESS,
+                !record.task().command().uris().isEmpty()
+                        || !container.javaToFetch().isEmpty()
+                        || ContainerKind.of(record.task()) != ContainerKind.PROCESS,
                 record.framework().capabilities().contains(FrameworkInfo.Capability.TASK_KILLING_STATE),
                 record.task().group() != null);
     }

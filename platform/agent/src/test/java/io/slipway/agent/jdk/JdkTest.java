@@ -88,4 +88,28 @@ class JdkTest {
                 .extracting(Jdk::major)
                 .contains(Runtime.version().feature());
     }
+
+    @Test
+    void asksAForwardingProgramForItsHome() throws Exception {
+        Path own = Path.of(System.getProperty("java.home"));
+        Path stub = install("usr", null, false).resolve("bin/java");
+        Files.writeString(stub, "#!/bin/sh\nexec '" + own + "/bin/java' \"$@\"\n");
+
+        assertThat(new JdkSearch(Map.of("PATH", stub.getParent().toString()), List.of(), null)
+                        .find()
+                        .all())
+                .extracting(Jdk::home)
+                .containsExactly(own);
+    }
+
+    @Test
+    void fetchesOnlyIfNoInstalledVersionFits() {
+        Jdks jdks = new Jdks(List.of(new Jdk(25, "25", Path.of("/25"), true)));
+
+        assertThat(jdks.toFetch("17-24")).containsExactly(21, 17);
+        assertThat(jdks.toFetch("17-")).isEmpty();
+        assertThat(jdks.withFetchable(Attributes.NONE).values().get("jdk_fetch"))
+                .hasToString("{11, 17, 21, 8}");
+        assertThat(jdks.withFetchable(Attributes.parse("jdk:{25}")).values()).containsOnlyKeys("jdk");
+    }
 }

@@ -58,6 +58,9 @@ public record TaskInfo(
     /** The agent attribute (a set) with the major versions of the agent's JDKs. */
     public static final String JDK_ATTRIBUTE = "jdk";
 
+    /** The agent attribute (a set) with further major versions of Java, which the agent fetches for a task. */
+    public static final String JDK_FETCH_ATTRIBUTE = "jdk_fetch";
+
     /** The agent attribute that is {@code docker} if the agent runs container images, else {@code none} or missing. */
     public static final String ENGINE_ATTRIBUTE = "container-engine";
 

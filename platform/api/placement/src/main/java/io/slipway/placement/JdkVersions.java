@@ -1,7 +1,10 @@
 package io.slipway.placement;
 
 import io.slipway.marathonapi.JdkRange;
+import io.slipway.mesosapi.TaskInfo;
 import io.slipway.resources.Value;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -35,5 +38,30 @@ final class JdkVersions {
             return Integer.toString(range.from());
         }
         return range.to() == Integer.MAX_VALUE ? range.from() + " or newer" : range.from() + " to " + range.to();
+    }
+
+    /** Whether this attribute of the node has a version in the range. */
+    static boolean has(Node node, String attribute, JdkRange range) {
+        Value value = node.attributes().values().get(attribute);
+        return value != null && of(value).stream().anyMatch(range::contains);
+    }
+
+    /** The offers of agents that have a version of the label installed; empty if all or none of them have. */
+    static Optional<Bits> preferred(String label, List<OfferCapacity> offers) {
+        JdkRange range;
+        try {
+            range = JdkRange.parse(label);
+        } catch (IllegalArgumentException e) {
+            return Optional.empty(); // the matcher reports it
+        }
+        Bits installed = new Bits(offers.size());
+        int count = 0;
+        for (int offer = 0; offer < offers.size(); offer++) {
+            if (has(offers.get(offer).node(), TaskInfo.JDK_ATTRIBUTE, range)) {
+                installed.add(offer);
+                count++;
+            }
+        }
+        return count == 0 || count == offers.size() ? Optional.empty() : Optional.of(installed);
     }
 }

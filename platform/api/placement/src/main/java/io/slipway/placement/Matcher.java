@@ -163,7 +163,8 @@ final class Matcher {
             JdkRange range = JdkRange.parse(label);
             Value attribute = node.attributes().values().get(TaskInfo.JDK_ATTRIBUTE);
             Set<Integer> versions = attribute == null ? Set.of() : JdkVersions.of(attribute);
-            if (versions.stream().noneMatch(range::contains)) {
+            if (versions.stream().noneMatch(range::contains)
+                    && !JdkVersions.has(node, TaskInfo.JDK_FETCH_ATTRIBUTE, range)) {
                 rejectJdk(label, versions, "the app needs Java " + JdkVersions.describe(range));
             }
         } catch (IllegalArgumentException e) {

@@ -13,6 +13,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,7 @@ public final class Placement {
     private final Map<String, ConstraintColumn> columns = new HashMap<>();
     private final Map<AcceptedRoles, FreeIndex> indexes = new HashMap<>();
     private final Map<Shape, Known> known = new HashMap<>();
+    private final Map<String, Optional<Bits>> withJava = new HashMap<>();
     private final Map<PathId, App> apps = new HashMap<>();
     private final Map<PathId, PendingInstance> failed = new HashMap<>();
 
@@ -128,7 +130,7 @@ public final class Placement {
         }
         App app = apps.computeIfAbsent(id, unused -> open(pending.requirements()));
         Plan.Assignment assignment = pending.dataLocation() == null
-                ? anywhere(seenBy(app, pending), pending, number)
+                ? preferInstalledJava(seenBy(app, pending), pending, number)
                 : atData(app, pending, number);
         if (assignment == null) {
             if (before == null || before.dataLocation() != null) {
@@ -138,6 +140,25 @@ public final class Placement {
         }
         take(app, assignment);
         return assignment;
+    }
+
+    /** An agent that has to fetch the app's Java comes second: it may be unable to reach its source. */
+    private Plan.@Nullable Assignment preferInstalledJava(App app, PendingInstance pending, int number) {
+        String label = app.requirements.jdkLabel();
+        Optional<Bits> preferred = label == null
+                ? Optional.empty()
+                : withJava.computeIfAbsent(label, unused -> JdkVersions.preferred(label, input.offers()));
+        if (preferred.isPresent()) {
+            Known installed = new Known(app.known.allowed, Bits.full(offers));
+            installed.feasible.retain(app.known.feasible);
+            installed.feasible.retain(preferred.get());
+            Plan.Assignment assignment =
+                    anywhere(new App(app.requirements, app.spread, installed, app.index, app.scalars), pending, number);
+            if (assignment != null) {
+                return assignment;
+            }
+        }
+        return anywhere(app, pending, number);
     }
 
     private App open(Requirements requirements) {

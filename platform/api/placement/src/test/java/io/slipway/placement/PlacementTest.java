@@ -133,6 +133,21 @@ class PlacementTest {
         assertThat(calls).containsExactly("next", "next", "next", "refused", "next");
     }
 
+    @Test
+    void usesAnAgentThatFetchesJavaOnlyWhenThoseThatHaveItAreFull() {
+        List<OfferCapacity> offers = new ArrayList<>();
+        for (String java : List.of("jdk:{25};jdk_fetch:{17}", "jdk:{17}", "jdk:{25}")) {
+            Node node = new Node(new AgentId("a" + offers.size()), "host" + offers.size(), Attributes.parse(java));
+            offers.add(new OfferCapacity(node, "*", Resources.parse("cpus:2;mem:2048")));
+        }
+
+        Plan plan = Placement.plan(
+                new PlacementInput(offers, Map.of(), Map.of(), Strategy.SPREAD, 0),
+                pending(app().labels(Map.of("SLIPWAY_JDK", "17")), 6));
+
+        assertThat(plan.assignments()).extracting(Plan.Assignment::offer).containsExactly(1, 1, 0, 0);
+    }
+
     private static AppBuilder app() {
         return AppDefinition.of(PathId.absolute("/web")).cpus(1).mem(64);
     }

@@ -11,12 +11,16 @@ import io.slipway.artifacts.transfer.ArtifactException.Code;
 import io.slipway.artifacts.transfer.Cancellation;
 import io.slipway.artifacts.transfer.FetchProgress;
 import io.slipway.artifacts.transfer.TransferMeter;
+import io.slipway.artifacts.web.DownloadLimits;
 import io.slipway.artifacts.web.Downloads;
 import io.slipway.artifacts.web.Proxies;
 import io.slipway.runtime.id.Ids;
+import io.slipway.runtime.jdk.JavaBuild;
+import io.slipway.runtime.jdk.JavaSource;
 import io.slipway.runtime.time.Clock;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -38,17 +42,23 @@ import org.jspecify.annotations.Nullable;
 public final class Fetcher implements AutoCloseable {
     private static final long TICK_MS = 200;
 
+    /** For a question whose answer somebody waits for. */
+    private static final DownloadLimits PROMPT =
+            new DownloadLimits(Duration.ofSeconds(5), Duration.ofSeconds(8), 1, Duration.ZERO);
+
     private final FetcherConfig config;
     private final ArtifactCache cache;
     private final MavenRepositories maven;
     private final Downloads downloads;
     private final Ids ids;
+    private final Clock clock;
 
     private Fetcher(FetcherConfig config, ArtifactCache cache, Clock clock, Ids ids) {
         Proxies proxies = Proxies.ofProcess();
         this.config = config;
         this.cache = cache;
         this.ids = ids;
+        this.clock = clock;
         this.maven = new MavenRepositories(config.maven(), proxies);
         this.downloads = new Downloads(config.downloads(), proxies, clock);
     }
@@ -125,6 +135,51 @@ public final class Fetcher implements AutoCloseable {
                 listener,
                 cancellation,
                 job -> new ImageDownload(image, cache, downloads, job.meter(), cancellation).run());
+    }
+
+    /** Brings an archive of Java into the cache. @throws ArtifactException as for any other file */
+    public StoredFile store(JavaArchive archive, FetchListener listener, Cancellation cancellation) {
+        return run(listener, cancellation, job -> new JavaArchives(cache, downloads, ids, job).store(archive));
+    }
+
+    /**
+     * Asks a source for the first of these builds that it has, once and for a few seconds.
+     *
+     * @throws ArtifactException NOT_FOUND, REFUSED, UNREACHABLE, LOCAL_IO
+     */
+    public JavaArchive findJava(List<JavaBuild> builds, JavaSource source) {
+        Downloads prompt = new Downloads(PROMPT, Proxies.ofProcess(), clock);
+        return run(
+                FetchListener.SILENT,
+                new Cancellation(),
+                job -> new JavaArchives(cache, prompt, ids, job).find(builds, source));
+    }
+
+    /** The home of the first of these builds that was fetched before. */
+    public Optional<Path> cachedJava(List<JavaBuild> builds) {
+        return new JavaHomes(cache).find(builds);
+    }
+
+    /**
+     * Returns the home of one of these builds: from the cache, else from an imported bundle, else from the source.
+     *
+     * @param cluster says where the masters are; its items are ignored
+     * @throws ArtifactException BAD_ARCHIVE, and as for any other file
+     */
+    public Path fetchJava(
+            List<JavaBuild> builds,
+            JavaSource source,
+            FetchRequest cluster,
+            FetchListener listener,
+            Cancellation cancellation) {
+        Function<Job, Path> fetch = job -> {
+            JavaArchives archives = new JavaArchives(cache, downloads, ids, job);
+            JavaArchive archive = archives.bundled(builds, cluster).orElseGet(() -> archives.find(builds, source));
+            return new JavaHomes(cache).unpack(archive, archives.store(archive), cancellation);
+        };
+        return cachedJava(builds)
+                .orElseGet(
+                        () -> run(ClusterFiles.of(cluster, cache, downloads.parts()), listener, cancellation, fetch));
     }
 
     /**

@@ -3,6 +3,7 @@ package io.slipway.settings;
 import io.slipway.resources.Attributes;
 import io.slipway.resources.OfferedResources;
 import io.slipway.runtime.config.Setting;
+import io.slipway.runtime.jdk.JavaSource;
 import io.slipway.runtime.pem.Pem;
 import java.net.URI;
 import java.nio.file.Path;
@@ -78,6 +79,14 @@ public final class AgentKeys {
                             + " is nearly full, the least recently used files are deleted.")
             .or("10240");
 
+    public static final Setting<Optional<JavaSource>> JAVA_SOURCE = Setting.of(
+                    "java-source",
+                    JavaSource.EXPECTED,
+                    JavaSource::parse,
+                    "Where a version of Java comes from that a task needs and the machine lacks. A folder has"
+                            + " archives of Eclipse Temurin and their `SHA256SUMS`.")
+            .or(JavaSource.DEFAULT);
+
     public static final Setting<Boolean> CONTROL_GROUPS = Setting.flag(
                     "control-groups", "Whether control groups limit tasks, if the machine supports them.")
             .or("true");
@@ -126,6 +135,7 @@ public final class AgentKeys {
             SANDBOX_MAX_NUMBER,
             CACHE_MAX_AGE,
             CACHE_MAX_SIZE,
+            JAVA_SOURCE,
             CONTROL_GROUPS,
             CAP_CPU,
             MAX_PROCESSES,

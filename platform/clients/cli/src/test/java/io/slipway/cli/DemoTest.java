@@ -175,7 +175,7 @@ class DemoTest {
                         "remove /demo-source");
         assertThat(unchecked).as("it waits until all rows are checked").isZero();
         assertThat(run.err())
-                .contains("kafka: fetching: 3 of 46 files")
+                .contains("\nkafka: downloading\ncassandra: ready\ntimeseries: ready\n")
                 .contains("all rows are stored except 2 that were rejected");
         assertThat(run.out().lines().map(line -> line.replaceAll(" +", " ")))
                 .contains(
@@ -511,5 +511,39 @@ class DemoTest {
         door.on("GET /v1/jobs/demo-batch", 200, job.formatted("pipeline"));
         assertThat(demo("--stop", "--yes").err()).contains("  job demo-batch\n", "removed the job demo-batch");
         assertThat(door.bodies("DELETE /v1/jobs/demo-batch")).hasSize(1);
+    }
+
+    @Test
+    void installsNothingIfNoAgentCanGetTheJavaOfAPackage() {
+        door.on("POST /package/render", http -> {
+            String name = Json.parse(http.text()).get("packageName").text("");
+            Json labels = Json.object().with("SLIPWAY_JDK", name.equals("cassandra") ? "17" : "17-");
+            return HttpResponse.json(
+                    200,
+                    Json.object()
+                            .with("marathonJson", Json.object().with("id", name).with("labels", labels))
+                            .toString());
+        });
+        door.on("GET /mesos/slaves", 200, """
+        {"slaves": [{"id": "S1", "hostname": "a", "active": true, "attributes": {"jdk": "{25}"}}]}
+        """);
+        door.on("GET /package/bundles", 200, "{}").on("GET /agent/S1/java", 200, "{\"problem\":\"has JDK 25\"}");
+
+        CommandRun run = demo();
+
+        assertThat(run.exitCode()).isEqualTo(1);
+        assertThat(run.err()).contains("cassandra needs Java 17. Agent a has JDK 25.");
+        assertThat(done).isEmpty();
+    }
+
+    @Test
+    void stopRemovesAServiceThatIsStillStartingButKeepsItsDisk() {
+        cluster.put("/cassandra", "cassandra", Map.of("SLIPWAY_DEMO", "pipeline"));
+        cluster.show("/cassandra", app -> app.with("deployments", Json.parse("[{\"id\":\"d\"}]")));
+
+        CommandRun run = demo("--stop");
+
+        assertThat(run.exitCode()).as(run.err()).isZero();
+        assertThat(done).containsExactly("uninstall /cassandra");
     }
 }

@@ -34,6 +34,23 @@ public final class Nodes {
                 .toList();
     }
 
+    /**
+     * Why an agent neither has nor can fetch a version of Java, and what to do; empty if it has or can.
+     *
+     * @param versions as in the label {@code SLIPWAY_JDK}, such as {@code 11-17}
+     */
+    public Optional<String> javaProblem(String agentId, String versions) {
+        String bundled = new Bundles(api)
+                .list().stream()
+                        .flatMap(bundle -> bundle.get("runtimes").texts().stream())
+                        .collect(Collectors.joining(","));
+        String query = "?versions=" + Paths.segment(versions) + "&bundled=" + Paths.segment(bundled);
+        return api.get("/agent/" + Paths.segment(agentId) + "/java" + query)
+                .get("problem")
+                .text()
+                .filter(text -> !text.isEmpty());
+    }
+
     private static String absence(String list) {
         return list.equals("unreachable") ? "unreachable" : "awaited";
     }

@@ -69,6 +69,7 @@ public final class AgentNode implements Node {
                 home,
                 List.of(settings.agent(home, ports.port())),
                 settings.cache(),
+                settings.javaSource(),
                 events,
                 loop -> ports.connectToMasters(loop, running),
                 settings.stopTasks());

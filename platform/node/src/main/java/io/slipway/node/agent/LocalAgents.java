@@ -13,11 +13,13 @@ import io.slipway.node.process.NodeException;
 import io.slipway.node.process.ProcessContext;
 import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.events.EventLog;
+import io.slipway.runtime.jdk.JavaSource;
 import io.slipway.runtime.lifecycle.Closers;
 import io.slipway.runtime.loop.EventLoop;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -54,6 +56,7 @@ public record LocalAgents(List<Agent> agents) {
             Home home,
             List<AgentConfig> configs,
             CacheLimits cache,
+            Optional<JavaSource> javaSource,
             EventLog events,
             Function<EventLoop, AgentGateway> gateway,
             boolean stopTasks) {
@@ -83,7 +86,7 @@ public record LocalAgents(List<Agent> agents) {
                     config,
                     context,
                     gateway.apply(context.loop()),
-                    new ArtifactsTaskFetcher(fetcher, threads),
+                    new ArtifactsTaskFetcher(fetcher, threads, javaSource),
                     environment));
             closers.onClose("agent " + config.hostname(), () -> agent.close(stopTasks));
             agents.add(agent);

@@ -132,6 +132,7 @@ public final class LocalCluster implements Node {
                 home,
                 configs,
                 CacheLimits.DEFAULT,
+                settings.javaSource(),
                 controlPlane.events(),
                 loop -> controlPlane.master().agentGateway(),
                 settings.stopTasks());

@@ -5,8 +5,10 @@ import io.slipway.node.process.Daemon;
 import io.slipway.node.process.Logging;
 import io.slipway.node.process.NodeException;
 import io.slipway.node.process.SystemdNotifier;
+import io.slipway.node.settings.AgentAddresses;
 import io.slipway.node.settings.UpSettings;
 import io.slipway.runtime.config.ConfigException;
+import io.slipway.runtime.jdk.JavaSource;
 import io.slipway.runtime.time.Clock;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -101,6 +103,14 @@ final class UpCommand implements Callable<Integer> {
     private @Nullable String prometheusUrl;
 
     @Option(
+            names = "--java-source",
+            paramLabel = "SOURCE",
+            defaultValue = "${env:SLIPWAY_JAVA_SOURCE:-" + JavaSource.DEFAULT + "}",
+            description = "Where a version of Java comes from that a task needs and this machine lacks: "
+                    + JavaSource.EXPECTED + ". Default: $SLIPWAY_JAVA_SOURCE, else adoptium.")
+    private String javaSource = JavaSource.DEFAULT;
+
+    @Option(
             names = "--auth",
             description = "Require a login. The first start creates the user admin and shows its password once.")
     private boolean auth;
@@ -117,8 +127,11 @@ final class UpCommand implements Callable<Integer> {
             UpSettings settings = UpSettings.of(
                             home, host, port, agents, Optional.ofNullable(resources), allowedHosts, stopTasks)
                     .withAuth(auth)
+                    .withJavaSource(javaSource)
                     .withPrometheus(Optional.ofNullable(prometheusUrl))
                     .withOrigins(allowedOrigins);
+            AgentAddresses.warning(agents).ifPresent(warning -> err.println("slipway up: warning: " + warning));
+            err.flush();
             return run(settings, out, err);
         } catch (ConfigException e) {
             e.problems().forEach(problem -> err.println("slipway up: " + problem));

@@ -11,6 +11,7 @@ import io.slipway.resources.Resources;
 import io.slipway.runtime.config.ConfigException;
 import io.slipway.runtime.config.Problems;
 import io.slipway.runtime.config.Values;
+import io.slipway.runtime.jdk.JavaSource;
 import io.slipway.settings.AgentKeys;
 import io.slipway.settings.DnsKeys;
 import java.net.URI;
@@ -72,6 +73,11 @@ public record AgentSettings(
     /** The limits of the artefact cache. */
     public CacheLimits cache() {
         return new CacheLimits(values.get(AgentKeys.CACHE_MAX_AGE), (long) values.get(AgentKeys.CACHE_MAX_SIZE) << 20);
+    }
+
+    /** Where missing versions of Java come from; empty if they are not fetched. */
+    public Optional<JavaSource> javaSource() {
+        return values.get(AgentKeys.JAVA_SOURCE);
     }
 
     /** Whether tasks are stopped with the agent. */

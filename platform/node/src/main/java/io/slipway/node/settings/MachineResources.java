@@ -38,7 +38,7 @@ public final class MachineResources {
         }
     }
 
-    /** The address of agent {@code index}: all of 127.0.0.0/8 is this machine. */
+    /** The address of agent {@code index}: on Linux, all of 127.0.0.0/8 is this machine. */
     static String address(int index) {
         return "127.0.0." + (index + 1);
     }

@@ -10,6 +10,7 @@ import io.slipway.resources.OfferedResources;
 import io.slipway.resources.Resources;
 import io.slipway.runtime.config.ConfigException;
 import io.slipway.runtime.config.Problems;
+import io.slipway.runtime.jdk.JavaSource;
 import io.slipway.settings.CommonKeys;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,6 +30,7 @@ import java.util.Optional;
  * @param auth whether users must log in; default no
  * @param crossOrigin the other sites whose pages may use the APIs
  * @param prometheusUrl the cluster's Prometheus, if it has one
+ * @param javaSource where missing versions of Java come from; empty if they are not fetched
  */
 public record UpSettings(
         Path home,
@@ -40,7 +42,8 @@ public record UpSettings(
         boolean stopTasks,
         boolean auth,
         CrossOrigin crossOrigin,
-        Optional<String> prometheusUrl) {
+        Optional<String> prometheusUrl,
+        Optional<JavaSource> javaSource) {
     /** The limit up to which agents get disjoint port ranges below 31000. */
     static final int AGENTS_MAX = 20;
 
@@ -83,13 +86,24 @@ public record UpSettings(
                 stopTasks,
                 false,
                 CrossOrigin.NONE,
+                Optional.empty(),
                 Optional.empty());
     }
 
     /** The same with a login, or without one. */
     public UpSettings withAuth(boolean on) {
         return new UpSettings(
-                home, host, port, agents, resources, allowedHosts, stopTasks, on, crossOrigin, prometheusUrl);
+                home,
+                host,
+                port,
+                agents,
+                resources,
+                allowedHosts,
+                stopTasks,
+                on,
+                crossOrigin,
+                prometheusUrl,
+                javaSource);
     }
 
     /**
@@ -109,7 +123,8 @@ public record UpSettings(
                     stopTasks,
                     auth,
                     CrossOrigin.of(origins, auth),
-                    prometheusUrl);
+                    prometheusUrl,
+                    javaSource);
         } catch (IllegalArgumentException e) {
             throw new ConfigException(List.of("--allow-origin: " + e.getMessage()));
         }
@@ -132,10 +147,35 @@ public record UpSettings(
                     stopTasks,
                     auth,
                     crossOrigin,
-                    url.map(CommonKeys::url));
+                    url.map(CommonKeys::url),
+                    javaSource);
         } catch (IllegalArgumentException e) {
             throw new ConfigException(List.of(
                     "--prometheus-url '" + url.orElse("") + "': expected an address such as http://127.0.0.1:9090"));
+        }
+    }
+
+    /**
+     * The same with a source for Java runtimes.
+     *
+     * @throws ConfigException if it is invalid
+     */
+    public UpSettings withJavaSource(String source) {
+        try {
+            return new UpSettings(
+                    home,
+                    host,
+                    port,
+                    agents,
+                    resources,
+                    allowedHosts,
+                    stopTasks,
+                    auth,
+                    crossOrigin,
+                    prometheusUrl,
+                    JavaSource.parse(source));
+        } catch (IllegalArgumentException e) {
+            throw new ConfigException(List.of("--java-source '" + source + "': expected " + JavaSource.EXPECTED));
         }
     }
 

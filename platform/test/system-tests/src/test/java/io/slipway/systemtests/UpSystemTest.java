@@ -3,6 +3,10 @@ package io.slipway.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.runtime.jdk.JavaBuild;
+import io.slipway.testing.JavaMirror;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
 import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -27,6 +31,7 @@ class UpSystemTest {
     Path folder;
 
     @Test
+    @Needs(Need.LINUX)
     void runsAnAppReplacesAKilledTaskAndRemovesTheApp() {
         try (Slipway slipway = Slipway.up(folder.resolve("home"))) {
             HttpResponse<String> created = slipway.send("POST", "/v2/apps", SLEEPER.formatted(1));
@@ -61,6 +66,7 @@ class UpSystemTest {
     }
 
     @Test
+    @Needs(Need.LINUX)
     void restartsAfterAKillWithTheSameTasksAndHistory() {
         try (Slipway slipway = Slipway.up(folder.resolve("home"))) {
             slipway.send("POST", "/v2/apps", SLEEPER.formatted(3));
@@ -93,6 +99,7 @@ class UpSystemTest {
     }
 
     @Test
+    @Needs(Need.LINUX)
     void replacesATaskThatEndedMeanwhileAndReportsItsExitCode() {
         try (Slipway slipway = Slipway.up(folder.resolve("home"))) {
             slipway.send("POST", "/v2/apps", SLEEPER.formatted(1));
@@ -121,6 +128,7 @@ class UpSystemTest {
     }
 
     @Test
+    @Needs(Need.LINUX)
     void aGracefulStopKeepsTasksRunningByDefault() {
         try (Slipway slipway = Slipway.up(folder.resolve("home"))) {
             slipway.send("POST", "/v2/apps", SLEEPER.formatted(1));
@@ -144,6 +152,7 @@ class UpSystemTest {
     }
 
     @Test
+    @Needs(Need.LOOPBACK_ADDRESSES)
     void severalAgentsShareTheMachineAndOneIsPublic() {
         try (Slipway slipway = Slipway.up(folder.resolve("home"), "--agents", "3")) {
             JsonNode agents = slipway.json("/mesos/slaves").path("slaves");
@@ -261,6 +270,47 @@ class UpSystemTest {
             assertThat(own).contains(" 200 ");
             assertThat(slipway.json("/v2/apps").path("apps")).isEmpty();
         }
+    }
+
+    @Test
+    void explainsAMissingJavaAndGetsItFromABundle() throws IOException {
+        try (Slipway slipway = Slipway.up(folder.resolve("home"), "--java-source", folder + "/nothing")) {
+            String lacking = slipway.json("/mesos/slaves")
+                    .at("/slaves/0/attributes/jdk_fetch")
+                    .asText();
+            JavaBuild java = JavaBuild.forThisMachine(Integer.parseInt(lacking.split("[{},]")[1]));
+            JavaMirror.add(folder.resolve("mirror"), java.major(), java.os(), java.architecture());
+            String packages = folder + "/packages";
+            succeeds(slipway.cli("package", "new", "old", "--folder", packages));
+            Path printed = folder.resolve("printed");
+            Files.writeString(
+                    Path.of(packages, "O/old/0/marathon.json.mustache"), """
+            {"id": "old", "cmd": "java >%s; sleep 600", "cpus": 0.1, "mem": 32, "labels": {"SLIPWAY_JDK": "%d"}}
+            """.formatted(printed, java.major()));
+            succeeds(slipway.cli("package", "repo", "add", "ours", "file://" + packages));
+
+            Slipway.Outcome refused = slipway.cli("package", "install", "old", "--wait");
+            assertThat(refused.err()).contains("old needs Java " + java.major(), "nothing/SHA256SUMS", "java-source");
+            assertThat(refused.exitCode()).isEqualTo(1);
+
+            succeeds(slipway.cli(
+                    "bundle",
+                    "create",
+                    "--packages=old",
+                    "--repository=" + packages,
+                    "--cache=" + folder + "/cache",
+                    "--platform=" + java.os() + "/" + java.architecture(),
+                    "--java-source=" + folder + "/mirror",
+                    "--output=" + folder + "/old.bundle"));
+            succeeds(slipway.cli("bundle", "import", folder + "/old.bundle"));
+            Slipway.await(
+                    "the task", SOON.multipliedBy(4), () -> printed.toFile().length() > 0 ? true : null);
+            assertThat(printed).hasContent("fetched Java " + java.major());
+        }
+    }
+
+    private static void succeeds(Slipway.Outcome outcome) {
+        assertThat(outcome.exitCode()).as(outcome.err()).isZero();
     }
 
     private static int port(Slipway slipway) {

@@ -30,6 +30,9 @@ public record Manifest(String format, int version, List<Packaged> packages, Stri
     /** The largest manifest: 16 MiB, the limit of a request, and enough for 50,000 files. */
     public static final int BYTES_MAX = 16 << 20;
 
+    /** The source of a Java runtime is this and the name of its archive. */
+    public static final String JAVA = "java:";
+
     private static final int VERSION = 1;
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
@@ -127,5 +130,14 @@ public record Manifest(String format, int version, List<Packaged> packages, Stri
                         || ImageArchive.isSource(file.source))
                 .forEach(file -> addresses.put(file.source, file.sha256));
         return addresses;
+    }
+
+    /** The SHA-256 of the Java runtimes, by the names of their archives. */
+    public Map<String, String> runtimes() {
+        Map<String, String> runtimes = new LinkedHashMap<>();
+        files.stream()
+                .filter(file -> file.source.startsWith(JAVA))
+                .forEach(file -> runtimes.put(file.source.substring(JAVA.length()), file.sha256));
+        return runtimes;
     }
 }

@@ -34,6 +34,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Downloads everything that packages need, into the cache. Used once. */
@@ -41,15 +42,17 @@ final class BundleCollector {
     private final Context context;
     private final Path cache;
     private final BundleImages images;
+    private final BundleRuntimes runtimes;
     private final Map<String, Manifest.Item> files = new TreeMap<>();
     private final Map<String, Path> sources = new LinkedHashMap<>();
     private final Map<String, byte[]> locks = new LinkedHashMap<>();
 
     /** @param cache folder for downloads */
-    BundleCollector(Context context, Path cache, BundleImages images) {
+    BundleCollector(Context context, Path cache, BundleImages images, BundleRuntimes runtimes) {
         this.context = context;
         this.cache = cache;
         this.images = images;
+        this.runtimes = runtimes;
     }
 
     /** What one package needs, checked before anything is downloaded. */
@@ -148,6 +151,9 @@ final class BundleCollector {
                     sizes.put(file.sha256(), file.size());
                 }
             });
+            for (String versions : wanted.needs.java()) {
+                java(fetcher, versions, listener, progress).ifPresent(file -> sizes.put(file.sha256(), file.size()));
+            }
             for (String image : wanted.needs.images()) {
                 ImageName name = ImageName.parse(image);
                 StoredFile archive = fetcher.store(images.order(name), listener, new Cancellation());
@@ -157,6 +163,24 @@ final class BundleCollector {
         }
         long bytes = sizes.values().stream().mapToLong(Long::longValue).sum();
         return new BundleContents.Part(wanted.definition.name(), wanted.definition.version(), sizes.size(), bytes);
+    }
+
+    private Optional<StoredFile> java(Fetcher fetcher, String versions, FetchListener listener, Progress progress) {
+        try {
+            return runtimes.find(fetcher, versions).map(archive -> {
+                StoredFile file = fetcher.store(archive, listener, new Cancellation());
+                add(file, Manifest.JAVA + archive.name());
+                return file;
+            });
+        } catch (ArtifactException | IllegalArgumentException e) {
+            String problem = "cannot add Java " + versions + " to the bundle: " + e.getMessage()
+                    + ". Name a mirror with --java-source, or install it on the agents and use --java-source none.";
+            if (runtimes.required()) {
+                throw new CommandException(problem);
+            }
+            progress.done("slipway: warning: " + problem);
+            return Optional.empty();
+        }
     }
 
     private List<StoredFile> maven(Fetcher fetcher, Catalog catalog, MavenUri uri, FetchListener listener) {

@@ -8,6 +8,7 @@ import io.slipway.cli.packages.DownloadFolders;
 import io.slipway.cli.terminal.Format;
 import io.slipway.cli.terminal.Table;
 import io.slipway.client.json.Json;
+import io.slipway.runtime.jdk.JavaSource;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ import picocli.CommandLine.Option;
         name = "create",
         description = {
             "Collects packages and all files that they need with default options in one file: their locked Maven files,"
-                    + " files from the web, container images and command-line tools.",
+                    + " files from the web, container images, Java runtimes and command-line tools.",
             "Run it on a machine with internet access; no cluster is needed. If it was interrupted, run it again to"
                     + " continue."
         },
@@ -61,7 +62,7 @@ final class BundleCreate extends ApiCommand {
             names = "--platform",
             paramLabel = "OS/CPU",
             defaultValue = "linux/amd64",
-            description = "The agents' kind of machine, for container images. Default: ${DEFAULT-VALUE}.")
+            description = "The agents' kind of machine, for container images and Java. Default: ${DEFAULT-VALUE}.")
     private String platform = "";
 
     @Option(
@@ -70,6 +71,14 @@ final class BundleCreate extends ApiCommand {
             description = "File with logins for registries, as 'docker login' writes it. Default:"
                     + " ~/.docker/config.json.")
     private @Nullable Path dockerConfig;
+
+    @Option(
+            names = "--java-source",
+            paramLabel = "SOURCE",
+            defaultValue = "${env:SLIPWAY_JAVA_SOURCE}",
+            description = "Where Java comes from, for packages that need certain versions: " + JavaSource.EXPECTED
+                    + ". Default: $SLIPWAY_JAVA_SOURCE, else adoptium.")
+    private @Nullable String javaSource;
 
     BundleCreate(Context context) {
         super(context);
@@ -89,7 +98,8 @@ final class BundleCreate extends ApiCommand {
         BundleContents contents = new BundleCollector(
                         context(),
                         cache == null ? DownloadFolders.cache() : cache,
-                        BundleImages.of(platform, dockerConfig))
+                        BundleImages.of(platform, dockerConfig),
+                        BundleRuntimes.of(platform, javaSource))
                 .collect(all, packages);
         contents.write(output);
         if (json()) {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 record BundleImages(String platform, Path config) {
     /** @param config null for the user's own */
     static BundleImages of(String platform, @Nullable Path config) {
-        if (!platform.matches("[a-z]+/[a-z0-9]+(/v[0-9]+)?")) {
+        if (!platform.matches("[a-z-]+/[a-z0-9]+(/v[0-9]+)?")) {
             throw CommandException.usage("--platform '" + platform + "': expected such as linux/amd64 or linux/arm64.");
         }
         if (config != null && !Files.isRegularFile(config)) {

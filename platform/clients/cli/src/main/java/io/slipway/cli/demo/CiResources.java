@@ -225,9 +225,9 @@ final class CiResources {
                     ? List.of()
                     : List.of("the jobs " + String.join(", ", jobs) + " of /" + JobServer.SERVICE
                             + "; the controller itself stays");
-            cleanUp.confirm(resources, more, yes);
+            boolean agreed = cleanUp.confirm(resources, more, yes);
             jobs.forEach(job -> JobServer.of(context, client).remove(job));
-            cleanUp.remove(resources);
+            cleanUp.remove(resources, agreed);
             removeEmptyGroup();
         }
         boolean left = client.apps().find("/" + JobServer.SERVICE).isEmpty()

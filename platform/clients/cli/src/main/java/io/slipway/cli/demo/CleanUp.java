@@ -84,17 +84,18 @@ final class CleanUp {
      * is only removed if {@code yes} is set.
      *
      * @param more further things that will be removed, for the list
+     * @return whether the user has agreed; if nobody was asked, only the demo's own data may be deleted
      * @throws CommandException if the user declines
      */
-    void confirm(List<DemoResource> resources, List<String> more, boolean yes) {
+    boolean confirm(List<DemoResource> resources, List<String> more, boolean yes) {
         context.terminal().note("This removes what the demo created:");
         resources.forEach(resource -> context.terminal().note("  " + resource.describe()));
         more.forEach(line -> context.terminal().note("  " + line));
         if (yes) {
-            return;
+            return true;
         }
-        boolean otherData =
-                resources.stream().anyMatch(resource -> resource.contents().mayHaveOtherData());
+        boolean otherData = resources.stream()
+                .anyMatch(resource -> resource.contents().mayHaveOtherData() && !resource.isStarting());
         Confirmation.Answer answer = new Confirmation(context).ask("Remove everything?");
         if (answer == Confirmation.Answer.NO) {
             throw CommandException.usage("nothing was removed.");
@@ -104,36 +105,46 @@ final class CleanUp {
                     "nothing was removed, because there may be data that the demo did not create. Use --yes to remove"
                             + " that, too.");
         }
+        return answer == Confirmation.Answer.YES;
     }
 
     /**
      * Deletes the apps and their data, and returns when their tasks have stopped: the agents free the disks only then.
+     *
+     * @param agreed the result of {@link #confirm}
      */
-    void remove(List<DemoResource> resources) {
+    void remove(List<DemoResource> resources, boolean agreed) {
+        List<String> wiped = new ArrayList<>();
         List<String> ids = new ArrayList<>();
         for (DemoResource resource : resources) {
+            boolean wipe = agreed || !resource.contents().mayHaveOtherData();
             List<String> labelled = resource.apps().stream().map(App::id).toList();
             if (!resource.name().isEmpty() && labelled.containsAll(InstalledApps.of(client, resource.id()))) {
-                client.packages().uninstall(new Packages.Removal(resource.name(), resource.id(), false, true));
+                client.packages().uninstall(new Packages.Removal(resource.name(), resource.id(), false, wipe));
             } else {
-                labelled.forEach(this::remove);
+                labelled.forEach(app -> remove(app, wipe));
             }
             ids.addAll(labelled);
+            if (wipe) {
+                wiped.add(resource.id());
+            } else {
+                context.terminal()
+                        .note("removed " + resource.id() + ", which was still starting; its disk is kept, because"
+                                + " its contents are unknown");
+            }
+        }
+        if (!wiped.isEmpty()) {
+            context.terminal().note("removed including data: " + String.join(", ", wiped));
         }
         if (!ids.isEmpty()) {
-            context.terminal()
-                    .note("removed including data: "
-                            + String.join(
-                                    ", ",
-                                    resources.stream().map(DemoResource::id).toList()));
             awaitEnd(ids);
         }
     }
 
     /** A single app, or one in a group to which others were added. */
-    private void remove(String app) {
+    private void remove(String app, boolean wipe) {
         try {
-            client.apps().remove(app, true, true);
+            client.apps().remove(app, true, wipe);
         } catch (ClientException e) {
             if (e.status() != 404) {
                 throw e;

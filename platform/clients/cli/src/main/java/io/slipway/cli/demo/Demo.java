@@ -51,8 +51,7 @@ final class Demo {
      * @param counts whether to count the stored events with Spark, too
      */
     DemoResult run(SourceApp.Replay replay, @Nullable String launcher, boolean counts) {
-        local.start(launcher);
-        Map<String, List<String>> apps = install(counts);
+        Map<String, List<String>> apps = start(launcher, counts).await();
         List<String> pipelineApps = apps.getOrDefault(PIPELINE, List.of());
         removeSource();
         List<String> all = new ArrayList<>(pipelineApps);
@@ -91,6 +90,19 @@ final class Demo {
                 points.byType(),
                 counts ? batch.run(definitions, query) : null,
                 query.url() + "/");
+    }
+
+    /** If the demo cannot run, it leaves no empty cluster behind: the next one finds a Java added meanwhile. */
+    private Installation start(@Nullable String launcher, boolean counts) {
+        boolean started = local.start(launcher);
+        try {
+            return plan(counts);
+        } catch (CommandException e) {
+            if (started) {
+                local.stopUnlessUsed(true);
+            }
+            throw e;
+        }
     }
 
     private static Endpoint query(Pipeline pipeline) {
@@ -140,7 +152,7 @@ final class Demo {
      * An existing pipeline reads from and writes to the services in its options: the demo waits for those, not for
      * others of the same kind.
      */
-    private Map<String, List<String>> install(boolean counts) {
+    private Installation plan(boolean counts) {
         Installation installation = new Installation(context, client, DemoLabel.PIPELINE, limit);
         Json options = client.apps().withLabels("DCOS_PACKAGE_NAME==" + PIPELINE).stream()
                 .filter(app ->
@@ -164,7 +176,7 @@ final class Demo {
         if (counts) {
             installation.with(BatchDemo.SPARK, Json.object());
         }
-        return installation.await();
+        return installation;
     }
 
     private static Json options(App app) {
@@ -189,13 +201,11 @@ final class Demo {
             List<DemoResource> resources = cleanUp.resources(new DataServices(context)::of);
             boolean job = batch.exists();
             any = job || !resources.isEmpty();
-            if (any) {
-                cleanUp.confirm(resources, job ? List.of("job " + BatchJob.ID) : List.of(), yes);
-            }
+            boolean agreed = any && cleanUp.confirm(resources, job ? List.of("job " + BatchJob.ID) : List.of(), yes);
             if (job) {
                 batch.remove();
             }
-            cleanUp.remove(resources);
+            cleanUp.remove(resources, agreed);
             if (client.apps().find(SourceApp.ID).filter(SourceApp::isSourceApp).isPresent()) {
                 removeSource();
                 any = true;
@@ -261,7 +271,8 @@ final class Demo {
                 .filter(task -> !task.running() && !task.message().isEmpty())
                 .findFirst()
                 .map(Task::message);
-        return message.or(() -> client.queue()
+        return message.map(text -> text.startsWith("fetching") ? "downloading" : text)
+                .or(() -> client.queue()
                         .find(SourceApp.ID)
                         .map(entry -> "waiting: " + WaitReasons.of(entry).get(0)))
                 .map(text -> " (" + text + ")")

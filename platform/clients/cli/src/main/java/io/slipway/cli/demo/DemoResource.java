@@ -56,6 +56,14 @@ record DemoResource(String id, String name, List<App> apps, Contents contents) {
         }
     }
 
+    /** Whether it does not respond because it is still being deployed, as after an interrupted demo. */
+    boolean isStarting() {
+        return !contents.known
+                && apps.stream()
+                        .allMatch(
+                                app -> app.healthy() == 0 && !app.deployments().isEmpty());
+    }
+
     /** Describes what will be removed. */
     String describe() {
         long mebibytes = apps.stream().mapToLong(DemoResource::diskMib).sum();

@@ -1,17 +1,15 @@
 package io.slipway.cli.demo;
 
 import io.slipway.cli.app.AppReport;
-import io.slipway.cli.app.WaitReasons;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.connection.Poller;
 import io.slipway.cli.packages.InstalledApps;
-import io.slipway.cli.terminal.Format;
+import io.slipway.cli.packages.JavaCheck;
 import io.slipway.client.App;
 import io.slipway.client.InstalledPackage;
 import io.slipway.client.Packages;
 import io.slipway.client.SlipwayClient;
-import io.slipway.client.Task;
 import io.slipway.client.json.Json;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,6 +25,7 @@ final class Installation {
     private final DemoLabel label;
     private final Duration limit;
     private final Map<String, List<String>> apps = new LinkedHashMap<>();
+    private final List<Runnable> creations = new ArrayList<>();
 
     /**
      * @param label for the installed apps
@@ -40,7 +39,7 @@ final class Installation {
     }
 
     /**
-     * Starts to install a package, unless it is already installed with the id that these options give it. An
+     * Plans to install a package, unless it is already installed with the id that these options give it. An
      * installation with another id belongs to someone else and is ignored.
      */
     Installation with(String name, Json options) {
@@ -58,7 +57,18 @@ final class Installation {
             throw new CommandException("there is already an app " + id + " that does not belong to the package " + name
                     + ", and the demo needs this name. 'slipway app show " + id + "' shows the app.");
         }
-        Json labelled = label.on(definition);
+        requireJava(name, List.of(definition));
+        creations.add(() -> create(name, id, label.on(definition)));
+        return this;
+    }
+
+    private void requireJava(String name, List<Json> definitions) {
+        new JavaCheck(client).problem(name, definitions).ifPresent(problem -> {
+            throw new CommandException(problem);
+        });
+    }
+
+    private void create(String name, String id, Json labelled) {
         new ConflictRetry(context, limit).run(id, () -> {
             if (labelled.get("apps").isArray() || labelled.get("groups").isArray()) {
                 client.groups().create(labelled);
@@ -68,69 +78,53 @@ final class Installation {
         });
         context.terminal().note(name + ": installed as " + id);
         apps.put(name, InstalledApps.of(client, id));
-        return this;
     }
 
     /** Uses an existing installation. */
     Installation using(String name, String id) {
         context.terminal().note(name + ": already installed as " + id);
-        apps.put(name, InstalledApps.of(client, id));
+        List<String> ids = InstalledApps.of(client, id);
+        requireJava(name, pending(ids).stream().map(App::json).toList());
+        apps.put(name, ids);
         return this;
     }
 
     /**
-     * Waits until all packages are ready.
+     * Installs what was planned, and waits until all packages are ready.
      *
      * @return the ids of the apps, by package
      */
     Map<String, List<String>> await() {
+        creations.forEach(Runnable::run);
         new Poller(context).until("the packages to start", limit, this::poll, this::obstacles);
         context.terminal().note(String.join(", ", apps.keySet()) + ": ready");
         return apps;
     }
 
     private Poller.Status poll() {
-        List<String> pending = new ArrayList<>();
-        apps.forEach((name, ids) -> {
-            List<String> states = new ArrayList<>();
-            for (String id : ids) {
-                client.apps()
-                        .find(id)
-                        .filter(app -> !serves(app))
-                        .ifPresent(app -> states.add(state(app, ids.size() > 1)));
-            }
-            if (!states.isEmpty()) {
-                pending.add(name + ": " + String.join(", ", states));
-            }
-        });
-        return pending.isEmpty() ? Poller.Status.done("") : Poller.Status.pending(String.join("; ", pending));
+        ServiceProgress progress =
+                new ServiceProgress(client, context.terminal().live());
+        List<String> lines = new ArrayList<>();
+        boolean done = true;
+        for (Map.Entry<String, List<String>> service : apps.entrySet()) {
+            List<App> pending = pending(service.getValue());
+            lines.add(service.getKey() + ": " + progress.of(pending));
+            done &= pending.isEmpty();
+        }
+        return new Poller.Status(done, String.join("\n", lines));
+    }
+
+    private List<App> pending(List<String> ids) {
+        return ids.stream()
+                .flatMap(id -> client.apps().find(id).stream())
+                .filter(app -> !serves(app))
+                .toList();
     }
 
     /** Unlike {@link App#ready} it ignores deployments, which may belong to someone else. */
     private static boolean serves(App app) {
         int enough = app.hasHealthChecks() ? app.healthy() : app.running();
         return enough >= app.instances();
-    }
-
-    private String state(App app, boolean named) {
-        String name = named ? app.id().substring(app.id().lastIndexOf('/') + 1) + " " : "";
-        for (Task task : app.tasks()) {
-            if (!task.running() && !task.message().isEmpty()) {
-                return name + task.message();
-            }
-        }
-        if (app.tasks().isEmpty()) {
-            return name
-                    + client.queue()
-                            .find(app.id())
-                            .map(entry -> "waiting: " + WaitReasons.of(entry).get(0))
-                            .orElse("about to start");
-        }
-        String failed = app.lastFailure()
-                .map(failure -> ", last failure "
-                        + Format.since(failure.timestamp(), context.clock().now()) + " ago: " + failure.message())
-                .orElse("");
-        return name + (app.running() > 0 ? "running, not healthy yet" : "starting") + failed;
     }
 
     private String obstacles() {

@@ -1,8 +1,10 @@
 package io.slipway.cli.packages;
 
 import io.slipway.cli.app.Rollout;
+import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
+import io.slipway.client.App;
 import io.slipway.client.Packages;
 import io.slipway.client.json.Json;
 import java.util.List;
@@ -59,6 +61,7 @@ final class PackageInstall extends ApiCommand {
         String id = installed.get("appId").text("");
         List<String> apps = id.isEmpty() ? List.of() : InstalledApps.of(client(), id);
         warnWithoutTokens(apps);
+        checkJava(id, apps);
         if (waitOptions.waits() && !id.isEmpty()) {
             new Rollout(context(), client()).await(InstalledApps.deployment(client(), apps), apps, waitOptions.limit());
         }
@@ -98,5 +101,19 @@ final class PackageInstall extends ApiCommand {
                     + " without logins.";
             terminal().note("slipway: warning: " + warning);
         }
+    }
+
+    /** The package stays installed, because an agent with that Java may join later. */
+    private void checkJava(String id, List<String> apps) {
+        List<Json> definitions = apps.stream()
+                .flatMap(app -> client().apps().find(app).stream())
+                .map(App::json)
+                .toList();
+        new JavaCheck(client()).problem(name, definitions).ifPresent(problem -> {
+            if (waitOptions.waits()) {
+                throw new CommandException(problem + "\nThe package is installed as " + id + ", and starts then.");
+            }
+            terminal().note("slipway: warning: " + problem);
+        });
     }
 }

@@ -1,13 +1,15 @@
 package io.slipway.cli.terminal;
 
+import java.util.List;
+
 /**
- * One line about work in progress. On a terminal each text overwrites the previous one; elsewhere each new text is a
- * line of its own. Not thread-safe.
+ * A few lines about work in progress. On a terminal each text overwrites the previous one; elsewhere the lines that
+ * have changed are added. Not thread-safe.
  */
 public final class Progress implements AutoCloseable {
     private final Terminal terminal;
     private String shown = "";
-    private boolean open;
+    private int openLines;
 
     Progress(Terminal terminal) {
         this.terminal = terminal;
@@ -18,14 +20,21 @@ public final class Progress implements AutoCloseable {
         if (text.equals(shown)) {
             return;
         }
+        List<String> before = shown.lines().toList();
         shown = text;
         if (terminal.live()) {
-            terminal.err().print("\r\033[K" + shortened(text));
+            List<String> lines = text.lines().map(this::shortened).toList();
+            terminal.err().print(erasure() + String.join("\n", lines));
             terminal.err().flush();
-            open = true;
+            openLines = lines.size();
         } else {
-            terminal.note(text);
+            text.lines().filter(line -> !before.contains(line)).forEach(terminal::note);
         }
+    }
+
+    /** Clears the cursor's line and the open ones above it. */
+    private String erasure() {
+        return "\r\033[K" + "\033[A\033[K".repeat(Math.max(0, openLines - 1));
     }
 
     /** Ends with a line that is not overwritten. */
@@ -42,10 +51,10 @@ public final class Progress implements AutoCloseable {
     }
 
     private void clear() {
-        if (open) {
-            terminal.err().print("\r\033[K");
+        if (openLines > 0) {
+            terminal.err().print(erasure());
             terminal.err().flush();
-            open = false;
+            openLines = 0;
         }
     }
 

@@ -15,9 +15,12 @@ import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.json.Json;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -133,6 +136,7 @@ public final class BundleApi {
                         masters.put(copies.self(), BundleCopies.COMPLETE);
                     }
                     bundle.put("files", manifest.files().size()).put("bytes", manifest.bytes());
+                    manifest.runtimes().keySet().forEach(bundle.putArray("runtimes")::add);
                     ArrayNode packages = bundle.putArray("packages");
                     manifest.packages()
                             .forEach(one ->
@@ -141,6 +145,18 @@ public final class BundleApi {
             });
         }
         return json(json);
+    }
+
+    /** The Java runtimes in imported bundles, as {@code sha256sum} lists files. */
+    public HttpResponse runtimes(List<Repository> repositories) {
+        Map<String, String> byName = new TreeMap<>();
+        repositories.forEach(repository -> BundleUri.id(repository)
+                .flatMap(store::manifest)
+                .ifPresent(manifest -> byName.putAll(manifest.runtimes())));
+        StringBuilder lines = new StringBuilder();
+        byName.forEach((name, sha256) -> lines.append(sha256 + "  " + name + "\n"));
+        return new HttpResponse.Full(
+                200, Headers.of("Content-Type", "text/plain"), lines.toString().getBytes(StandardCharsets.UTF_8));
     }
 
     private static HttpResponse json(ObjectNode json) {

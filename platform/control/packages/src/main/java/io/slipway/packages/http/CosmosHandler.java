@@ -44,6 +44,7 @@ public final class CosmosHandler implements HttpHandler {
     public static final Component COMPONENT = Component.of("packages", "/package", "/capabilities", "/cosmos")
             .serves("GET", "/package/locks/*", Need.OPEN, "lock files, by their hash")
             .serves("GET", "/package/files/*", Need.OPEN, "files of imported bundles, by their hash")
+            .serves("GET", "/package/runtimes", Need.OPEN, "the list of Java runtimes in imported bundles")
             .serves("PUT", "/package/files/*", Need.OPERATE, "importing a bundle: its files")
             .serves("POST", "/package/bundles/copies", Need.NODE, "copies of bundles on other masters")
             .serves("POST", "/package/bundles", Need.OPERATE, "importing a bundle: its manifest")
@@ -146,6 +147,7 @@ public final class CosmosHandler implements HttpHandler {
         blocking(bundles, "POST", "/package/bundles", (http, none) -> api.check(http));
         blocking(bundles, "POST", "/package/bundles/copies", (http, none) -> api.report(http));
         blocking(bundles, "GET", "/package/bundles", (http, none) -> api.list(repositories.known()));
+        blocking(bundles, "GET", "/package/runtimes", (http, none) -> api.runtimes(repositories.known()));
     }
 
     private void blocking(

@@ -17,8 +17,9 @@ import java.util.Set;
  *
  * @param uris the addresses with their SHA-256 in lower case; empty where the package has none
  * @param images the names of container images
+ * @param java the versions of Java that its apps run on, such as {@code 11-17}
  */
-public record AppFiles(Map<String, String> uris, Set<String> images) {
+public record AppFiles(Map<String, String> uris, Set<String> images, Set<String> java) {
     /**
      * Collects them.
      *
@@ -26,7 +27,7 @@ public record AppFiles(Map<String, String> uris, Set<String> images) {
      * @throws CosmosException if the package cannot be rendered with these options
      */
     public static AppFiles of(PackageDefinition definition, ObjectNode options) {
-        AppFiles files = new AppFiles(new LinkedHashMap<>(), new LinkedHashSet<>());
+        AppFiles files = new AppFiles(new LinkedHashMap<>(), new LinkedHashSet<>(), new LinkedHashSet<>());
         definition
                 .resource()
                 .ifPresent(resource -> resource.at("/assets/uris").forEach(uri -> files.uris.put(uri.asText(), "")));
@@ -57,6 +58,10 @@ public record AppFiles(Map<String, String> uris, Set<String> images) {
         }
         if (json.path("image").path("id").isTextual()) {
             images.add(json.path("image").path("id").asText());
+        }
+        JsonNode versions = json.at("/labels/SLIPWAY_JDK");
+        if (versions.isTextual()) {
+            java.add(versions.asText());
         }
         json.forEach(this::collect);
     }

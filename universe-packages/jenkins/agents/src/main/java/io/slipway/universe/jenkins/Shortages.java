@@ -70,7 +70,8 @@ final class Shortages {
                     + "; there is none";
         }
         List<Machine> machines = suitable.stream()
-                .filter(machine -> setup.hasJava(machine.attributes().getOrDefault(TaskInfo.JDK_ATTRIBUTE, "")))
+                .filter(machine -> setup.hasJava(machine.attributes().getOrDefault(TaskInfo.JDK_ATTRIBUTE, ""))
+                        || setup.hasJava(machine.attributes().getOrDefault(TaskInfo.JDK_FETCH_ATTRIBUTE, "")))
                 .toList();
         return machines.isEmpty()
                 ? "needs an agent with Java " + setup.jdk() + "; there is none"
