@@ -14,6 +14,7 @@ import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.json.Json;
+import io.slipway.json.JsonException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -117,7 +118,11 @@ public final class BundleApi {
 
     /** The report of another master about its copies. */
     public HttpResponse report(HttpRequest http) {
-        copies.reported(Json.parse(http.body()));
+        try {
+            copies.reported(Json.parse(http.body()));
+        } catch (JsonException e) {
+            throw invalid("the report about bundles cannot be read: " + e.getMessage());
+        }
         return HttpResponse.empty(204);
     }
 
