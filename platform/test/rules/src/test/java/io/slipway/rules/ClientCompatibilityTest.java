@@ -1,0 +1,91 @@
+package io.slipway.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slipway.testing.Checkout;
+import io.slipway.testing.Commands;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
+import japicmp.cmp.JApiCmpArchive;
+import japicmp.cmp.JarArchiveComparator;
+import japicmp.cmp.JarArchiveComparatorOptions;
+import japicmp.config.Options;
+import japicmp.filter.JavadocLikePackageFilter;
+import japicmp.model.JApiClass;
+import japicmp.output.stdout.StdoutOutputGenerator;
+import java.io.File;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.spi.ToolProvider;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Programs that were written for the Java client of a release still link and compile, as japicmp judges it. */
+@Needs(Need.HISTORY)
+class ClientCompatibilityTest {
+    private static final Path LIBRARIES = Checkout.path("distribution/target/slipway/lib");
+
+    @TempDir
+    Path folder;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"6ad21c4", "ba52d426"})
+    void keepsThePublicClassesOfRelease(String commit) throws IOException {
+        JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
+        options.getFilters().getIncludes().add(new JavadocLikePackageFilter("io.slipway.client", false));
+        options.getClassPathEntries().addAll(find(LIBRARIES, ".*\\.jar"));
+        File present = new File(find(LIBRARIES, ".*/slipway-client-[^/]*\\.jar").get(0));
+
+        List<JApiClass> classes = new JarArchiveComparator(options)
+                .compare(new JApiCmpArchive(clientOf(commit), commit), new JApiCmpArchive(present, "present"));
+
+        assertThat(classes).filteredOn(type -> type.getOldClass().isPresent()).hasSizeGreaterThan(20);
+        List<JApiClass> broken = new ArrayList<>(classes);
+        broken.removeIf(type -> type.isBinaryCompatible() && type.isSourceCompatible());
+        assertThat(broken).withFailMessage(() -> report(broken)).isEmpty();
+    }
+
+    /** Compiles the client of a commit, with the classes of that commit that it uses. */
+    private File clientOf(String commit) throws IOException {
+        String unpack = "git -C \"$0\" archive \"$1\" 'platform/*/src/main/java/*' | tar -xf - -C \"$2\"";
+        Commands.run("sh", "-c", unpack, Checkout.root().toString(), commit, folder.toString());
+        String classes = folder.resolve("classes").toString();
+        List<String> javac =
+                new ArrayList<>(List.of("--release", "17", "-proc:none", "-encoding", "UTF-8", "-d", classes));
+        javac.addAll(List.of("-sourcepath", String.join(File.pathSeparator, find(folder, ".*/src/main/java"))));
+        javac.addAll(List.of("-cp", String.join(File.pathSeparator, find(LIBRARIES, ".*/(?!slipway-)[^/]*\\.jar"))));
+        javac.addAll(find(folder, ".*/io/slipway/client/.*\\.java"));
+        run("javac", javac);
+        File jar = folder.resolve("client.jar").toFile();
+        run("jar", List.of("cf", jar.toString(), "-C", classes, "."));
+        return jar;
+    }
+
+    private static void run(String tool, List<String> arguments) {
+        StringWriter said = new StringWriter();
+        PrintWriter out = new PrintWriter(said);
+        int exitCode = ToolProvider.findFirst(tool).orElseThrow().run(out, out, arguments.toArray(String[]::new));
+        assertThat(exitCode).as("%s", said).isZero();
+    }
+
+    private static List<String> find(Path below, String pattern) throws IOException {
+        try (Stream<Path> files = Files.walk(below)) {
+            return files.map(Path::toString)
+                    .filter(file -> file.matches(pattern))
+                    .toList();
+        }
+    }
+
+    private static String report(List<JApiClass> broken) {
+        Options options = Options.newDefault();
+        options.setOutputOnlyModifications(true);
+        return new StdoutOutputGenerator(options, new ArrayList<>(broken)).generate();
+    }
+}
