@@ -32,6 +32,16 @@ public final class Files {
                 .getBytes(StandardCharsets.ISO_8859_1);
     }
 
+    /** Text of a file from the byte {@code offset}. */
+    public record Piece(long offset, String data) {}
+
+    /** Reads the last {@code length} bytes, at most {@link #MAX_PIECE}, as UTF-8. */
+    public Piece tail(String agentId, String path, int length) {
+        int wanted = Math.min(length, MAX_PIECE);
+        long offset = Math.max(0, size(agentId, path) - wanted);
+        return new Piece(offset, new String(read(agentId, path, offset, wanted), StandardCharsets.UTF_8));
+    }
+
     /** The content of a folder. */
     public List<Entry> browse(String agentId, String path) {
         return api.get(url(agentId, "browse", path)).items().stream()

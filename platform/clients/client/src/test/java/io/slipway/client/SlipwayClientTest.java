@@ -58,6 +58,13 @@ class SlipwayClientTest {
     }
 
     @Test
+    void readsTheEndOfAFileAsText() {
+        ScriptedDoor door = ScriptedDoor.answering(200, "{\"offset\":100,\"data\":\"grün\"}");
+        assertThat(new SlipwayClient(door).files().tail("a", "/stdout", 5)).isEqualTo(new Files.Piece(95, "grün"));
+        assertThat(door.lastAsked().query().first("offset")).contains("95");
+    }
+
+    @Test
     void findsNothingWhereTheAnswerIs404() {
         ScriptedDoor door = ScriptedDoor.answering(404, "{\"message\":\"App '/x' does not exist\"}");
         assertThat(new SlipwayClient(door).apps().find("x")).isEmpty();

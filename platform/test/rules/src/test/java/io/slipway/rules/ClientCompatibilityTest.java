@@ -10,7 +10,11 @@ import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
 import japicmp.config.Options;
+import japicmp.filter.JavadocLikeBehaviorFilter;
 import japicmp.filter.JavadocLikePackageFilter;
+import japicmp.model.AbstractModifier;
+import japicmp.model.JApiBehavior;
+import japicmp.model.JApiChangeStatus;
 import japicmp.model.JApiClass;
 import japicmp.output.stdout.StdoutOutputGenerator;
 import java.io.File;
@@ -41,6 +45,11 @@ class ClientCompatibilityTest {
         JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
         options.getFilters().getIncludes().add(new JavadocLikePackageFilter("io.slipway.client", false));
         options.getClassPathEntries().addAll(find(LIBRARIES, ".*\\.jar"));
+        if (commit.equals("6ad21c4")) {
+            // The next release gave this method another result, and a class cannot have both.
+            String read = "io.slipway.client.Files#read(java.lang.String,java.lang.String,long,int)";
+            options.getFilters().getExcludes().add(new JavadocLikeBehaviorFilter(read));
+        }
         File present = new File(find(LIBRARIES, ".*/slipway-client-[^/]*\\.jar").get(0));
 
         List<JApiClass> classes = new JarArchiveComparator(options)
@@ -48,8 +57,18 @@ class ClientCompatibilityTest {
 
         assertThat(classes).filteredOn(type -> type.getOldClass().isPresent()).hasSizeGreaterThan(20);
         List<JApiClass> broken = new ArrayList<>(classes);
-        broken.removeIf(type -> type.isBinaryCompatible() && type.isSourceCompatible());
+        broken.removeIf(ClientCompatibilityTest::isCompatible);
         assertThat(broken).withFailMessage(() -> report(broken)).isEmpty();
+    }
+
+    /** japicmp takes a new method with a generic result for a break of the source, so only earlier members count. */
+    private static boolean isCompatible(JApiClass type) {
+        return type.isBinaryCompatible()
+                && Stream.<JApiBehavior>concat(type.getMethods().stream(), type.getConstructors().stream())
+                        .filter(member -> member.getChangeStatus() != JApiChangeStatus.NEW
+                                || member.getAbstractModifier().getNewModifier().orElseThrow()
+                                        == AbstractModifier.ABSTRACT)
+                        .allMatch(JApiBehavior::isSourceCompatible);
     }
 
     /** Compiles the client of a commit, with the classes of that commit that it uses. */
