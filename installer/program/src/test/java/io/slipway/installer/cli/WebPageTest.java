@@ -71,6 +71,7 @@ class WebPageTest {
     }
 
     @Test
+    @Needs(Need.SSH)
     void runsTheCommandsAndPromptsOnThePage() throws Exception {
         Process keygen = new ProcessBuilder("ssh-keygen", "-q", "-t", "ed25519", "-N", "open sesame", "-f", "key")
                 .directory(folder.toFile())

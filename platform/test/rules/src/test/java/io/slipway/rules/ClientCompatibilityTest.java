@@ -12,10 +12,9 @@ import japicmp.cmp.JarArchiveComparatorOptions;
 import japicmp.config.Options;
 import japicmp.filter.JavadocLikeBehaviorFilter;
 import japicmp.filter.JavadocLikePackageFilter;
-import japicmp.model.AbstractModifier;
-import japicmp.model.JApiBehavior;
-import japicmp.model.JApiChangeStatus;
+import japicmp.model.AccessModifier;
 import japicmp.model.JApiClass;
+import japicmp.output.OutputFilter;
 import japicmp.output.stdout.StdoutOutputGenerator;
 import java.io.File;
 import java.io.IOException;
@@ -57,18 +56,14 @@ class ClientCompatibilityTest {
 
         assertThat(classes).filteredOn(type -> type.getOldClass().isPresent()).hasSizeGreaterThan(20);
         List<JApiClass> broken = new ArrayList<>(classes);
-        broken.removeIf(ClientCompatibilityTest::isCompatible);
-        assertThat(broken).withFailMessage(() -> report(broken)).isEmpty();
-    }
-
-    /** japicmp takes a new method with a generic result for a break of the source, so only earlier members count. */
-    private static boolean isCompatible(JApiClass type) {
-        return type.isBinaryCompatible()
-                && Stream.<JApiBehavior>concat(type.getMethods().stream(), type.getConstructors().stream())
-                        .filter(member -> member.getChangeStatus() != JApiChangeStatus.NEW
-                                || member.getAbstractModifier().getNewModifier().orElseThrow()
-                                        == AbstractModifier.ABSTRACT)
-                        .allMatch(JApiBehavior::isSourceCompatible);
+        Options visible = Options.newDefault();
+        visible.setAccessModifier(AccessModifier.PROTECTED);
+        visible.setOutputOnlyModifications(true);
+        new OutputFilter(visible).filter(broken);
+        broken.removeIf(type -> type.isBinaryCompatible() && type.isSourceCompatible());
+        assertThat(broken)
+                .withFailMessage(() -> new StdoutOutputGenerator(visible, broken).generate())
+                .isEmpty();
     }
 
     /** Compiles the client of a commit, with the classes of that commit that it uses. */
@@ -100,11 +95,5 @@ class ClientCompatibilityTest {
                     .filter(file -> file.matches(pattern))
                     .toList();
         }
-    }
-
-    private static String report(List<JApiClass> broken) {
-        Options options = Options.newDefault();
-        options.setOutputOnlyModifications(true);
-        return new StdoutOutputGenerator(options, new ArrayList<>(broken)).generate();
     }
 }

@@ -90,7 +90,10 @@ final class JobProcess {
             command.addAll(List.of("nice", "-n", "5"));
         }
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(List.of("-ea", "-Xmx1g", "-XX:+UseSerialGC", QUICK_COMPILER));
+        command.addAll(List.of("-ea", "-Xmx1g", "-XX:+UseSerialGC"));
+        if (job.part() != Part.SIMULATION) {
+            command.add(QUICK_COMPILER);
+        }
         Path ownOptions = module.folder().resolve("src/test/java.options");
         if (Files.exists(ownOptions)) {
             command.add("@" + ownOptions);
