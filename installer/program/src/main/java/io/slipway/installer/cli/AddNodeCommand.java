@@ -37,7 +37,7 @@ final class AddNodeCommand extends HostsCommand {
                 }
             }
             preflight(session);
-            deploy(session, session.releases().current());
+            deploy(session, session.releases().expected());
             postflight(session);
         }
     }

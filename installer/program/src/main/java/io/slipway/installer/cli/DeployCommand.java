@@ -34,7 +34,7 @@ final class DeployCommand extends HostsCommand {
     @Override
     void run() {
         try (Session session = session()) {
-            deploy(session, session.releases().current());
+            deploy(session, session.releases().expected());
         }
     }
 }

@@ -98,16 +98,23 @@ abstract class HostsCommand extends PhaseCommand {
 
     /** Deploys to all hosts. @throws CommandException if a host fails */
     final void deploy(Session session, ReleaseArchive release) {
-        deploy(session, release, false);
+        deploy(
+                session,
+                release,
+                session.rollout(release),
+                () -> session.releases().deploying(release));
     }
 
-    /** @param stopAtFirst whether to stop at the first agent that fails */
-    final void deploy(Session session, ReleaseArchive release, boolean stopAtFirst) {
+    /** @param accepted saves the release; called after all checks, so that a refused command changes nothing */
+    final void deploy(Session session, ReleaseArchive release, Rollout rollout, Runnable accepted) {
         context().listener().phase("deploy");
         Optional<String> password =
                 session.secured() && !session.firstUser().isCreated() ? adminPassword() : Optional.empty();
         long before = context().clock().nanoTime();
-        Rollout.Summary summary = session.rollout(release, stopAtFirst).deploy(session::saveMasters);
+        Rollout.Summary summary = rollout.deploy(() -> {
+            accepted.run();
+            session.saveMasters();
+        });
         if (session.secured()) {
             session.firstUser()
                     .make(session.cluster().answering(session.inventory().masters()), password, Ids.secure());
@@ -134,7 +141,7 @@ abstract class HostsCommand extends PhaseCommand {
     final void postflight(Session session) {
         context().listener().phase("postflight");
         Inventory inventory = session.inventory();
-        Rollout rollout = session.rollout(session.releases().current());
+        Rollout rollout = session.rollout(session.releases().expected());
         List<Node> nodes = rollout.nodes(inventory.hosts());
         List<Finding> findings = new ArrayList<>(new Postflight(
                         session.fleet(),

@@ -23,6 +23,7 @@ import picocli.CommandLine.Option;
             ReplaceMasterCommand.class,
             UpgradeCommand.class,
             RollbackCommand.class,
+            FinalizeCommand.class,
             UninstallCommand.class
         },
         description = {
@@ -84,7 +85,7 @@ final class InstallCommand extends HostsCommand {
         }
         try (Session session = session()) {
             preflight(session);
-            deploy(session, session.releases().current());
+            deploy(session, session.releases().expected());
             postflight(session);
         }
     }

@@ -48,31 +48,51 @@ final class Releases {
     }
 
     /** The archive of the current release. The first deployment sets it, upgrades change it. */
-    ReleaseArchive current() {
-        Optional<ReleaseArchive> known = saved(CURRENT);
-        if (known.isPresent()) {
-            return known.get();
-        }
-        ReleaseArchive fresh = offered.get();
-        state.write(CURRENT, text(fresh));
-        return fresh;
-    }
-
-    /** The same, without saving the choice. */
     ReleaseArchive expected() {
         return saved(CURRENT).orElseGet(offered);
+    }
+
+    /** Saves the release of the first deployment. */
+    void deploying(ReleaseArchive release) {
+        if (file(CURRENT).isEmpty()) {
+            state.write(CURRENT, text(release));
+        }
+    }
+
+    /**
+     * The name of the current release; its archive may no longer exist.
+     *
+     * @throws StateException if nothing was deployed yet
+     */
+    String currentName() {
+        return deployed().getFileName().toString().replaceAll("^slipway-|\\.tar\\.gz$", "");
+    }
+
+    private Path deployed() {
+        return file(CURRENT)
+                .orElseThrow(() ->
+                        new StateException("nothing was deployed from this folder yet; use 'slipway install deploy'."));
+    }
+
+    /** Whether an upgrade to this release would only continue or repeat an earlier command. */
+    boolean isCurrent(ReleaseArchive release) {
+        return isSame(deployed(), release);
+    }
+
+    /** The release before an unfinished upgrade, else the current one; empty if its archive is gone. */
+    Optional<ReleaseArchive> settled() {
+        return file(state.read(UPGRADE).orElse("").isEmpty() ? CURRENT : PREVIOUS)
+                .filter(Files::isReadable)
+                .map(archives);
     }
 
     /**
      * Makes another release the current one. This ends an unfinished rollback.
      *
-     * @return the name of the previous release; its archive may no longer exist
      * @throws StateException if nothing was deployed yet
      */
-    String upgrade(ReleaseArchive fresh) {
-        Path before = file(CURRENT)
-                .orElseThrow(() ->
-                        new StateException("nothing was deployed from this folder yet; use 'slipway install deploy'."));
+    void upgrade(ReleaseArchive fresh) {
+        Path before = deployed();
         state.write(ROLLBACK, "");
         if (isSame(before, fresh)) {
             state.write(CURRENT, text(fresh));
@@ -84,7 +104,6 @@ final class Releases {
             state.write(UPGRADE, "begun");
             state.write(CURRENT, text(fresh));
         }
-        return before.getFileName().toString().replaceAll("^slipway-|\\.tar\\.gz$", "");
     }
 
     /** Earlier installers saved the path of the given file; now the archive has another name. */
@@ -94,14 +113,19 @@ final class Releases {
     }
 
     /**
-     * Makes the previous release the current one; during an unfinished rollback, its target again.
+     * The previous release; during an unfinished rollback, its target again.
      *
      * @throws StateException if there is no previous release
      */
-    ReleaseArchive rollback() {
-        ReleaseArchive before = saved(ROLLBACK)
+    ReleaseArchive previous() {
+        return saved(ROLLBACK)
                 .or(() -> saved(PREVIOUS))
                 .orElseThrow(() -> new StateException("there was no upgrade, so there is no previous release."));
+    }
+
+    /** Makes the {@link #previous} release the current one. */
+    ReleaseArchive rollback() {
+        ReleaseArchive before = previous();
         state.write(ROLLBACK, text(before));
         state.write(UPGRADE, "");
         if (!file(CURRENT).equals(Optional.of(before.file()))) {

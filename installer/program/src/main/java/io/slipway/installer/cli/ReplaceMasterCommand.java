@@ -97,7 +97,7 @@ final class ReplaceMasterCommand extends HostsCommand {
     }
 
     private void replace(Session session, MasterReplacement replacement, HostSpec leaving) {
-        ReleaseArchive release = session.releases().current();
+        ReleaseArchive release = session.releases().expected();
         HostSpec joining = session.named(List.of(fresh)).get(0);
         Node node = session.replacing(release).join(joining, replacement::begin);
         replacement.exchange(node);

@@ -8,11 +8,11 @@ import picocli.CommandLine.Command;
         name = "rollback",
         description = {
             "Returns the cluster to the release before the last upgrade while tasks keep running.",
-            "A master refuses a log that a newer release has written in a format it does not know: see"
-                    + " docs/cluster/upgrading.md."
+            "It is refused before any restart if that release cannot read the log, as after 'slipway install"
+                    + " finalize': see" + " docs/cluster/upgrading.md."
         },
         footer = {"%nExamples:", "  slipway install rollback"})
-final class RollbackCommand extends HostsCommand {
+final class RollbackCommand extends ReleaseCommand {
     RollbackCommand(InstallerContext context) {
         super(context);
     }
@@ -21,9 +21,9 @@ final class RollbackCommand extends HostsCommand {
     void run() {
         try (Session session = session()) {
             String from = session.releases().expected().id().id();
-            ReleaseArchive before = session.releases().rollback();
+            ReleaseArchive before = session.releases().previous();
             terminal().note("rolling back from " + from + " to " + before.id().id());
-            deploy(session, before, true);
+            changeRelease(session, before, change -> session.releases().rollback());
         }
     }
 }

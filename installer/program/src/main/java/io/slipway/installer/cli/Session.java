@@ -1,10 +1,14 @@
 package io.slipway.installer.cli;
 
 import io.slipway.cli.command.CommandException;
+import io.slipway.cli.command.Finalization;
+import io.slipway.client.ClientException;
 import io.slipway.installer.credentials.Credentials;
+import io.slipway.installer.credentials.CredentialsException;
 import io.slipway.installer.credentials.FirstUser;
 import io.slipway.installer.credentials.SecurityMode;
 import io.slipway.installer.fleet.Fleet;
+import io.slipway.installer.host.HostException;
 import io.slipway.installer.inventory.HostSpec;
 import io.slipway.installer.inventory.Inventory;
 import io.slipway.installer.inventory.Role;
@@ -17,6 +21,7 @@ import io.slipway.installer.rollout.MasterHistory;
 import io.slipway.installer.rollout.MasterReplacement;
 import io.slipway.installer.rollout.Members;
 import io.slipway.installer.rollout.Rollout;
+import io.slipway.installer.rollout.RolloutException;
 import io.slipway.installer.rollout.TunnelledCluster;
 import io.slipway.installer.state.StateFolder;
 import io.slipway.runtime.id.Ids;
@@ -246,6 +251,18 @@ final class Session implements AutoCloseable {
                 clusterId(),
                 state.secret("join-token", Ids.secure(), TOKEN_BYTES),
                 credentials().map(own -> own.of(nodes, file.frontDoor(inventory, context.home()))));
+    }
+
+    /** Shows the format level of the log, and whether an upgrade waits to be finalized. */
+    void noteFormat() {
+        try {
+            cluster.answering(inventory.masters())
+                    .masters()
+                    .format()
+                    .ifPresent(format -> note(Finalization.describe(format, "slipway install finalize")));
+        } catch (HostException | ClientException | CredentialsException | RolloutException e) {
+            note("The format level is not known: " + e.getMessage());
+        }
     }
 
     void note(String text) {

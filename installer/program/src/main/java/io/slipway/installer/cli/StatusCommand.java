@@ -17,7 +17,10 @@ import picocli.CommandLine.Command;
 /** Shows the state of the hosts. */
 @Command(
         name = "status",
-        description = {"Shows the release and the state of the daemons on each host.", "Changes nothing."},
+        description = {
+            "Shows the release and the state of the daemons on each host, and the format level.",
+            "Changes nothing."
+        },
         footer = {
             "%nExit codes: 0 all daemons are running, 1 at least one is not.",
             "%nExamples:",
@@ -80,6 +83,9 @@ final class StatusCommand extends HostsCommand {
             if (bad > 0) {
                 throw new CommandException(bad + " of " + Format.count(lines.size(), "host")
                         + (bad == 1 ? " is" : " are") + " not running");
+            }
+            if (!json() && !Session.masters(session.state()).isEmpty()) {
+                session.noteFormat();
             }
         }
     }

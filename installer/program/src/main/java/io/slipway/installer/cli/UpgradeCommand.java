@@ -1,11 +1,14 @@
 package io.slipway.installer.cli;
 
+import io.slipway.installer.release.Compatibility;
 import io.slipway.installer.release.ReleaseArchive;
+import io.slipway.installer.rollout.ReleaseChange;
 import io.slipway.installer.steps.HostSteps;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Upgrades the cluster. */
@@ -13,21 +16,25 @@ import picocli.CommandLine.Parameters;
         name = "upgrade",
         description = {
             "Upgrades the cluster to another release while tasks keep running.",
-            "Followers are upgraded first, then the leader, then the agents one by one; it waits for each."
+            "It takes a backup. Followers are upgraded first, then the leader, then the agents one by one; it waits for each."
                     + " It stops at the first failure: run it again to continue, or go back with 'slipway install"
                     + " rollback'. Hosts keep the new and the previous release; older ones are removed at the end."
+                    + " 'slipway install finalize' completes the upgrade."
         },
         footer = {
             "%nExamples:",
             "  slipway install upgrade slipway-0.2.0.tar.gz    an archive built with './slipway dist'",
             "  slipway install upgrade                         the release of this installer"
         })
-final class UpgradeCommand extends HostsCommand {
+final class UpgradeCommand extends ReleaseCommand {
     @Parameters(
             arity = "0..1",
             paramLabel = "ARCHIVE",
             description = "Release archive. Default: the one in cluster.yaml, else the release of this installer.")
     private @Nullable Path archive;
+
+    @Option(names = "--no-backup", description = "Take no backup, for example because the masters do not respond.")
+    private boolean noBackup;
 
     UpgradeCommand(InstallerContext context) {
         super(context);
@@ -40,11 +47,29 @@ final class UpgradeCommand extends HostsCommand {
             ReleaseArchive fresh = given == null
                     ? session.offered()
                     : session.archive(context().folder().resolve(given));
-            String before = session.releases().upgrade(fresh);
+            String before = session.releases().currentName();
             terminal().note("upgrading from " + before + " to " + fresh.id().id());
-            deploy(session, fresh, true);
+            changeRelease(session, fresh, change -> begin(session.releases(), fresh, change));
             clearOldReleases(session);
+            session.noteFormat();
         }
+    }
+
+    private void begin(Releases releases, ReleaseArchive fresh, ReleaseChange change) {
+        if (!releases.isCurrent(fresh)) {
+            if (!noBackup) {
+                terminal().note("wrote the backup " + change.backUp());
+            }
+            if (releases.settled()
+                    .map(Compatibility::of)
+                    .filter(last -> last.formatLevel() == Compatibility.BEFORE_LEVELS)
+                    .isPresent()) {
+                terminal()
+                        .note(
+                                "warning: the cluster runs an early build of 0.1.0, which cannot read the log of later releases; only a backup leads back to it");
+            }
+        }
+        releases.upgrade(fresh);
     }
 
     /** If this fails on a host, the old releases are kept there until the next upgrade. */

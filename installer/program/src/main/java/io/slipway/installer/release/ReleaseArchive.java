@@ -41,7 +41,7 @@ public record ReleaseArchive(Path file, ReleaseId id) {
         if (!Files.isReadable(file)) {
             throw new ReleaseException("there is no archive " + file + "; build one with './slipway dist'");
         }
-        List<String> names = output(List.of("tar", "-tzf", file.toString()));
+        List<String> names = names(file);
         String top = names.isEmpty() ? "" : names.get(0).replaceAll("/.*", "");
         if (!names.contains(top + "/bin/slipway")) {
             throw new ReleaseException(file + " is not a Slipway archive: it does not contain bin/slipway");
@@ -54,7 +54,11 @@ public record ReleaseArchive(Path file, ReleaseId id) {
         return new ReleaseArchive(file, new ReleaseId(id(file, top, digest), digest, java));
     }
 
-    private static String text(Path file, String name) {
+    static List<String> names(Path file) {
+        return output(List.of("tar", "-tzf", file.toString()));
+    }
+
+    static String text(Path file, String name) {
         return String.join("\n", output(List.of("tar", "-xzOf", file.toString(), name)));
     }
 

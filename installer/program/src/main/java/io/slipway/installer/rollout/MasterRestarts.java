@@ -3,6 +3,7 @@ package io.slipway.installer.rollout;
 import io.slipway.client.ClientException;
 import io.slipway.client.Master;
 import io.slipway.installer.host.HostException;
+import io.slipway.installer.plan.Layout;
 import io.slipway.installer.plan.Node;
 import io.slipway.installer.plan.Step;
 import java.time.Duration;
@@ -12,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 
 /**
  * Starts and restarts masters. Stopped ones are started in parallel. Running ones are restarted one after the other,
@@ -19,6 +22,7 @@ import java.util.Optional;
  */
 final class MasterRestarts {
     private static final Duration QUORUM_LIMIT = Duration.ofMinutes(2);
+    private static final Duration REPORT_PERIOD = Duration.ofSeconds(10);
 
     /** Longer than any election: if there is no leader after this time, there is no majority to lose. */
     private static final Duration ELECTION_LIMIT = Duration.ofSeconds(15);
@@ -53,22 +57,45 @@ final class MasterRestarts {
             restart.of(
                     master,
                     chosen,
-                    () -> Poller.until(
-                            setting.clock(),
-                            QUORUM_LIMIT,
-                            "master " + master.address() + " to catch up",
-                            () -> lagging(master)));
+                    () -> await(List.of(master), "master " + master.address() + " to catch up", () -> lagging(master)));
             work.throwIfMasterFailed("the masters before it are up to date, the others were not changed");
         }
-        Poller.until(
-                setting.clock(),
-                QUORUM_LIMIT,
+        await(
+                masters.stream().filter(this::isStarted).toList(),
                 "a majority of the masters",
                 () -> masters.stream()
                         .map(setting.cluster()::missing)
                         .flatMap(Optional::stream)
                         .findFirst());
         setting.progress().accept("masters: all running");
+    }
+
+    private boolean isStarted(Node master) {
+        return Objects.requireNonNull(plan.get(master)).stream()
+                .anyMatch(step -> step.item().name().equals(Layout.unit("master")));
+    }
+
+    /** Says from time to time what it waits for, and gives up as soon as one of the {@code started} masters has ended. */
+    private void await(List<Node> started, String what, Supplier<Optional<String>> missing) {
+        AtomicLong reported = new AtomicLong(setting.clock().nanoTime());
+        Poller.until(setting.clock(), QUORUM_LIMIT, what, () -> {
+            Optional<String> now = Poller.poll(missing);
+            started.forEach(this::checkRunning);
+            if (now.isPresent() && setting.clock().nanoTime() - reported.get() > REPORT_PERIOD.toNanos()) {
+                reported.set(setting.clock().nanoTime());
+                setting.progress().accept("waiting for " + what + ": " + now.get());
+            }
+            return now;
+        });
+    }
+
+    private void checkRunning(Node master) {
+        Optional<String> exit = setting.fleet()
+                .on(master.spec(), (spec, host) -> work.steps(host).exit("master"))
+                .orThrow();
+        if (exit.isPresent()) {
+            throw new RolloutException("on " + master.address() + ", " + exit.get());
+        }
     }
 
     private Optional<String> lagging(Node master) {
@@ -102,9 +129,8 @@ final class MasterRestarts {
             return;
         }
         long begin = setting.clock().nanoTime();
-        Poller.until(
-                setting.clock(),
-                QUORUM_LIMIT,
+        await(
+                List.of(),
                 "the other masters to have a majority without " + master.address() + ", which was not changed",
                 () -> {
                     List<Master> members = members();

@@ -36,7 +36,7 @@ public final class Poller {
         }
     }
 
-    private static Optional<String> poll(Supplier<Optional<String>> missing) {
+    static Optional<String> poll(Supplier<Optional<String>> missing) {
         try {
             return missing.get();
         } catch (ClientException | HostException e) {

@@ -261,7 +261,8 @@ public final class Rollout {
     /**
      * Deploys to all hosts.
      *
-     * @param begins called right before the first change
+     * @param begins called when nothing can refuse the deployment any more, before the first change that affects a
+     * running cluster. Until then the hosts only get what their checks need: the release and certificates
      */
     public Summary deploy(Runnable begins) {
         List<Node> nodes = nodes(setting.inventory().hosts());
@@ -269,15 +270,49 @@ public final class Rollout {
         Map<Node, List<Step>> plan = plan(nodes);
         work.throwIfMasterFailed("nothing was changed");
         plan.forEach((node, steps) -> setting.listener().planned(node.spec().address(), steps.size()));
-        begins.run();
-        work.prepare(plan);
+        if (plan.values().stream().flatMap(List::stream).anyMatch(Step::restarts)) {
+            check(plan);
+            begins.run();
+            work.on(
+                    plan.keySet(),
+                    (node, steps) ->
+                            steps.stream().filter(Rollout::reconfiguresHost).toList(),
+                    plan,
+                    "configured");
+        } else {
+            begins.run();
+            work.prepare(plan);
+        }
+        work.throwIfMasterFailed("no daemon was changed");
+        new MasterRestarts(setting, work, plan).run();
+        new AgentRestarts(setting, work, this::plan).run(plan);
+        return work.summary();
+    }
+
+    private void check(Map<Node, List<Step>> plan) {
+        Map<Node, List<Step>> harmless = new LinkedHashMap<>();
+        plan.forEach((node, steps) -> harmless.put(
+                node, steps.stream().filter(step -> !reconfiguresHost(step)).toList()));
+        work.prepare(harmless);
         work.throwIfMasterFailed("no daemon was changed");
         Map<HostSpec, String> refusals = refusals(plan);
         if (!refusals.isEmpty()) {
             throw new RolloutException("no daemon was changed, because " + text(refusals));
         }
-        new MasterRestarts(setting, work, plan).run();
-        new AgentRestarts(setting, work, this::plan).run(plan);
-        return work.summary();
+        work.throwIfMasterFailed("no daemon was changed");
+    }
+
+    /** Whether a step has an effect although it belongs to no restart. */
+    private static boolean reconfiguresHost(Step step) {
+        Item item = step.item();
+        return !item.activates()
+                && (item.kind() == Item.Kind.ENGINE
+                        || item.kind() == Item.Kind.RESOLVER
+                        || item.name().equals(Layout.PROXY));
+    }
+
+    /** The checks and the backup for a cluster that runs another release. */
+    public ReleaseChange releaseChange() {
+        return new ReleaseChange(setting);
     }
 }

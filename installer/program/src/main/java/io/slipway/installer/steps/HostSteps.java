@@ -198,6 +198,25 @@ public final class HostSteps {
         return result.out().lines().toList();
     }
 
+    /** The format level of the master's log; 0 if the host has no log. */
+    public int formatLevel() {
+        Result result = host.run(scripts.plain("format_level"), timeout);
+        String level = result.out().strip();
+        if (!result.ok() || !level.matches("\\d{0,9}")) {
+            throw failed("reading the format level of the log", result);
+        }
+        return level.isEmpty() ? 0 : Integer.parseInt(level);
+    }
+
+    /** Why a daemon has ended since it was started; empty while it runs. */
+    public Optional<String> exit(String role) {
+        Result result = host.run(scripts.plain("exit_of " + Layout.unit(role)), timeout);
+        if (!result.ok()) {
+            throw failed("checking " + Layout.unit(role), result);
+        }
+        return Optional.of(result.out().strip()).filter(text -> !text.isEmpty());
+    }
+
     /** The path of an archive that is not unpacked yet. */
     public String archivePath(String digest) {
         return root + Layout.OPT + "/releases/." + digest + ".tar.gz";

@@ -244,6 +244,17 @@ make_service() { # UNIT INPUTS
   mkdir -p "$R/var/lib/slipway/started" && echo "$2" >"$(started_of "$1")"
 }
 
+exit_of() { # UNIT: prints its last log lines if the daemon has ended since make_service; systemd restarts it forever
+  restarts=$(systemctl show -p NRestarts --value "$1" 2>/dev/null)
+  if [ "$(systemctl is-active "$1")" = active ] && [ "${restarts:-0}" = 0 ]; then return 0; fi
+  echo "$1 has started, but does not stay up:"
+  log_of "$1" "$(($(date +%s) - 120))"
+}
+
+format_level() { # of the master's log; nothing if there is none
+  [ ! -f "$R/var/lib/slipway/master/log/format" ] || sed -n 's/^slipway-log //p' "$R/var/lib/slipway/master/log/format"
+}
+
 # The inputs of a daemon are kept until it runs with new ones, so that an invalid setting can be rolled back.
 kept_of() { echo "$R/var/lib/slipway/started/${1%.service}.kept"; }
 keep_inputs() { # UNIT FILE...

@@ -55,9 +55,9 @@ class ReleasesTest {
         assertThat(releases().expected())
                 .as("reading alone does not change the release")
                 .isEqualTo(archive("two"));
-        assertThat(releases().current()).isEqualTo(archive("two"));
+        releases().deploying(archive(offered));
         offered = "three";
-        assertThat(releases().current()).isEqualTo(archive("two"));
+        releases().deploying(archive(offered));
         assertThat(releases().expected())
                 .as("the installed release counts, not the latest build")
                 .isEqualTo(archive("two"));
@@ -65,17 +65,18 @@ class ReleasesTest {
 
     @Test
     void repeatsAnInterruptedRollback() {
-        releases().current();
-        assertThat(releases().upgrade(archive("two"))).isEqualTo("one");
+        releases().deploying(archive(offered));
+        assertThat(releases().currentName()).isEqualTo("one");
+        releases().upgrade(archive("two"));
         releases().completed();
         assertThat(releases().rollback()).isEqualTo(archive("one"));
         assertThat(releases().rollback()).as("repeated after an interruption").isEqualTo(archive("one"));
-        assertThat(releases().current()).isEqualTo(archive("one"));
+        assertThat(releases().expected()).isEqualTo(archive("one"));
     }
 
     @Test
     void upgradeReplacesAnInterruptedRollback() {
-        releases().current();
+        releases().deploying(archive(offered));
         releases().upgrade(archive("two"));
         releases().rollback();
         releases().upgrade(archive("three"));
@@ -86,7 +87,7 @@ class ReleasesTest {
 
     @Test
     void deploymentReplacesAnInterruptedRollback() {
-        releases().current();
+        releases().deploying(archive(offered));
         releases().upgrade(archive("two"));
         releases().rollback();
         releases().completed();
@@ -96,7 +97,7 @@ class ReleasesTest {
     @Test
     void keepsTheCurrentAndThePreviousRelease() {
         assertThat(releases().files()).isEmpty();
-        releases().current();
+        releases().deploying(archive(offered));
         assertThat(releases().files()).containsExactly(state.path().resolve("one"));
         releases().upgrade(archive("two"));
         releases().mastersUpgraded();
@@ -107,7 +108,7 @@ class ReleasesTest {
 
     @Test
     void rollbackSkipsAFailedUpgrade() {
-        releases().current();
+        releases().deploying(archive(offered));
         releases().upgrade(archive("broken"));
         releases().upgrade(archive("mended"));
         assertThat(releases().files()).contains(state.path().resolve("one"));
@@ -119,7 +120,7 @@ class ReleasesTest {
         assertThatThrownBy(() -> releases().upgrade(archive("two")))
                 .isInstanceOf(StateException.class)
                 .hasMessageContaining("nothing was deployed");
-        releases().current();
+        releases().deploying(archive(offered));
         assertThatThrownBy(() -> releases().rollback())
                 .isInstanceOf(StateException.class)
                 .hasMessageContaining("there was no upgrade");

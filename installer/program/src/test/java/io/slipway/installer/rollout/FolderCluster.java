@@ -72,11 +72,15 @@ final class FolderCluster implements AutoCloseable {
     }
 
     Rollout rollout(Inventory inventory) {
+        return rollout(inventory, archive);
+    }
+
+    Rollout rollout(Inventory inventory, ReleaseArchive release) {
         return new Rollout(new Rollout.Setting(
                 fleet,
                 inventory,
                 state,
-                archive,
+                release,
                 nodes -> new Secrets(ID, "0123456789abcdef", Optional.empty()),
                 false,
                 master,

@@ -29,6 +29,9 @@ final class ScriptedMaster implements Cluster {
     /** Whether the tasks of draining agents have moved. */
     boolean drains = true;
 
+    /** The definitions of apps, as JSON. */
+    String apps = "";
+
     private final Map<String, String> agents = new LinkedHashMap<>();
     private final List<String> members = new ArrayList<>();
     private final Set<String> away = new HashSet<>();
@@ -83,6 +86,9 @@ final class ScriptedMaster implements Cluster {
                         request.method().equals("GET")
                                 ? HttpResponse.json(200, masters())
                                 : exchange(Json.parse(new String(request.body(), StandardCharsets.UTF_8)));
+                    case "/system/v1/backup" -> HttpResponse.text(200, "the state");
+                    case "/v2/apps" -> HttpResponse.json(200, "{\"apps\": [" + apps + "]}");
+                    case "/v2/pods/::status" -> HttpResponse.json(200, "[]");
                     case "/mesos/slaves" -> HttpResponse.json(200, slaves());
                     case "/system/v1/revoked-agents" -> HttpResponse.json(200, "{\"admitted\": false}");
                     case "/mesos/api/v1" -> operate(Json.parse(new String(request.body(), StandardCharsets.UTF_8)));
