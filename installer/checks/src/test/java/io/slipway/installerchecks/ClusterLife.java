@@ -3,6 +3,7 @@ package io.slipway.installerchecks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.testing.Commands;
+import io.slipway.testing.PreviousRelease;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -31,9 +32,8 @@ final class ClusterLife {
     private final Map<TestHost, String> before = new LinkedHashMap<>();
     private SteadyApp app;
 
-    ClusterLife(HostSite site, Installer installer) {
-        long seed = System.nanoTime();
-        System.out.println("moments at which the installer is killed: seed " + seed);
+    ClusterLife(HostSite site, Installer installer, long seed) {
+
         this.site = site;
         this.installer = installer;
         this.random = new Random(seed);
@@ -61,6 +61,11 @@ final class ClusterLife {
     /** Called after the first user has logged in. */
     void afterLogin() {
         app = SteadyApp.start(door(), agents());
+    }
+
+    /** Called when the hosts run the release under test. */
+    void afterFirstUpgrade() {
+        assertThat(installer.state("backups")).isDirectoryContaining("glob:**.backup");
         changesNothingAndRenewsCertificates();
         outlivesSettingsThatNoDaemonCanUse();
     }
@@ -170,6 +175,11 @@ final class ClusterLife {
     void beforeRollback() {
         TestHost first = site.host("a1");
         String later = site.host("m1").root("readlink /opt/slipway/current");
+        Commands.Outcome refused = withSettings("agent-settings: {host: 192.0.2.77}", "rollback");
+        assertThat(refused.said()).contains("no daemon was changed");
+        assertThat(installer.run("plan").orFail())
+                .as("a refused rollback changes nothing")
+                .contains("All hosts are up to date");
         first.root("mkdir /opt/slipway/current.slipway-new");
         Commands.Outcome stopped = installer.run("rollback");
         assertThat(stopped.exitCode()).as(stopped.said()).isEqualTo(1);
@@ -183,6 +193,27 @@ final class ClusterLife {
     }
 
     void afterRollback() {
+        afterUpgrade();
+        assertThat(site.host("m1").root("readlink /opt/slipway/current")).contains("/" + PreviousRelease.VERSION + "-");
+    }
+
+    void beforeFinalize(Path archive) {
+        Commands.Outcome again = installer.run("upgrade", archive.toString());
+        assertThat(again.exitCode()).as(again.said()).isZero();
+        assertThat(again.said()).contains("wrote the backup " + installer.state("backups"), "slipway install finalize");
+    }
+
+    void afterFinalize() {
+        String process = site.host("m1").root("systemctl show -P MainPID slipway-master");
+        for (Commands.Outcome refused : List.of(
+                installer.run("rollback"),
+                installer.run("upgrade", PreviousRelease.archive().toString()))) {
+            assertThat(refused.exitCode()).as(refused.said()).isOne();
+            assertThat(refused.said()).contains("cannot read the log", "Nothing was changed");
+        }
+        assertThat(site.host("m1").root("systemctl show -P MainPID slipway-master"))
+                .isEqualTo(process);
+        assertThat(installer.state("release")).content().contains(Release.version());
         afterUpgrade();
     }
 

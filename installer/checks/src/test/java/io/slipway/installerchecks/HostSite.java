@@ -105,6 +105,11 @@ final class HostSite implements AutoCloseable {
         return fresh;
     }
 
+    /** Unique on this machine; part of the names of its folder, cgroup and cable. */
+    String name() {
+        return engine.name();
+    }
+
     /** Returns a host by its name. */
     TestHost host(String name) {
         TestHost host = hosts.get(name);

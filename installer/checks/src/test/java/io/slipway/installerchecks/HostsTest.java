@@ -9,6 +9,7 @@ import io.slipway.testing.Part;
 import io.slipway.testing.SystemTest;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -18,17 +19,21 @@ import org.junit.jupiter.api.Test;
 class HostsTest {
     @Test
     void hostsAreNewAndLeaveNothingBehind() {
-        String before = listing();
+        String name;
+        String subnet;
         String folder;
         try (HostSite site = new HostSite()) {
             folder = site.folder("any").getParent().toString();
             List<TestHost> hosts = site.boot("one", "two");
+            name = site.name();
+            subnet = hosts.get(0).address().replaceAll("[0-9]+$", "");
+            assertThat(listing(name, subnet)).contains("process dockerd", "hs" + name + "@", "/sys/fs/cgroup/");
             areMachinesOfTheirOwn(hosts);
             servicesHaveLimits(hosts.get(0));
             survivesACutOfThePower(hosts.get(0));
             clockGoesWrong(hosts.get(1));
         }
-        assertThat(listing()).isEqualTo(before);
+        assertThat(listing(name, subnet)).isEmpty();
         assertThat(java.nio.file.Path.of(folder)).doesNotExist();
     }
 
@@ -71,16 +76,23 @@ class HostsTest {
     }
 
     /**
-     * Everything that hosts could leave behind on this machine: processes, mounts, interfaces, firewall rules, cgroups,
-     * namespaces. Without the cables of system tests, which may run at the same time.
+     * What this machine has of one site: processes, mounts, interfaces, firewall rules, cgroups and named namespaces. They
+     * are found by its name, its addresses and its cgroup, because other tests have engines at the same time.
      */
-    private static String listing() {
-        return Commands.run(
-                "sh",
-                "-c",
-                "ps -A -o args= | grep -E 'dockerd|containerd|slipway-hosts' | grep -v grep | sort; "
-                        + "grep -c . /proc/self/mounts; ip -o link | grep -vc ' sw[0-9]*@'; ip netns list; "
-                        + "nft list ruleset 2>/dev/null | wc -l; ls -d /sys/fs/cgroup/*/slipway-hosts-* 2>/dev/null;"
-                        + " true");
+    private static String listing(String name, String subnet) {
+        String script = """
+    { ps -A -ww -o args= | sed 's/^/process /'
+      cat /proc/[0-9]*/cgroup /proc/self/mounts
+      ip -o link; ip -o address; ip netns list
+      ls -d /sys/fs/cgroup/slipway-hosts-* /sys/fs/cgroup/*/slipway-hosts-*
+    } 2>/dev/null | awk '$0 ~ ENVIRON["OWN"]'
+    """;
+        String own = "(slipway-hosts-|hs)" + name + "([^0-9]|$)";
+        return Commands.attempt(List.of("sh", "-c", script), "", Map.of("OWN", own))
+                        .orFail()
+                + Commands.run("nft", "list", "ruleset")
+                        .lines()
+                        .filter(rule -> rule.contains(subnet) || rule.contains("table inet own"))
+                        .collect(Collectors.joining("\n"));
     }
 }

@@ -7,6 +7,7 @@ import io.slipway.testing.Commands;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
 import io.slipway.testing.Part;
+import io.slipway.testing.PreviousRelease;
 import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,8 +29,11 @@ import org.junit.jupiter.api.Timeout;
  * order, and unchanged except for the addresses of the hosts. The test does what the text between them says: it edits
  * {@code cluster.yaml}, provides the archive, and types the cluster's name. {@link ClusterLife} has the checks in
  * between. The private key is only in an SSH agent.
+ *
+ * <p>The hosts begin with a real build of the previous release. The upgrade is moved to right after the login, so that
+ * the other commands work on the release under test.
  */
-@Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.DEBOOTSTRAP, Need.SSH})
+@Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.DEBOOTSTRAP, Need.SSH, Need.HISTORY})
 @SystemTest(part = Part.INSTALLER, shares = "release-and-hosts", seconds = 240)
 class InstallGuideTest {
     private static final Path PAGE = Checkout.path("docs/cluster/install.md");
@@ -39,6 +43,12 @@ class InstallGuideTest {
     /** The addresses on the page, and the test hosts for them. */
     private static final Map<String, String> HOSTS =
             Map.of("10.0.0.1", "m1", "10.0.0.11", "a1", "10.0.0.12", "a2", "10.0.0.13", "a3", "10.0.0.21", "p1");
+
+    private static final String SEED = "slipway.installer.seed";
+    private static final String ARCHIVE = "slipway-0.2.0.tar.gz";
+
+    /** Chooses the moments at which the installer is killed. */
+    private final long seed = Long.getLong(SEED, System.nanoTime());
 
     private HostSite site;
     private Path release;
@@ -61,7 +71,7 @@ class InstallGuideTest {
         Commands.await("the SSH agent", java.time.Duration.ofSeconds(30), () -> Files.exists(socket) ? true : null);
         Commands.attempt(List.of("ssh-add", "-q", site.key().toString()), "", environment())
                 .orFail();
-        life = new ClusterLife(site, new Installer(release, folder, "slipway", environment()));
+        life = new ClusterLife(site, new Installer(release, folder, "slipway", environment()), seed);
     }
 
     @AfterEach
@@ -83,19 +93,27 @@ class InstallGuideTest {
 
     /** One test for all blocks: none of them can be repeated without those before it. */
     @Test
-    @Timeout(value = 20, unit = TimeUnit.MINUTES)
+    @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void everyCommandWorksAsItStands() throws IOException {
         List<String> blocks = blocks(Files.readString(PAGE));
         assertThat(phases(String.join("", blocks)))
                 .as("phases on the page, in this order")
                 .containsSubsequence("init", "validate", "preflight", "plan", "add-node", "remove-node", "upgrade")
-                .endsWith("rollback", "uninstall")
+                .endsWith("rollback", "finalize", "uninstall")
                 .contains("status", "postflight");
-        for (String block : blocks) {
-            System.out.println("install guide: " + block.strip());
-            before(phase(block));
-            run(block);
-            after(phase(block));
+        List<String> order = blocks.stream().map(InstallGuideTest::phase).toList();
+        blocks.add(order.indexOf("login") + 1, blocks.remove(order.indexOf("upgrade")));
+        String repeat = "repeat with -D" + SEED + "=" + seed;
+        System.out.println(repeat);
+        try {
+            for (String block : blocks) {
+                System.out.println("install guide: " + block.strip());
+                before(phase(block));
+                run(block);
+                after(phase(block));
+            }
+        } catch (AssertionError | RuntimeException | IOException e) {
+            throw new AssertionError(repeat + ": " + e.getMessage(), e);
         }
     }
 
@@ -109,7 +127,10 @@ class InstallGuideTest {
     private void before(String phase) throws IOException {
         switch (phase) {
             case "install" -> {
-                Files.writeString(folder.resolve("cluster.yaml"), "\ndns: true\n", StandardOpenOption.APPEND);
+                Files.writeString(
+                        folder.resolve("cluster.yaml"),
+                        "\ndns: true\narchive: " + PreviousRelease.archive() + "\n",
+                        StandardOpenOption.APPEND);
                 life.beforeInstall();
             }
             case "add-node" -> {
@@ -119,11 +140,12 @@ class InstallGuideTest {
                         file, Files.readString(file).replace(last, last + "  - " + translated("10.0.0.13") + "\n"));
             }
             case "remove-node" -> life.beforeRemoveNode();
-            case "upgrade" -> {
+            case "upgrade" -> life.beforeUpgrade(Files.copy(Release.toInstall().archive(), folder.resolve(ARCHIVE)));
+            case "rollback" -> {
                 takeOut("10.0.0.13");
-                life.beforeUpgrade(Files.copy(LaterRelease.archive(), folder.resolve("slipway-0.2.0.tar.gz")));
+                life.beforeRollback();
             }
-            case "rollback" -> life.beforeRollback();
+            case "finalize" -> life.beforeFinalize(folder.resolve(ARCHIVE));
             case "uninstall" -> life.beforeUninstall();
             default -> {}
         }
@@ -131,7 +153,9 @@ class InstallGuideTest {
 
     private void after(String phase) {
         switch (phase) {
-            case "login" -> {
+            case "login" -> life.afterLogin();
+            case "upgrade" -> {
+                life.afterUpgrade();
                 for (String host : List.of("m1", "a1")) {
                     assertThat(site.host(host).root("getent hosts leader.mesos"))
                             .startsWith(site.host("m1").address() + " ");
@@ -142,14 +166,14 @@ class InstallGuideTest {
                                 .root("unshare --mount sh -ec '" + own + "; rm /run/own; getent hosts master.mesos'"))
                         .as("from the agent alone, which shows its certificate to the master")
                         .startsWith(site.host("m1").address() + " ");
-                life.afterLogin();
+                life.afterFirstUpgrade();
             }
             case "postflight" ->
                 Commands.attempt(shell(life.repairOfTheAccount()), "", environment())
                         .orFail();
             case "add-node" -> life.afterAddNode();
             case "remove-node" -> life.afterRemoveNode();
-            case "upgrade" -> life.afterUpgrade();
+            case "finalize" -> life.afterFinalize();
             case "rollback" -> life.afterRollback();
             case "uninstall" -> {
                 assertThat(site.host("a1").root("cat /etc/resolv.conf")).doesNotContain("slipway");

@@ -34,7 +34,7 @@ class InstallSeveralMastersTest {
 
     @Test
     void survivesHostFailuresDuringInstallationAndUpgrade() throws IOException {
-        site.boot("m1", "m2", "m3", "a1", "a2", "a3");
+        site.boot("m1", "m2", "m3", "a1", "a2", "a3").forEach(TestHost::compileQuickly);
         List<TestHost> masters = Stream.of("m1", "m2", "m3").map(site::host).toList();
         List<TestHost> agents = Stream.of("a1", "a2", "a3").map(site::host).toList();
         installer.hosts(site.key(), masters, agents, List.of());
@@ -45,6 +45,8 @@ class InstallSeveralMastersTest {
         isCompletedOnceThatIsRemedied();
         SteadyApp app = SteadyApp.start(UserDoor.logIn(installer, masters.get(1)), agents);
         mastersAreAReleaseAheadOfAgents(masters, agents);
+        app.isUntouched();
+        mastersAreAReleaseBehindAgents(masters, agents);
         app.isUntouched();
         aLostMasterIsReplaced(masters, agents);
         app.isUntouched();
@@ -116,6 +118,18 @@ class InstallSeveralMastersTest {
         first.root("rm -r /opt/slipway/current.slipway-new");
         installer.run("upgrade", archive).orFail();
         assertThat(agents).allMatch(agent -> agent.root(current).equals(later));
+    }
+
+    /** The same for the rollback: this release gets messages and files with fields that it does not know. */
+    private void mastersAreAReleaseBehindAgents(List<TestHost> masters, List<TestHost> agents) {
+        String current = "readlink /opt/slipway/current";
+        agents.get(0).root("mkdir /opt/slipway/current.slipway-new");
+        Commands.Outcome stopped = installer.run("rollback");
+        assertThat(stopped.exitCode()).as(stopped.said()).isEqualTo(1);
+        assertThat(masters.get(0).root(current)).isNotEqualTo(agents.get(1).root(current));
+        SteadyApp.othersComeAndGo(UserDoor.logIn(installer, masters.get(2)), agents);
+        agents.get(0).root("rm -r /opt/slipway/current.slipway-new");
+        installer.run("rollback").orFail();
     }
 
     /**

@@ -3,10 +3,12 @@ package io.slipway.installerchecks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.microsoft.playwright.Page;
+import io.slipway.testing.Commands;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 
 /** {@code slipway install --web}: installs a cluster with the web page and an existing {@code cluster.yaml}. */
 final class WebInstall {
@@ -16,34 +18,31 @@ final class WebInstall {
     static void run(Installer installer) {
         Path link = installer.folder().resolve("link.json");
         Process web = installer.started(link, "--web", "--json");
-        try (Browser browser = Browser.start(installer.folder())) {
-            Browser.await("the link", () -> Files.readString(link).contains("\n}"));
-            browser.open(new ObjectMapper().readTree(link.toFile()).path("url").asText());
+        try (Browser browser = new Browser()) {
+            Page page = browser.page();
+            Commands.await(
+                    "the link",
+                    Duration.ofMinutes(4),
+                    () -> Commands.run("cat", link.toString()).contains("\n}") ? true : null);
+            page.navigate(new ObjectMapper().readTree(link.toFile()).path("url").asText());
             browser.awaitText("h1", "Hosts of the cluster");
-            browser.click("#save");
+            page.click("#save");
             browser.awaitText("#checks-table", "Show passed checks");
-            browser.click("#checks-next");
+            page.click("#checks-next");
             browser.awaitText("#plan-hosts", "slipway-agent.service");
-            picture(browser, "real-plan");
-            browser.click("#plan-next");
+            browser.picture("real-plan");
+            page.click("#plan-next");
             browser.awaitText("#install-status", "Deploying");
-            picture(browser, "real-install");
+            browser.picture("real-install");
             browser.awaitText("#summary-banner", "The cluster is running.");
-            picture(browser, "real-summary");
-            browser.click("#summary-end");
+            browser.picture("real-summary");
+            page.click("#summary-end");
             browser.awaitText("#lost", "The installer has stopped.");
             assertThat(web.onExit().join().exitValue()).isZero();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } finally {
             web.destroyForcibly().onExit().join();
-        }
-    }
-
-    private static void picture(Browser browser, String name) {
-        String kept = System.getProperty("slipway.pictures", "");
-        if (!kept.isEmpty()) {
-            browser.picture(Path.of(kept).resolve(name + ".png"));
         }
     }
 }

@@ -2,6 +2,8 @@ package io.slipway.installerchecks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.ColorScheme;
 import io.slipway.client.json.Json;
 import io.slipway.installer.web.WebInstaller;
 import io.slipway.runtime.id.Ids;
@@ -43,6 +45,7 @@ class WebInstallerBrowserTest {
     private final List<String> listener = new CopyOnWriteArrayList<>();
     private WebInstaller installer;
     private Browser browser;
+    private Page page;
 
     @BeforeEach
     void open() {
@@ -57,21 +60,15 @@ class WebInstallerBrowserTest {
                         Ids.secure(),
                         listener::add),
                 work);
-        browser = Browser.start(folder);
-        browser.open(installer.url());
+        browser = new Browser();
+        page = browser.page();
+        page.navigate(installer.url());
     }
 
     @AfterEach
     void close() {
         browser.close();
         installer.close();
-    }
-
-    private void picture(String name) {
-        String kept = System.getProperty("slipway.pictures", "");
-        if (!kept.isEmpty()) {
-            browser.picture(Path.of(kept).resolve(name + ".png"));
-        }
     }
 
     @Test
@@ -85,34 +82,30 @@ class WebInstallerBrowserTest {
 
     private void fillsInTheHosts() throws IOException {
         browser.awaitText("h1", "Hosts of the cluster");
-        browser.fill("#cluster-name", "plant");
-        browser.fill("#host-rows tr:nth-child(1) input", MASTER);
-        browser.fill("#host-rows tr:nth-child(2) input", "not a host");
-        browser.fill("#ssh-user", "admin");
+        page.fill("#cluster-name", "plant");
+        page.fill("#host-rows tr:nth-child(1) input", MASTER);
+        page.fill("#host-rows tr:nth-child(2) input", "not a host");
+        page.fill("#ssh-user", "admin");
         browser.awaitText("#problems", "not a host");
-        picture("1-problems");
-        browser.fill("#host-rows tr:nth-child(2) input", AGENT);
-        browser.fill("#ssh-port", "2222");
-        browser.awaitText("#problems", "");
-        browser.click("#tab-file");
-        Browser.await(
-                "the form in the file",
-                () -> browser.evaluate("document.getElementById('text').value")
-                        .text("")
-                        .contains("ssh-port: 2222"));
-        picture("1-file");
-        browser.click("#tab-form");
-        browser.click("#accept");
-        picture("1-hosts");
-        browser.prefer("dark");
-        picture("1-hosts-dark");
-        browser.prefer("light");
-        browser.click("#save");
+        browser.picture("1-problems");
+        page.fill("#host-rows tr:nth-child(2) input", AGENT);
+        page.fill("#ssh-port", "2222");
+        page.waitForCondition(() -> !page.innerText("#problems").contains("not a host"));
+        page.click("#tab-file");
+        page.waitForCondition(() -> page.inputValue("#text").contains("ssh-port: 2222"));
+        browser.picture("1-file");
+        page.click("#tab-form");
+        page.click("#accept");
+        browser.picture("1-hosts");
+        page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(ColorScheme.DARK));
+        browser.picture("1-hosts-dark");
+        page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(ColorScheme.LIGHT));
+        page.click("#save");
         browser.awaitText("h1", "Host checks");
         assertThat(folder.resolve("cluster.yaml"))
                 .content()
                 .contains("cluster-name: plant", "  - " + MASTER, "  - " + AGENT, "ssh-user: admin", "# http-proxy:");
-        Browser.await("the check", () -> !work.calls().isEmpty());
+        page.waitForCondition(() -> !work.calls().isEmpty());
         assertThat(work.calls()).containsExactly(List.of("install", "preflight", "--accept-new-host-keys"));
     }
 
@@ -120,9 +113,9 @@ class WebInstallerBrowserTest {
         CompletableFuture<Optional<String>> answer = new CompletableFuture<>();
         work.goOn(around -> answer.complete(around.prompts().secret("Passphrase of the key id_ed25519")));
         browser.awaitText("#question", "Passphrase of the key");
-        picture("2-question");
-        browser.fill("#secret", "open sesame");
-        browser.click("#question .go");
+        browser.picture("2-question");
+        page.fill("#secret", "open sesame");
+        page.click("#question .go");
         assertThat(answer.get(10, TimeUnit.SECONDS)).contains("open sesame");
 
         work.goOn(around -> around.listener()
@@ -143,11 +136,9 @@ class WebInstallerBrowserTest {
         work.end(1);
         browser.awaitText("#checks-table", "<script>alert(1)</script>");
         browser.awaitText("#checks-status", "1 error. Fix it");
-        assertThat(browser.evaluate("document.getElementById('checks-next').disabled")
-                        .flag(false))
-                .isTrue();
-        picture("2-checks");
-        browser.click("#checks-again");
+        assertThat(page.isDisabled("#checks-next")).isTrue();
+        browser.picture("2-checks");
+        page.click("#checks-again");
         work.goOn(around -> around.listener()
                 .result("preflight", ScriptedWork.findings(ScriptedWork.finding("ok", AGENT, "ssh", "a login", ""))));
         work.end(0);
@@ -156,7 +147,7 @@ class WebInstallerBrowserTest {
     }
 
     private void showsThePlan() {
-        browser.click("#checks-next");
+        page.click("#checks-next");
         Json steps = Json.array(List.of(
                 Json.object()
                         .with("what", "folder /opt/slipway")
@@ -188,8 +179,8 @@ class WebInstallerBrowserTest {
         work.end(0);
         browser.awaitText("#plan-hosts", "file /etc/slipway/agent.conf");
         browser.awaitText("#plan-status", "3 steps on 2 hosts, release slipway-0.1.0");
-        picture("3-plan");
-        browser.click("#plan-next");
+        browser.picture("3-plan");
+        page.click("#plan-next");
     }
 
     private void showsProgressCancelsAndGoesOn() throws IOException {
@@ -214,19 +205,19 @@ class WebInstallerBrowserTest {
         browser.awaitText("#install-hosts", "receiving the release, 31 of 62 MB");
         browser.awaitText("#install-hosts", "5 of 12 steps");
         browser.awaitText("#install-status", "Deploying");
-        picture("4-install");
+        browser.picture("4-install");
         Path logs = folder.resolve(".slipway-install/plant/logs");
         Files.createDirectories(logs);
         Files.writeString(logs.resolve(AGENT + ".log"), "2026-01-01T00:00:00Z + folder /opt/slipway (missing) done\n");
-        browser.click("[data-log='" + AGENT + "']");
+        page.click("[data-log='" + AGENT + "']");
         browser.awaitText("#log-text", "folder /opt/slipway (missing) done");
-        picture("4-log");
-        browser.click("#log-close");
-        browser.click("#install [data-cancel]");
+        browser.picture("4-log");
+        page.click("#log-close");
+        page.click("#install [data-cancel]");
         browser.awaitText("h1", "Cancelled");
         browser.awaitText("#install-go", "Continue");
-        picture("4-cancelled");
-        browser.click("#install-go");
+        browser.picture("4-cancelled");
+        page.click("#install-go");
     }
 
     private void showsTheSummaryAndEnds() throws Exception {
@@ -250,7 +241,7 @@ class WebInstallerBrowserTest {
         browser.awaitText("#summary-banner", "The cluster is running.");
         browser.awaitText("#summary-banner a", "http://10.0.0.1:7070");
         browser.awaitText("#summary-hosts", "9.1 s");
-        picture("5-summary");
+        browser.picture("5-summary");
         CountDownLatch ended = new CountDownLatch(1);
         CompletableFuture<Integer> code = CompletableFuture.supplyAsync(() -> {
             try {
@@ -261,10 +252,10 @@ class WebInstallerBrowserTest {
             }
         });
         assertThat(ended.await(10, TimeUnit.SECONDS)).isTrue();
-        browser.click("#summary-end");
+        page.click("#summary-end");
         browser.awaitText("#lost", "The installer has stopped.");
         assertThat(code.get(10, TimeUnit.SECONDS)).isZero();
-        picture("6-end");
+        browser.picture("6-end");
     }
 
     private static Json result(String host, int milliseconds) {
@@ -278,12 +269,10 @@ class WebInstallerBrowserTest {
     @Test
     void refusesAUsedLink() {
         browser.awaitText("h1", "Hosts of the cluster");
-        browser.evaluate("localStorage.clear()");
-        browser.open("about:blank");
-        browser.open(installer.url());
+        page.evaluate("localStorage.clear()");
+        page.navigate("about:blank");
+        page.navigate(installer.url());
         browser.awaitText("#lost", "this link was already used");
-        assertThat(browser.evaluate("document.getElementById('hosts').checkVisibility()")
-                        .flag(true))
-                .isFalse();
+        assertThat(page.isVisible("#hosts")).isFalse();
     }
 }

@@ -28,6 +28,7 @@ final class RoleProcess implements AutoCloseable {
     private final Path err;
     private final Map<String, String> environment = new LinkedHashMap<>();
     private Optional<Host> host = Optional.empty();
+    private Path launcher = Slipway.LAUNCHER;
     private Process process;
 
     RoleProcess(String role, Path folder, String name, Map<String, String> settings) {
@@ -54,6 +55,12 @@ final class RoleProcess implements AutoCloseable {
         return this;
     }
 
+    /** It runs this {@code bin/slipway} from its next start on. */
+    RoleProcess from(Path program) {
+        launcher = program;
+        return this;
+    }
+
     /** It runs on {@code machine}. */
     RoleProcess on(Optional<Host> machine) {
         host = machine;
@@ -62,7 +69,7 @@ final class RoleProcess implements AutoCloseable {
 
     /** Starts the process (again). */
     RoleProcess launch() {
-        List<String> command = List.of(Slipway.LAUNCHER.toString(), role, "--config", file.toString());
+        List<String> command = List.of(launcher.toString(), role, "--config", file.toString());
         ProcessBuilder builder = new ProcessBuilder(
                         host.map(machine -> machine.inside(command)).orElse(command))
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(out.toFile()))

@@ -36,7 +36,7 @@ final class Slipway implements AutoCloseable {
     private Process process;
     private String url;
     private String token = "";
-    private final String port = String.valueOf(Ports.free());
+    private String port;
 
     private Slipway(Path home, List<String> options) {
         this.home = home;
@@ -74,6 +74,9 @@ final class Slipway implements AutoCloseable {
 
     /** Starts the process (again) and waits until it is ready. */
     void start() {
+        if (port == null) {
+            port = String.valueOf(Ports.free());
+        }
         List<String> command = new ArrayList<>(List.of("up", "--home", home.toString(), "--port", port));
         command.addAll(options);
         process = launch(home.resolveSibling(home.getFileName() + ".out"), command);

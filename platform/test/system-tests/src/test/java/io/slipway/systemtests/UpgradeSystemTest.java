@@ -1,0 +1,197 @@
+package io.slipway.systemtests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slipway.testing.Commands;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
+import io.slipway.testing.PreviousRelease;
+import io.slipway.testing.SystemTest;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Three masters and an agent go from a real build of the previous release to this one, back, and forward for good. */
+@Needs(Need.HISTORY)
+@SystemTest(seconds = 120)
+class UpgradeSystemTest {
+    private static final Duration SOON = Duration.ofMinutes(4);
+    private static final String FORMAT = "/system/v1/format";
+    private static final String TASK = "{\"cmd\":\"sleep 3600\",\"cpus\":0.01,\"mem\":32,\"disk\":0}";
+
+    @TempDir
+    private Path folder;
+
+    private final List<String> written = new ArrayList<>();
+    private final Set<String> answers = new HashSet<>();
+    private Path previous;
+    private MasterFleet fleet;
+    private Map<String, Long> tasks;
+
+    @Test
+    @Timeout(value = 30, unit = TimeUnit.MINUTES) // the first run builds the previous release
+    void rollbackWorksUntilTheUpgradeIsFinalized() {
+        previous = PreviousRelease.unpacked().resolve("bin/slipway");
+        try (MasterFleet started = new MasterFleet(folder, MasterFleet.Site.LOOPBACK, 1, Map.of("max-pings", "120"))) {
+            fleet = started;
+            Stream.of(fleet.master(0), fleet.master(1), fleet.master(2), fleet.agent("a1"))
+                    .forEach(node -> node.from(previous).with("SLIPWAY_JAVA_OPTS", "-XX:TieredStopAtLevel=1"));
+            fleet.start();
+            put("/v2/apps/web?force=true", TASK);
+            tasks = TaskProcesses.of(leader().awaitRunning("web", 1, SOON));
+            assertThat(fleet.cli("master", "finalize").err()).contains("the leader runs 0.1.0");
+
+            upgradesOneMasterWhichLeads();
+            takesASnapshotAndABackup();
+            failsOverToThePreviousReleaseAndRollsBack();
+            upgradesAllAndFinalizes();
+            previousReleaseRefusesTheFinalizedLog();
+        }
+        upFinalizesAnOlderHomeAfterABackup();
+    }
+
+    private void upgradesOneMasterWhichLeads() {
+        restart(fleet.master(0), Slipway.LAUNCHER);
+        makeFirstMasterLead();
+        writesAndHasLostNothing("mixed");
+        awaitRefusal("runs 0.1.0, the leader");
+        restart(fleet.agent("a1"), Slipway.LAUNCHER);
+        awaitRefusal("reads up to format level 1");
+        assertThat(fleet.run("master", "list").err()).contains("Format level 1 of", "slipway master finalize");
+    }
+
+    /** Leadership goes to the follower with the longest log, so the third master is paused meanwhile. */
+    private void makeFirstMasterLead() {
+        Slipway.await("the first master to lead", SOON, () -> {
+            int leader = fleet.awaitLeader();
+            if (leader == 0) {
+                return true;
+            }
+            RoleProcess third = fleet.master(fleet.other(0, leader));
+            third.signal("STOP");
+            try {
+                fleet.frontDoor(leader)
+                        .send(
+                                "PUT",
+                                "/v2/apps/idle?force=true",
+                                "{\"cmd\":\"echo " + System.nanoTime() + "\",\"instances\":0}");
+                fleet.frontDoor(leader).send("DELETE", "/v2/leader", "");
+            } finally {
+                third.signal("CONT");
+            }
+            return null;
+        });
+    }
+
+    private void takesASnapshotAndABackup() {
+        String filler = "{\"id\":\"filler\",\"description\":\"" + "x".repeat(200_000) + "\",\"run\":" + TASK + "}";
+        Slipway.await("a snapshot", SOON, () -> {
+            fleet.frontDoor(0).send("POST", "/v1/jobs", filler);
+            fleet.frontDoor(0).send("DELETE", "/v1/jobs/filler", "");
+            return fleet.master(0).output().contains("wrote a snapshot") ? true : null;
+        });
+        makeFirstMasterLead();
+        writesAndHasLostNothing("snapshot");
+        fleet.run("backup", folder.resolve("backup").toString());
+    }
+
+    private void failsOverToThePreviousReleaseAndRollsBack() {
+        fleet.master(0).kill();
+        writesAndHasLostNothing("failover");
+        fleet.master(0).from(previous).start();
+        restart(fleet.agent("a1"), previous);
+        makeFirstMasterLead();
+        writesAndHasLostNothing("rollback");
+    }
+
+    private void upgradesAllAndFinalizes() {
+        Stream.of(fleet.master(2), fleet.master(1), fleet.agent("a1")).forEach(node -> restart(node, Slipway.LAUNCHER));
+        fleet.master(0).terminate();
+        Slipway.await(
+                "the refusal",
+                SOON,
+                () -> finalizeUpgrade().matches(".*master 'm1' at \\S+ does not answer.*") ? true : null);
+        assertThat(leader().json(FORMAT).path("level").asInt()).isOne();
+        fleet.master(0).from(Slipway.LAUNCHER).start();
+        Slipway.await(
+                "the upgrade to be finalized",
+                SOON,
+                () -> finalizeUpgrade().contains("\"finalized\":true") ? true : null);
+        assertThat(fleet.run("master", "finalize").out()).contains("Nothing to finalize");
+    }
+
+    private void previousReleaseRefusesTheFinalizedLog() {
+        RoleProcess master = fleet.master(fleet.awaitLeader());
+        master.kill();
+        assertThat(master.from(previous).launch().awaitEnd()).isOne();
+        assertThat(master.output()).contains("start the version that wrote it");
+        writesAndHasLostNothing("finalized");
+        assertThat(leader().json(FORMAT).path("finalized").asBoolean()).isTrue();
+    }
+
+    private void upFinalizesAnOlderHomeAfterABackup() {
+        Path home = folder.resolve("up");
+        Commands.run(previous.toString(), "restore", folder.resolve("backup").toString(), "--home", home.toString());
+        try (Slipway up = Slipway.up(home)) {
+            assertThat(up.json(FORMAT).path("finalized").asBoolean()).isTrue();
+            assertThat(up.json("/v2/groups/written").path("apps")).hasSize(2);
+            assertThat(home.resolve("backups/format-level-1.backup")).isNotEmptyFile();
+        }
+    }
+
+    private Slipway leader() {
+        return fleet.frontDoor(Slipway.await(
+                "a running leader",
+                SOON,
+                () -> fleet.leader()
+                        .filter(index -> fleet.master(index).isAlive())
+                        .orElse(null)));
+    }
+
+    private String finalizeUpgrade() {
+        String answer = leader().send("POST", FORMAT + "/finalize", "{}").body();
+        if (answers.add(answer)) {
+            System.out.println("finalize: " + answer);
+        }
+        return answer;
+    }
+
+    private void awaitRefusal(String reason) {
+        Slipway.await("the refusal '" + reason + "'", SOON, () -> {
+            makeFirstMasterLead();
+            return finalizeUpgrade().contains(reason) ? true : null;
+        });
+    }
+
+    private static void restart(RoleProcess node, Path launcher) {
+        node.terminate();
+        node.from(launcher).start();
+    }
+
+    private void put(String path, String body) {
+        Slipway.await(
+                "PUT " + path, SOON, () -> leader().send("PUT", path, body).statusCode() < 300 ? true : null);
+    }
+
+    private void writesAndHasLostNothing(String stage) {
+        written.add("/written/" + stage);
+        put("/v2/apps/written/" + stage + "?force=true", TASK);
+        fleet.awaitAgents();
+        leader().awaitRunning("written/" + stage, 1, SOON);
+        assertThat(leader().json("/v2/groups/written").path("apps"))
+                .extracting(app -> app.path("id").asText())
+                .containsExactlyInAnyOrderElementsOf(written);
+        assertThat(TaskProcesses.of(leader().awaitRunning("web", 1, SOON)))
+                .as(stage)
+                .isEqualTo(tasks);
+    }
+}
