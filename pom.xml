@@ -50,6 +50,10 @@
         <module>platform/clients/ui</module>
         <module>platform/clients/client</module>
         <module>platform/clients/cli</module>
+        <module>platform/network/topology</module>
+        <module>platform/control/output</module>
+        <module>platform/control/probes</module>
+        <module>platform/control/frontdoor</module>
         <module>platform/node</module>
         <module>platform/base/artifacts</module>
         <module>platform/test/simulation</module>
@@ -210,6 +214,26 @@
             <dependency>
                 <groupId>io.slipway</groupId>
                 <artifactId>slipway-autoscale</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.slipway</groupId>
+                <artifactId>slipway-topology</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.slipway</groupId>
+                <artifactId>slipway-output</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.slipway</groupId>
+                <artifactId>slipway-probes</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.slipway</groupId>
+                <artifactId>slipway-frontdoor</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

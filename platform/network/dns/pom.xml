@@ -16,10 +16,6 @@
         </dependency>
         <dependency>
             <groupId>io.slipway</groupId>
-            <artifactId>slipway-marathon-api</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>io.slipway</groupId>
             <artifactId>slipway-http</artifactId>
         </dependency>
         <dependency>

@@ -3,6 +3,7 @@ package io.slipway.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.agent.session.HttpAgentGateway;
+import io.slipway.frontdoor.RemoteAgents;
 import io.slipway.http.BearerToken;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpHandler;
@@ -21,7 +22,6 @@ import io.slipway.mesosapi.agent.AgentInfo;
 import io.slipway.mesosapi.agent.FromAgent;
 import io.slipway.mesosapi.agent.ToAgent;
 import io.slipway.node.agent.JoinTokenAuth;
-import io.slipway.node.frontdoor.RemoteAgents;
 import io.slipway.replication.memory.MemoryDisk;
 import io.slipway.replication.memory.MemoryLog;
 import io.slipway.resources.Attributes;

@@ -1,7 +1,7 @@
 package io.slipway.endpoints;
 
 import io.slipway.marathonapi.PathId;
-import io.slipway.marathonapi.PersistentMap;
+import io.slipway.runtime.collections.PersistentMap;
 import java.util.ArrayList;
 import java.util.List;
 

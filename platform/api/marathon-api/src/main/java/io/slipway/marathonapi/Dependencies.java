@@ -1,5 +1,6 @@
 package io.slipway.marathonapi;
 
+import io.slipway.runtime.collections.PersistentMap;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,5 +1,6 @@
 package io.slipway.marathonapi;
 
+import io.slipway.runtime.collections.PersistentMap;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;

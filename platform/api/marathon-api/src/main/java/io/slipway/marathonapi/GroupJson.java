@@ -3,6 +3,7 @@ package io.slipway.marathonapi;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.runtime.collections.PersistentMap;
 import java.time.Instant;
 import java.util.TreeMap;
 import java.util.TreeSet;

@@ -1,6 +1,7 @@
 package io.slipway.marathonapi;
 
 import io.slipway.marathonapi.ValidationFailure.Violation;
+import io.slipway.runtime.collections.PersistentMap;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -17,9 +17,9 @@ import java.util.stream.Collectors;
  * @param mesosId the id assigned by the master; empty if there is none
  */
 public record HealthPage(String hostname, String ip, String version, String role, String mesosId) {
-    /** Creates the response. */
-    public HttpResponse.Full answer(List<UnitHealth> units) {
-        String list = units.stream()
+    /** The JSON array of units. */
+    public static String json(List<UnitHealth> units) {
+        return units.stream()
                 .map(unit -> object(
                         "id", JsonText.quote(unit.id()),
                         "health", unit.healthy() ? "0" : "1",
@@ -27,11 +27,15 @@ public record HealthPage(String hostname, String ip, String version, String role
                         "description", JsonText.quote(unit.description()),
                         "help", "\"\"",
                         "name", JsonText.quote(unit.name())))
-                .collect(Collectors.joining(","));
+                .collect(Collectors.joining(",", "[", "]"));
+    }
+
+    /** Creates the response. */
+    public HttpResponse.Full answer(List<UnitHealth> units) {
         return HttpResponse.json(
                 200,
                 object(
-                        "units", "[" + list + "]",
+                        "units", json(units),
                         "hostname", JsonText.quote(hostname),
                         "ip", JsonText.quote(ip),
                         "dcos_version", JsonText.quote(version),

@@ -21,13 +21,14 @@ import io.slipway.json.Json;
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.Autoscale;
 import io.slipway.marathonapi.PathId;
-import io.slipway.marathonapi.PersistentMap;
 import io.slipway.replication.Decision;
 import io.slipway.replication.LogException;
 import io.slipway.replication.NotLeadingException;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.replication.Shell;
+import io.slipway.runtime.collections.PersistentMap;
 import io.slipway.runtime.component.ComponentContext;
+import io.slipway.runtime.health.UnitHealth;
 import io.slipway.runtime.loop.EventLoop;
 import io.slipway.runtime.metrics.Meter;
 import java.time.Duration;
@@ -58,6 +59,9 @@ public final class Autoscaler {
             Meter.counter("autoscale.decisions", "Decisions of the autoscaler, by the rule that decided.", "rule"));
 
     private static final Duration TICK = Duration.ofSeconds(1);
+    private static final UnitHealth.Unit UNIT = new UnitHealth.Unit(
+            "slipway-autoscaler", "Slipway Autoscaler", "Changes the number of instances of apps with their load");
+    private static final UnitHealth STANDING_BY = UNIT.well("stands by");
 
     /** Spreads the work of a new leader, for whom all apps are due. */
     private static final int ROUNDS_PER_TICK = 100;
@@ -74,6 +78,7 @@ public final class Autoscaler {
     private final Map<PathId, Session> sessions = new TreeMap<>();
     private PersistentMap<PathId, AppEndpoints> apps = PersistentMap.of();
     private EventLoop.@Nullable Timer timer;
+    private volatile UnitHealth health = STANDING_BY;
 
     /**
      * Joins the log, which must not have been started.
@@ -97,6 +102,11 @@ public final class Autoscaler {
         this.measurements = new Measurements(loop, sources);
         context.metrics().declare(METERS);
         this.shell = new Shell<>(loop, log, LOG_NAME, core, effect -> {}, new Role());
+    }
+
+    /** Unhealthy while an app cannot be measured or scaled. */
+    public UnitHealth health() {
+        return health;
     }
 
     /** What is known about an app; there is no outcome before the first decision of a leader. */
@@ -159,6 +169,11 @@ public final class Autoscaler {
         }
         proxies.watch(LOG_NAME, watches);
         long nanos = loop.clock().nanoTime();
+        health = UNIT.unlessAny(
+                sessions.values().stream()
+                        .flatMap(session -> session.checkTrouble(nanos).stream())
+                        .toList(),
+                "autoscaled apps: " + sessions.size());
         sessions.values().stream()
                 .filter(session -> session.overdue(nanos) >= 0)
                 .sorted(Comparator.comparingLong(session -> -session.overdue(nanos)))
@@ -339,6 +354,7 @@ public final class Autoscaler {
     }
 
     private void stop() {
+        health = STANDING_BY;
         sessions.clear();
         apps = PersistentMap.of();
         proxies.watch(LOG_NAME, List.of());
@@ -364,6 +380,7 @@ public final class Autoscaler {
         @Override
         public void failed(LogException cause) {
             stop();
+            health = UNIT.unwell("its log failed: " + cause.getMessage());
         }
     }
 }

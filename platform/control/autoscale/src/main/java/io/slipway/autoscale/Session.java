@@ -6,6 +6,7 @@ import io.slipway.autoscale.rule.Reading;
 import io.slipway.autoscale.rule.Situation;
 import io.slipway.autoscale.rule.Verdict;
 import io.slipway.marathonapi.PathId;
+import io.slipway.runtime.health.Trouble;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -27,6 +28,7 @@ final class Session {
     final PathId app;
     final Rates rates = new Rates();
     private final Map<String, Instant> failures = new HashMap<>();
+    private final Trouble trouble = new Trouble(Duration.ofMinutes(5));
     private int rounds;
     private boolean busy;
     private long dueNanos;
@@ -71,6 +73,20 @@ final class Session {
         Instant configured = state.app().versionInfo().lastConfigChangeAt();
         failures.values().removeIf(at -> at.isBefore(now.minus(Situation.FAILURE_WINDOW)) || at.isBefore(configured));
         return failures.size();
+    }
+
+    /** Why the app has not followed its load for minutes; empty if it has. Called at each tick. */
+    Optional<String> checkTrouble(long nanos) {
+        trouble.attempted(
+                outcome()
+                        .filter(last -> last.rule() == Verdict.Rule.ERROR || last.rule() == Verdict.Rule.NO_DATA)
+                        .map(Outcome::reason)
+                        .orElse(""),
+                nanos);
+        return Optional.of(trouble.lasting(nanos))
+                .filter(why -> !why.isEmpty())
+                .map(why -> app + " does not follow its load: " + why
+                        + "; check the source of its metrics, or change its 'autoscale'");
     }
 
     Optional<Outcome> outcome() {

@@ -1,10 +1,10 @@
 package io.slipway.services;
 
 import io.slipway.endpoints.EndpointFeed;
-import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpTransport;
 import io.slipway.http.NetworkTransport;
 import io.slipway.http.RecentTransports;
+import io.slipway.http.paths.Started;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.runtime.component.ComponentContext;
 import io.slipway.services.http.ServicesApi;
@@ -19,11 +19,7 @@ public final class Services {
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(30);
     private static final int CONNECTIONS = 64;
 
-    private final ServicesApi api;
-
-    private Services(ServicesApi api) {
-        this.api = api;
-    }
+    private Services() {}
 
     /**
      * Joins the log, which must not have been started.
@@ -33,17 +29,12 @@ public final class Services {
      *     checked when a plan is started
      * @param apps tells when a service was changed
      */
-    public static Services start(
+    public static Started start(
             ComponentContext context, ReplicatedLog log, HttpTransport marathon, EndpointFeed apps) {
         RecentTransports nodes = new RecentTransports(
                 address -> new NetworkTransport(address, CONNECT_TIMEOUT, ANSWER_TIMEOUT), CONNECTIONS);
         SchedulerCalls scheduler = new SchedulerCalls(marathon);
         PlanEngine engine = new PlanEngine(context, log, scheduler, new NodeCalls(nodes::to), apps);
-        return new Services(new ServicesApi(engine, scheduler));
-    }
-
-    /** Serves {@code /services}. */
-    public HttpHandler api() {
-        return api;
+        return Started.serving(new ServicesApi(engine, scheduler)).withHealth(engine::health);
     }
 }

@@ -15,7 +15,7 @@ import io.slipway.http.paths.Need;
 import io.slipway.json.Json;
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.PathId;
-import io.slipway.marathonapi.PersistentMap;
+import io.slipway.runtime.collections.PersistentMap;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.endpoints.TaskTraffic;
 import io.slipway.json.Json;
+import io.slipway.runtime.health.UnitHealth;
 import io.slipway.runtime.time.Clock;
 import io.slipway.vips.copy.VipFile;
 import io.slipway.vips.nft.NftPath;
@@ -37,6 +38,8 @@ public final class NodeVips implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeVips.class);
     private static final long REPAIR_SECONDS = 15;
     private static final long SAVE_SECONDS = 5;
+    private static final UnitHealth.Unit UNIT = new UnitHealth.Unit(
+            "slipway-vips", "Slipway Virtual IPs", "Sends connections to virtual IPs on to their tasks");
 
     private final Config config;
     private final Programs programs;
@@ -50,6 +53,7 @@ public final class NodeVips implements AutoCloseable {
     private volatile @Nullable VipTable wanted;
     private volatile @Nullable VipTable applied;
     private volatile Mode mode;
+    private volatile UnitHealth health = UNIT.well("no virtual IPs are known yet");
 
     // Owned by the worker.
     private @Nullable DataPath path;
@@ -135,12 +139,29 @@ public final class NodeVips implements AutoCloseable {
         try {
             found = carry(table);
             carried = table;
+            health = UNIT.well(describe(table, found));
         } catch (IOException | RuntimeException e) {
             found = List.of("virtual IPs do not follow their tasks: " + e.getMessage());
+            health = UNIT.unwell(found.get(0) + "; correct that, or change the setting 'vips' of this node");
         }
         found.stream().filter(problem -> !problems.contains(problem)).forEach(problem -> LOG.warn("{}", problem));
         problems = found;
         applied = table;
+    }
+
+    /** Unhealthy while the table cannot be applied. A port that one app cannot have is only mentioned. */
+    public UnitHealth health() {
+        return health;
+    }
+
+    private String describe(VipTable table, List<String> found) {
+        if (mode == Mode.OFF) {
+            return "switched off";
+        }
+        return table.vips().isEmpty()
+                ? "there are no virtual IPs"
+                : "serves " + table.vips().size() + " with " + (mode == Mode.PROXY ? "a proxy" : "nftables")
+                        + (found.isEmpty() ? "" : "; " + found.get(0));
     }
 
     private List<String> carry(VipTable table) throws IOException {

@@ -1,6 +1,6 @@
 package io.slipway.vips;
 
-import io.slipway.marathonapi.PersistentMap;
+import io.slipway.runtime.collections.PersistentMap;
 import io.slipway.vips.table.Backend;
 import io.slipway.vips.table.Vip;
 import io.slipway.vips.table.VipTable;

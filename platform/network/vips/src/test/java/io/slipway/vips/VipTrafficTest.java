@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.endpoints.Counts;
 import io.slipway.endpoints.TaskTraffic;
-import io.slipway.marathonapi.PersistentMap;
+import io.slipway.runtime.collections.PersistentMap;
 import io.slipway.vips.table.Backend;
 import io.slipway.vips.table.Usage;
 import io.slipway.vips.table.Vip;

@@ -1,13 +1,10 @@
 package io.slipway.node.agent;
 
 import io.slipway.agent.Agent;
-import io.slipway.dns.server.DnsServer;
 import io.slipway.events.EventFile;
 import io.slipway.events.EventsApi;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.paths.PathTable;
-import io.slipway.node.names.NodeDns;
-import io.slipway.node.output.NestedContainers;
 import io.slipway.node.process.Daemon;
 import io.slipway.node.process.Home;
 import io.slipway.node.process.Logging;
@@ -17,11 +14,10 @@ import io.slipway.node.process.ProcessContext;
 import io.slipway.node.settings.AgentSettings;
 import io.slipway.node.settings.DnsSettings;
 import io.slipway.node.settings.VipSettings;
-import io.slipway.node.vips.VipWiring;
+import io.slipway.output.NestedContainers;
 import io.slipway.runtime.time.Clock;
-import io.slipway.vips.NodeVips;
+import io.slipway.topology.NodeNetwork;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -75,17 +71,16 @@ public final class AgentNode implements Node {
                 settings.stopTasks());
         Agent agent = agents.agents().get(0);
         running.complete(agent);
-        NodeVips vips = VipWiring.start(
-                process,
-                home,
+        NodeNetwork.Config config = new NodeNetwork.Config(
                 settings.listen().hostname(),
-                ports.port(),
-                VipSettings.ofAgent(settings.values(), settings.listen()),
-                ports.vipSources());
-        Optional<DnsServer> dns = NodeDns.start(
-                process, DnsSettings.of(settings.values(), settings.listen()), ports.names(), VipWiring.names(vips));
+                VipSettings.ofAgent(settings.values(), settings.listen()).dataPath(home, ports.port()),
+                DnsSettings.of(settings.values(), settings.listen()));
+        NodeNetwork network = process.closers()
+                .add(
+                        "network",
+                        new NodeNetwork(config, ports.names(), ports.vipSources(), process.ids(), process.clock()));
         HttpHandler api = new NestedContainers().inFrontOf(agent.handler());
-        ports.open(NodeDns.inFrontOf(VipWiring.inFrontOf(withEvents(api, new EventsApi(events)), vips), () -> dns));
+        ports.open(network.inFrontOf(withEvents(api, new EventsApi(events))));
         try {
             process.announce(home, ports.url());
         } catch (NodeException e) {

@@ -5,20 +5,17 @@ import io.slipway.access.AuthConfig;
 import io.slipway.agent.Agent;
 import io.slipway.agent.AgentConfig;
 import io.slipway.artifacts.cache.CacheLimits;
-import io.slipway.dns.source.VipNames;
+import io.slipway.dns.server.DnsServer;
+import io.slipway.frontdoor.AgentRoutes;
+import io.slipway.frontdoor.FrontDoor;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.jetty.HttpServer;
 import io.slipway.master.MasterConfig;
 import io.slipway.membership.LocalUpgrade;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.node.agent.LocalAgents;
-import io.slipway.node.frontdoor.AgentRoutes;
-import io.slipway.node.frontdoor.FrontDoor;
 import io.slipway.node.master.Components;
 import io.slipway.node.master.ControlPlane;
-import io.slipway.node.master.PrometheusClient;
-import io.slipway.node.names.ClusterNames;
-import io.slipway.node.names.NodeDns;
 import io.slipway.node.process.Distribution;
 import io.slipway.node.process.Home;
 import io.slipway.node.process.Node;
@@ -31,9 +28,11 @@ import io.slipway.node.settings.MembershipSettings;
 import io.slipway.node.settings.UpSettings;
 import io.slipway.node.settings.VipSettings;
 import io.slipway.placement.Strategy;
+import io.slipway.probes.PrometheusClient;
 import io.slipway.resources.Resources;
 import io.slipway.runtime.time.Clock;
 import io.slipway.scheduler.Scheduler;
+import io.slipway.topology.names.NodeDns;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
@@ -122,7 +121,9 @@ public final class LocalCluster implements Node {
                         Strategy.SPREAD,
                         AuthConfig.of(settings.auth(), Distribution.VERSION, settings.host(), Optional.empty()),
                         OverloadLimits.DEFAULT,
-                        PrometheusClient.of(settings.prometheusUrl())),
+                        PrometheusClient.of(settings.prometheusUrl()),
+                        Optional.of(DnsSettings.ofUp(settings.host())),
+                        VipSettings.UP),
                 home,
                 onFailure);
         LocalUpgrade.complete(controlPlane.log(), settings.home());
@@ -136,10 +137,8 @@ public final class LocalCluster implements Node {
                 controlPlane.events(),
                 loop -> controlPlane.master().agentGateway(),
                 settings.stopTasks());
-        controlPlane.open(door, routes(agents.agents(), controlPlane.names()));
-        VipNames vips = controlPlane.vips().serve(process, home, server.port(), VipSettings.UP);
-        Optional<InetSocketAddress> dns =
-                controlPlane.names().serve(process, Optional.of(DnsSettings.ofUp(settings.host())), vips);
+        controlPlane.open(door, routes(agents.agents(), controlPlane.dns()));
+        Optional<InetSocketAddress> dns = controlPlane.dns().server().map(DnsServer::address);
         process.announce(home, url);
         LOG.info("ready at {}", url);
         Optional<String> password = createFirstAdmin(process, controlPlane.auth());
@@ -164,9 +163,9 @@ public final class LocalCluster implements Node {
     }
 
     /** Waits until all agents are registered. They share the DNS server of the master. */
-    private static AgentRoutes routes(List<Agent> agents, ClusterNames names) {
+    private static AgentRoutes routes(List<Agent> agents, NodeDns dns) {
         Map<String, HttpHandler> byId = new HashMap<>();
-        agents.forEach(agent -> byId.put(awaitId(agent).value(), NodeDns.inFrontOf(agent.handler(), names::server)));
+        agents.forEach(agent -> byId.put(awaitId(agent).value(), dns.inFrontOf(agent.handler())));
         return id -> CompletableFuture.completedStage(Optional.ofNullable(byId.get(id)));
     }
 

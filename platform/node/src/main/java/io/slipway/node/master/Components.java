@@ -4,45 +4,63 @@ import io.slipway.access.http.AuthApi;
 import io.slipway.access.secrets.Secrets;
 import io.slipway.admission.JoinApi;
 import io.slipway.autoscale.AutoscaleApi;
+import io.slipway.autoscale.Autoscaler;
 import io.slipway.dns.http.MesosDnsApi;
 import io.slipway.dns.http.NodesApi;
 import io.slipway.events.EventsApi;
+import io.slipway.frontdoor.AboutApi;
+import io.slipway.frontdoor.AgentsApi;
+import io.slipway.frontdoor.IndexPage;
+import io.slipway.frontdoor.PrefixRouter;
+import io.slipway.frontdoor.ServiceAuthorization;
+import io.slipway.frontdoor.TaskSecrets;
 import io.slipway.http.HttpHandler;
+import io.slipway.http.LoopbackTransport;
 import io.slipway.http.ProcessPage;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.Need;
 import io.slipway.http.paths.PathTable;
+import io.slipway.http.paths.Started;
+import io.slipway.jobs.Jobs;
 import io.slipway.jobs.http.JobsApi;
+import io.slipway.master.Master;
+import io.slipway.master.health.ClusterHealth;
 import io.slipway.master.health.HealthApi;
+import io.slipway.master.health.MastersHealth;
+import io.slipway.master.http.AgentSessions;
 import io.slipway.master.http.MasterHttp;
 import io.slipway.master.view.AgentVersions;
 import io.slipway.membership.FormatApi;
 import io.slipway.membership.LogMembership;
 import io.slipway.membership.MastersApi;
-import io.slipway.node.frontdoor.AboutApi;
-import io.slipway.node.frontdoor.AgentsApi;
-import io.slipway.node.frontdoor.IndexPage;
-import io.slipway.node.frontdoor.PrefixRouter;
-import io.slipway.node.frontdoor.ServiceAuthorization;
-import io.slipway.node.frontdoor.TaskSecrets;
-import io.slipway.node.output.DiagnosticsApi;
-import io.slipway.node.output.LogsApi;
-import io.slipway.node.output.NestedContainers;
 import io.slipway.node.process.Distribution;
+import io.slipway.node.process.Logging;
+import io.slipway.output.DiagnosticsApi;
+import io.slipway.output.LogsApi;
+import io.slipway.output.MasterLog;
+import io.slipway.output.NestedContainers;
 import io.slipway.overview.OverviewApi;
 import io.slipway.overview.Sources;
+import io.slipway.packages.Packages;
+import io.slipway.packages.PackagesConfig;
 import io.slipway.packages.http.CosmosHandler;
+import io.slipway.probes.TaskCommands;
 import io.slipway.replication.raft.LogTls;
 import io.slipway.routing.EndpointsApi;
 import io.slipway.routing.ServiceProxy;
 import io.slipway.routing.TrafficApi;
-import io.slipway.runtime.version.Build;
+import io.slipway.routing.TrafficReporter;
+import io.slipway.scheduler.Scheduler;
+import io.slipway.scheduler.analysis.Probes;
 import io.slipway.scheduler.http.MarathonApi;
 import io.slipway.services.http.ServicesApi;
+import io.slipway.topology.names.NodeDns;
+import io.slipway.topology.vips.ClusterVips;
 import io.slipway.ui.UiPages;
 import io.slipway.vips.VipsApi;
 import java.util.List;
+import java.util.Optional;
 
 /** All components of a master, each with its wiring. A component that is not in this list is not served. */
 public final class Components {
@@ -52,87 +70,40 @@ public final class Components {
 
     /** If the prefix of one component is below that of another, the longer one comes first. */
     static final List<Wiring> ALL = List.of(
-            Wiring.withoutPrefix(
-                            MasterHttp.COMPONENT,
-                            context -> context.log()
-                                    .inFrontOf(context.controlPlane().mesosApi()))
-                    .withLifecycle(
-                            controlPlane -> controlPlane.master().health(),
-                            controlPlane -> controlPlane.master().close()),
-            Wiring.fullPath(MarathonApi.COMPONENT, Components::marathon)
-                    .withLifecycle(
-                            controlPlane -> controlPlane.scheduler().health(),
-                            controlPlane -> controlPlane.scheduler().close()),
-            Wiring.withoutPrefix(MarathonApi.SERVICE, Components::marathon),
-            Wiring.fullPath(
-                            CosmosHandler.COMPONENT,
-                            context -> context.controlPlane().packages().handler())
-                    .withLifecycle(
-                            controlPlane -> controlPlane.packages().health(),
-                            controlPlane -> controlPlane.packages().close()),
-            Wiring.fullPath(JobsApi.COMPONENT, Components::jobs)
-                    .withLifecycle(
-                            controlPlane -> controlPlane.jobs().health(),
-                            controlPlane -> controlPlane.jobs().close()),
-            Wiring.withoutPrefix(JobsApi.SERVICE, Components::jobs),
-            Wiring.fullPath(
-                    AutoscaleApi.COMPONENT,
-                    context -> context.controlPlane().autoscaling().api()),
-            Wiring.fullPath(ServiceProxy.COMPONENT, Components::services),
-            Wiring.fullPath(
-                    ServicesApi.COMPONENT,
-                    context -> context.controlPlane().services().api()),
-            Wiring.fullPath(
+            Wiring.running(MasterHttp.COMPONENT, Components::master).withoutPrefix(),
+            Wiring.running(MarathonApi.COMPONENT, Components::scheduler),
+            Wiring.serving(MarathonApi.SERVICE, Components::marathon).withoutPrefix(),
+            Wiring.running(CosmosHandler.COMPONENT, Components::packages),
+            Wiring.running(JobsApi.COMPONENT, Components::jobs),
+            Wiring.serving(JobsApi.SERVICE, Components::jobsApi).withoutPrefix(),
+            Wiring.running(AutoscaleApi.COMPONENT, Components::autoscaler),
+            Wiring.running(ServiceProxy.COMPONENT, Components::serviceProxy),
+            Wiring.running(ServicesApi.COMPONENT, context -> context.shared().plans()),
+            Wiring.serving(
                     Secrets.COMPONENT,
                     context -> new TaskSecrets(
-                            context.controlPlane().master()::runs,
-                            context.controlPlane().secrets().api())),
-            Wiring.fullPath(
-                    AuthApi.COMPONENT, context -> context.controlPlane().auth().api()),
-            Wiring.fullPath(MastersApi.COMPONENT, context -> masters(context.controlPlane())),
-            Wiring.fullPath(
-                    FormatApi.COMPONENT,
-                    context -> new FormatApi(
-                            context.controlPlane().log(),
-                            () -> context.controlPlane()
-                                    .master()
-                                    .view()
-                                    .thenApply(view -> AgentVersions.problems(view, Build.VERSION)))),
-            Wiring.fullPath(
-                    JoinApi.COMPONENT,
-                    context -> context.joinApi().<HttpHandler>map(api -> api).orElse(PrefixRouter.NOT_FOUND)),
-            Wiring.withoutPrefix(
-                    DiagnosticsApi.COMPONENT,
-                    context -> new DiagnosticsApi(
-                            context.controlPlane().home().resolve("diagnostics"),
-                            context.door(),
-                            context.controlPlane().shared().clock())),
-            Wiring.withoutPrefix(
-                    HealthApi.COMPONENT, context -> context.controlPlane().health(context.agents())),
-            Wiring.withoutPrefix(
-                    EventsApi.COMPONENT,
-                    context -> new EventsApi(context.controlPlane().events())),
-            Wiring.fullPath(PROCESS, context -> new ProcessPage()),
-            Wiring.fullPath(AboutApi.COMPONENT, Components::about),
-            Wiring.fullPath(AgentsApi.COMPONENT, context -> new AgentsApi(context.agents(), new NestedContainers())),
-            Wiring.fullPath(LogsApi.COMPONENT, Components::logs),
-            Wiring.withoutPrefix(
-                    MesosDnsApi.COMPONENT,
-                    context -> context.controlPlane().names().api()),
-            Wiring.fullPath(
-                    NodesApi.COMPONENT,
-                    context -> new NodesApi(context.controlPlane().names()::zone)),
-            Wiring.fullPath(
-                    VipsApi.COMPONENT, context -> context.controlPlane().vips().api()),
-            Wiring.fullPath(
-                    EndpointsApi.COMPONENT,
-                    context -> context.controlPlane().traffic().endpoints()),
-            Wiring.fullPath(
-                    TrafficApi.COMPONENT,
-                    context -> context.controlPlane().traffic().reports()),
-            Wiring.fullPath(OverviewApi.COMPONENT, Components::overview),
-            Wiring.fullPath(UiPages.COMPONENT, context -> new UiPages()),
-            Wiring.fullPath(IndexPage.COMPONENT, context -> new IndexPage()));
+                            context.shared().master()::runs,
+                            context.shared().secrets().api())),
+            Wiring.serving(AuthApi.COMPONENT, context -> context.shared().auth().api()),
+            Wiring.serving(MastersApi.COMPONENT, Components::masters),
+            Wiring.serving(FormatApi.COMPONENT, Components::format),
+            Wiring.serving(JoinApi.COMPONENT, Components::join),
+            Wiring.serving(DiagnosticsApi.COMPONENT, Components::diagnostics).withoutPrefix(),
+            Wiring.serving(HealthApi.COMPONENT, Components::health).withoutPrefix(),
+            Wiring.serving(EventsApi.COMPONENT, Components::events).withoutPrefix(),
+            Wiring.serving(PROCESS, context -> new ProcessPage()),
+            Wiring.serving(AboutApi.COMPONENT, Components::about),
+            Wiring.serving(AgentsApi.COMPONENT, context -> new AgentsApi(context.agents(), new NestedContainers())),
+            Wiring.serving(LogsApi.COMPONENT, Components::logs),
+            Wiring.running(MesosDnsApi.COMPONENT, Components::dns).withoutPrefix(),
+            Wiring.serving(
+                    NodesApi.COMPONENT, context -> new NodesApi(context.shared().names()::zone)),
+            Wiring.running(VipsApi.COMPONENT, Components::vips),
+            Wiring.running(EndpointsApi.COMPONENT, Components::endpoints),
+            Wiring.running(TrafficApi.COMPONENT, Components::traffic),
+            Wiring.serving(OverviewApi.COMPONENT, Components::overview),
+            Wiring.serving(UiPages.COMPONENT, context -> new UiPages()),
+            Wiring.serving(IndexPage.COMPONENT, context -> new IndexPage()));
 
     /** For all their paths: who may use them, what a follower does, and their names in the metrics. */
     public static final PathTable PATHS =
@@ -140,73 +111,213 @@ public final class Components {
 
     private Components() {}
 
-    /** Sends each request to the component that serves its path. */
-    static HttpHandler router(Wiring.Context context) {
-        PrefixRouter router = new PrefixRouter();
-        for (Wiring wiring : ALL) {
-            HttpHandler handler = wiring.handler().apply(context);
-            wiring.component().prefixes().forEach(prefix -> router.add(prefix, handler, wiring.fullPath()));
-        }
-        return context.writes().inFrontOf(router);
+    private static Started master(Wiring.Context context) {
+        Foundation base = context.base();
+        Master master = context.shared().master();
+        HttpHandler api = base.config()
+                .agentProof()
+                .<HttpHandler>map(proof -> new AgentSessions(
+                        master,
+                        master.agentGateway(),
+                        proof,
+                        base.process().ids(),
+                        base.process().metrics(),
+                        master.handler()))
+                .orElseGet(master::handler);
+        return Started.serving(masterLog(context).inFrontOf(api))
+                .withHealth(master::health)
+                .withClose(master::close);
     }
 
-    private static MastersApi masters(ControlPlane controlPlane) {
-        return new MastersApi(LogMembership.of(controlPlane.log()), controlPlane.leadership());
+    private static Started scheduler(Wiring.Context context) {
+        Scheduler scheduler = context.shared().scheduler();
+        scheduler.checkWith(new Probes(context.base().config().prometheus(), new TaskCommands(context.agents())));
+        return Started.serving(marathon(context)).withHealth(scheduler::health).withClose(scheduler::close);
     }
 
     private static HttpHandler marathon(Wiring.Context context) {
-        return masters(context.controlPlane()).inFrontOf(context.controlPlane().marathonApi());
+        return masters(context).inFrontOf(context.shared().marathon());
     }
 
-    private static HttpHandler jobs(Wiring.Context context) {
-        ControlPlane controlPlane = context.controlPlane();
+    private static MastersApi masters(Wiring.Context context) {
+        Foundation base = context.base();
+        return new MastersApi(LogMembership.of(base.raft()), base.leadership());
+    }
+
+    private static HttpHandler format(Wiring.Context context) {
+        Master master = context.shared().master();
+        return new FormatApi(
+                context.base().raft(),
+                () -> master.view().thenApply(view -> AgentVersions.problems(view, Distribution.VERSION)));
+    }
+
+    private static Started packages(Wiring.Context context) {
+        Foundation base = context.base();
+        SharedComponents shared = context.shared();
+        Packages packages = Packages.start(
+                PackagesConfig.of(
+                        base.process().distribution().universe(),
+                        base.home().resolve("bundles"),
+                        base.config().membership().self(),
+                        Distribution.VERSION,
+                        base.config().scheduler().frameworkName()),
+                base.process().component("packages"),
+                base.log(),
+                new LoopbackTransport(shared.auth().onBehalf(shared.marathon(), "")),
+                new LoopbackTransport(shared.marathon()),
+                new LoopbackTransport(shared.auth().onBehalf(shared.master().handler(), "/mesos")));
+        // Not before the log is read: it deletes the files of bundles that it does not know.
+        context.opened().thenRun(() -> packages.copyBundlesFrom(context.leader()));
+        return Started.serving(packages.handler()).withHealth(packages::health).withClose(packages::close);
+    }
+
+    private static Started jobs(Wiring.Context context) {
+        Jobs jobs = context.shared().jobs();
+        return Started.serving(jobsApi(context)).withHealth(jobs::health).withClose(jobs::close);
+    }
+
+    private static HttpHandler jobsApi(Wiring.Context context) {
+        Foundation base = context.base();
         return new JobsApi(
-                controlPlane.jobs(),
-                controlPlane.shared().metrics(),
+                context.shared().jobs(),
+                base.process().metrics(),
                 Distribution.VERSION,
-                controlPlane.config().frontDoor().toString());
+                base.config().frontDoor().toString());
     }
 
-    private static HttpHandler logs(Wiring.Context context) {
-        ControlPlane controlPlane = context.controlPlane();
-        return new LogsApi(
-                controlPlane.master(),
-                context.agents()::find,
-                context.log().files(),
-                controlPlane.shared().clock());
+    private static Started autoscaler(Wiring.Context context) {
+        Foundation base = context.base();
+        SharedComponents shared = context.shared();
+        Scheduler scheduler = shared.scheduler();
+        Autoscaler autoscaler = new Autoscaler(
+                base.component("autoscale"),
+                base.log(),
+                new LoopbackTransport(shared.marathon()),
+                scheduler.endpoints(),
+                scheduler.api()::isLeading,
+                new io.slipway.autoscale.measure.Sources(
+                        id -> context.agents().find(id).toCompletableFuture(),
+                        scheduler.proxies(),
+                        new LoopbackTransport(shared.plans().handler()),
+                        base.config().prometheus()));
+        return Started.serving(new AutoscaleApi(autoscaler)).withHealth(autoscaler::health);
     }
 
-    private static HttpHandler overview(Wiring.Context context) {
-        ControlPlane controlPlane = context.controlPlane();
-        Sources sources = new Sources(
-                controlPlane.scheduler()::snapshot,
-                controlPlane.scheduler()::onSnapshot,
-                controlPlane.master()::view,
-                controlPlane.jobs()::read,
-                controlPlane.events(),
-                context.writes(),
-                context.door());
-        return new OverviewApi(controlPlane.shared(), sources, context.leader());
+    private static Started serviceProxy(Wiring.Context context) {
+        Foundation base = context.base();
+        SharedComponents shared = context.shared();
+        ServiceProxy proxy = new ServiceProxy(
+                shared.scheduler().endpoints(),
+                new ServiceAuthorization(shared.auth().visitors()),
+                base.process().clock(),
+                base.config().tls().isPresent());
+        TrafficReporter reporter = TrafficReporter.start(
+                proxy.source(base.process().ids().hex(8), base.config().master().hostname()),
+                () -> List.of(context::leader));
+        return Started.serving(proxy).withClose(reporter::close);
+    }
+
+    private static HttpHandler join(Wiring.Context context) {
+        return context.base()
+                .config()
+                .tls()
+                .map(tls -> tls.joinApi().apply(context.shared().admission()))
+                .orElse(PrefixRouter.NOT_FOUND);
+    }
+
+    private static HttpHandler diagnostics(Wiring.Context context) {
+        Foundation base = context.base();
+        return new DiagnosticsApi(
+                base.home().resolve("diagnostics"),
+                context.door(),
+                base.process().clock());
+    }
+
+    private static HttpHandler health(Wiring.Context context) {
+        Foundation base = context.base();
+        MastersHealth masters = new MastersHealth(
+                base.config().membership().self(),
+                base.config().master().hostname(),
+                base.home().resolve(""),
+                base.raft(),
+                context.units());
+        return new HealthApi(
+                new ClusterHealth(
+                        masters::masters,
+                        context.shared().master(),
+                        context.agents()::find,
+                        base.process().clock()),
+                Distribution.VERSION);
+    }
+
+    private static HttpHandler events(Wiring.Context context) {
+        return new EventsApi(context.base().events());
     }
 
     private static HttpHandler about(Wiring.Context context) {
-        ControlPlane controlPlane = context.controlPlane();
+        Foundation base = context.base();
+        SharedComponents shared = context.shared();
+        Optional<ControlPlane.Tls> tls = base.config().tls();
         return new AboutApi(
-                controlPlane.auth()::cluster,
-                controlPlane.auth().isOn(),
-                context.tls(),
-                () -> controlPlane.log().members().size() > 1,
-                () -> controlPlane.config().logTls().flatMap(LogTls::certificateEnd));
+                shared.auth()::cluster,
+                shared.auth().isOn(),
+                tls.isPresent(),
+                () -> base.raft().members().size() > 1,
+                () -> tls.map(ControlPlane.Tls::log).flatMap(LogTls::certificateEnd));
     }
 
-    private static HttpHandler services(Wiring.Context context) {
-        ControlPlane controlPlane = context.controlPlane();
-        return controlPlane
-                .traffic()
-                .reporting(new ServiceProxy(
-                        controlPlane.scheduler().endpoints(),
-                        new ServiceAuthorization(controlPlane.auth().visitors()),
-                        controlPlane.shared().clock(),
-                        context.tls()));
+    private static MasterLog masterLog(Wiring.Context context) {
+        return new MasterLog(Logging.file(context.base().home().resolve("")), Logging::verbosity, Logging::beVerbose);
+    }
+
+    private static HttpHandler logs(Wiring.Context context) {
+        return new LogsApi(
+                context.shared().master(),
+                context.agents()::find,
+                masterLog(context).files(),
+                context.base().process().clock());
+    }
+
+    private static Started dns(Wiring.Context context) {
+        SharedComponents shared = context.shared();
+        NodeDns dns = shared.network().dns();
+        return Started.serving(shared.names().api(dns.server())).withHealth(dns::health);
+    }
+
+    private static Started vips(Wiring.Context context) {
+        Foundation base = context.base();
+        SharedComponents shared = context.shared();
+        return ClusterVips.start(
+                base.component("vips"),
+                shared.names(),
+                shared.scheduler(),
+                shared.network().vips(),
+                base.config().vips().networks());
+    }
+
+    private static Started endpoints(Wiring.Context context) {
+        EndpointsApi api = new EndpointsApi(
+                context.shared().scheduler().endpoints(),
+                context.base().process().ids().hex(8));
+        return Started.serving(api).withClose(api::close);
+    }
+
+    private static Started traffic(Wiring.Context context) {
+        TrafficApi api = new TrafficApi(context.shared().scheduler().proxies());
+        return Started.serving(api).withClose(api::close);
+    }
+
+    private static HttpHandler overview(Wiring.Context context) {
+        Foundation base = context.base();
+        SharedComponents shared = context.shared();
+        Sources sources = new Sources(
+                shared.scheduler()::snapshot,
+                shared.scheduler()::onSnapshot,
+                shared.master()::view,
+                shared.jobs()::read,
+                base.events(),
+                context.writes(),
+                context.door());
+        return new OverviewApi(base.shared(), sources, context.leader());
     }
 }

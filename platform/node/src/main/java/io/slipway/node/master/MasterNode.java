@@ -1,14 +1,13 @@
 package io.slipway.node.master;
 
 import io.slipway.admission.JoinApi;
-import io.slipway.dns.source.VipNames;
+import io.slipway.frontdoor.FrontDoor;
+import io.slipway.frontdoor.RemoteAgents;
 import io.slipway.http.Peer;
 import io.slipway.http.jetty.HttpServer;
 import io.slipway.http.tls.NodeTls;
 import io.slipway.http.tls.ServerTls;
 import io.slipway.master.http.AgentProof;
-import io.slipway.node.frontdoor.FrontDoor;
-import io.slipway.node.frontdoor.RemoteAgents;
 import io.slipway.node.process.Daemon;
 import io.slipway.node.process.Home;
 import io.slipway.node.process.Logging;
@@ -18,6 +17,7 @@ import io.slipway.node.settings.DnsSettings;
 import io.slipway.node.settings.ListenSettings;
 import io.slipway.node.settings.MasterSettings;
 import io.slipway.node.settings.VipSettings;
+import io.slipway.probes.PrometheusClient;
 import io.slipway.replication.raft.LogTls;
 import io.slipway.runtime.time.Clock;
 import java.net.URI;
@@ -81,11 +81,13 @@ public final class MasterNode implements Node {
                                 .<AgentProof>map(AgentProof.SharedToken::new)
                                 .orElseGet(AgentProof.Certificate::new)),
                         settings.membership(),
-                        tls.map(certificates -> new LogTls(certificates.keys(), certificates.trust(MASTERS))),
+                        tls.map(certificates -> tls(certificates, settings, process.clock())),
                         settings.placement(),
                         settings.auth(),
                         settings.limits(),
-                        PrometheusClient.of(settings.prometheusUrl())),
+                        PrometheusClient.of(settings.prometheusUrl()),
+                        DnsSettings.of(settings.values(), listen),
+                        VipSettings.ofMaster(settings.values(), listen)),
                 home,
                 reason -> onFailure.accept(Daemon.Failure.broken(reason)));
         controlPlane.open(
@@ -93,21 +95,22 @@ public final class MasterNode implements Node {
                 new RemoteAgents(
                         controlPlane.master(),
                         settings.joinToken(),
-                        tls.map(certificates -> certificates.context(AGENTS))),
-                tls.map(certificates -> certificates.context(MASTERS)),
-                tls.map(certificates -> new JoinApi(
-                        controlPlane.admission(),
-                        certificates,
-                        settings.tls().orElseThrow().folder(),
-                        settings.agentCertificates(),
-                        process.clock())));
-        VipNames vips = controlPlane
-                .vips()
-                .serve(process, home, URI.create(url).getPort(), VipSettings.ofMaster(settings.values(), listen));
-        controlPlane.names().serve(process, DnsSettings.of(settings.values(), listen), vips);
+                        tls.map(certificates -> certificates.context(AGENTS))));
         process.announce(home, url);
         logReady(controlPlane, settings.membership().self(), url);
         return new MasterNode(process, url);
+    }
+
+    private static ControlPlane.Tls tls(NodeTls certificates, MasterSettings settings, Clock clock) {
+        return new ControlPlane.Tls(
+                new LogTls(certificates.keys(), certificates.trust(MASTERS)),
+                certificates.context(MASTERS),
+                admission -> new JoinApi(
+                        admission,
+                        certificates,
+                        settings.tls().orElseThrow().folder(),
+                        settings.agentCertificates(),
+                        clock));
     }
 
     private static void logReady(ControlPlane controlPlane, String self, String url) {

@@ -1,5 +1,6 @@
 package io.slipway.node.settings;
 
+import io.slipway.node.process.Home;
 import io.slipway.runtime.config.Values;
 import io.slipway.settings.CommonKeys;
 import io.slipway.settings.VipKeys;
@@ -36,5 +37,10 @@ public record VipSettings(NodeVips.Mode mode, List<String> networks) {
         return new VipSettings(
                 ofAgent(values, listen).mode(),
                 networks.isEmpty() && values.get(CommonKeys.TLS_FOLDER).isEmpty() ? ANY : networks);
+    }
+
+    /** @param port the node's own, which tells its rules from those of another node on this machine */
+    public NodeVips.Config dataPath(Home home, int port) {
+        return new NodeVips.Config(mode, home.resolve("vips.json"), "slipway_" + port);
     }
 }

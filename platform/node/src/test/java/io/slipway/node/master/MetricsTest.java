@@ -11,6 +11,7 @@ import io.slipway.http.Admission;
 import io.slipway.http.MeasuredHandler;
 import io.slipway.jobs.JobsMeters;
 import io.slipway.master.Gauges;
+import io.slipway.membership.LogMetrics;
 import io.slipway.node.process.ProcessContext;
 import io.slipway.packages.http.CosmosHandler;
 import io.slipway.replication.MeasuredLog;

@@ -1,6 +1,6 @@
 package io.slipway.benchmarks;
 
-import io.slipway.marathonapi.PersistentMap;
+import io.slipway.runtime.collections.PersistentMap;
 import io.slipway.runtime.time.Clock;
 import io.slipway.vips.DataPath;
 import io.slipway.vips.nft.NftPath;

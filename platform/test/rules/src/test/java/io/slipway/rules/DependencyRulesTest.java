@@ -51,7 +51,7 @@ class DependencyRulesTest {
             may("mesosapi", "json resources"),
             may("marathonapi", "json runtime resources"),
             may("cosmosapi", "resources"),
-            may("endpoints", "marathonapi"),
+            may("endpoints", "marathonapi runtime"),
             may("placement", "resources mesosapi marathonapi"),
             may("framework", "http json runtime mesosapi"),
             may("mesoswire", "json http"),
@@ -66,11 +66,19 @@ class DependencyRulesTest {
             may("packages", "artifacts replication http runtime resources " + API),
             may("access", "mesoswire replication http runtime resources " + API),
             may("routing", "endpoints http runtime " + API),
-            may("dns", "http runtime json marathonapi"),
+            may("dns", "http runtime json"),
             may("vips", "endpoints http runtime json marathonapi"),
             may("services", "endpoints membership replication http runtime " + API),
             may("autoscale", "endpoints membership replication http runtime json marathonapi"),
             may("overview", "master scheduler jobs events replication http runtime resources " + API),
+            may(
+                    "topology",
+                    "dns vips routing master scheduler membership endpoints replication mesosapi marathonapi resources json http runtime"),
+            may("output", "master agent cli mesosapi mesoswire replication json http runtime"),
+            may("probes", "frontdoor scheduler endpoints mesosapi json http runtime"),
+            may(
+                    "frontdoor",
+                    "output master access routing ui membership replication mesosapi marathonapi json http runtime"),
             may("ui", "http"),
             may("universe.discovery", "client http runtime"),
             may("universe.framework", "framework placement http runtime resources " + API),
@@ -89,7 +97,7 @@ class DependencyRulesTest {
             may(
                     "node",
                     "cli client master scheduler jobs agent packages access routing dns vips services admission"
-                            + " autoscale overview ui membership events mesoswire"
+                            + " autoscale overview topology output probes frontdoor ui membership events mesoswire"
                             + " endpoints placement allocator artifacts replication certificates settings http runtime"
                             + " resources "
                             + API)));
@@ -99,6 +107,7 @@ class DependencyRulesTest {
             "io.slipway.json..",
             "io.slipway.resources..",
             "io.slipway.allocator..",
+            "io.slipway.runtime.collections..",
             "io.slipway.mesosapi..",
             "io.slipway.marathonapi..",
             "io.slipway.cosmosapi..",

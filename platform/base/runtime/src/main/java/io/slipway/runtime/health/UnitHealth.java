@@ -1,5 +1,7 @@
 package io.slipway.runtime.health;
 
+import java.util.List;
+
 /**
  * The health of one part of a node.
  *
@@ -20,6 +22,14 @@ public record UnitHealth(String id, String name, String description, boolean hea
         /** Reports that it is unhealthy. */
         public UnitHealth unwell(String output) {
             return new UnitHealth(id, name, description, false, output);
+        }
+
+        /** Reports the first of the problems and their number; without any, that it is healthy. */
+        public UnitHealth unlessAny(List<String> problems, String otherwise) {
+            return problems.isEmpty()
+                    ? well(otherwise)
+                    : unwell(
+                            problems.get(0) + (problems.size() > 1 ? " (and " + (problems.size() - 1) + " more)" : ""));
         }
 
         /** Reports that it is healthy with {@code otherwise}, unless {@code trouble} is not empty. */

@@ -2,7 +2,7 @@ package io.slipway.jobs.state;
 
 import io.slipway.jobs.definition.Job;
 import io.slipway.jobs.schedule.Schedule;
-import io.slipway.marathonapi.PersistentMap;
+import io.slipway.runtime.collections.PersistentMap;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.slipway.jobs.state;
 
-import io.slipway.marathonapi.PersistentMap;
 import io.slipway.mesosapi.FrameworkId;
+import io.slipway.runtime.collections.PersistentMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

@@ -26,7 +26,7 @@ public final class MastersHealth {
     private final String hostname;
     private final Path folder;
     private final RaftLog log;
-    private final List<Supplier<UnitHealth>> components;
+    private final Supplier<List<UnitHealth>> components;
 
     /**
      * @param self its id among the members of the log
@@ -34,19 +34,18 @@ public final class MastersHealth {
      * @param components the health of the other components of this master
      */
     public MastersHealth(
-            String self, String hostname, Path folder, RaftLog log, List<Supplier<UnitHealth>> components) {
+            String self, String hostname, Path folder, RaftLog log, Supplier<List<UnitHealth>> components) {
         this.self = self;
         this.hostname = hostname;
         this.folder = folder;
         this.log = log;
-        this.components = List.copyOf(components);
+        this.components = components;
     }
 
     /** All masters, this one first. */
     public List<NodeHealth> masters() {
         List<MemberStatus> members = members();
-        List<UnitHealth> units = new ArrayList<>();
-        components.forEach(component -> units.add(component.get()));
+        List<UnitHealth> units = new ArrayList<>(components.get());
         units.add(log(members));
         units.add(disk());
         List<NodeHealth> masters = new ArrayList<>();

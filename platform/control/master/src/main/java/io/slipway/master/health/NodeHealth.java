@@ -35,7 +35,17 @@ public record NodeHealth(boolean leader, String role, String ip, String host, St
 
     private NodeHealth with(NodeHealth other) {
         List<UnitHealth> both = new ArrayList<>(units);
-        both.addAll(other.units);
+        for (UnitHealth unit : other.units) {
+            // A master and an agent both have DNS and virtual IPs: the worse of the two counts.
+            int same = role.equals(other.role)
+                    ? -1
+                    : units.stream().map(UnitHealth::id).toList().indexOf(unit.id());
+            if (same < 0) {
+                both.add(unit);
+            } else if (!unit.healthy()) {
+                both.set(same, unit);
+            }
+        }
         return new NodeHealth(leader, role, ip, host, mesosId.isEmpty() ? other.mesosId : mesosId, both);
     }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.PathId;
-import io.slipway.marathonapi.PersistentMap;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.VersionInfo;
 import io.slipway.mesosapi.AgentId;
@@ -14,6 +13,7 @@ import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.TaskStatus;
 import io.slipway.resources.Attributes;
 import io.slipway.resources.Resources;
+import io.slipway.runtime.collections.PersistentMap;
 import io.slipway.runtime.testing.SimulatedTime;
 import io.slipway.scheduler.instance.Condition;
 import io.slipway.scheduler.instance.Failure;

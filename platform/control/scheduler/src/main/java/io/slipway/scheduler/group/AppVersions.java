@@ -2,8 +2,8 @@ package io.slipway.scheduler.group;
 
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.PathId;
-import io.slipway.marathonapi.PersistentMap;
 import io.slipway.marathonapi.RunSpec;
+import io.slipway.runtime.collections.PersistentMap;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -3,7 +3,7 @@ package io.slipway.services.run;
 import io.slipway.endpoints.AppEndpoints;
 import io.slipway.endpoints.EndpointFeed;
 import io.slipway.marathonapi.PathId;
-import io.slipway.marathonapi.PersistentMap;
+import io.slipway.runtime.collections.PersistentMap;
 import io.slipway.runtime.events.EventLog;
 import io.slipway.services.plan.LostNodes;
 import io.slipway.services.plan.Planner;

@@ -7,6 +7,7 @@ import io.slipway.replication.ReplicatedLog;
 import io.slipway.replication.Shell;
 import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.events.EventLog;
+import io.slipway.runtime.health.UnitHealth;
 import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.loop.EventLoop;
 import io.slipway.services.journal.PlanCore;
@@ -45,6 +46,9 @@ public final class PlanEngine {
 
     private static final Logger LOG = LoggerFactory.getLogger(PlanEngine.class);
     private static final Duration PERIOD = Duration.ofSeconds(1);
+    private static final UnitHealth.Unit UNIT =
+            new UnitHealth.Unit("slipway-plans", "Slipway Plans", "Runs the plans of stateful services");
+    private static final UnitHealth STANDING_BY = UNIT.well("stands by");
 
     private final EventLoop loop;
     private final Ids ids;
@@ -62,6 +66,7 @@ public final class PlanEngine {
 
     private boolean readingDeployments;
     private EventLoop.@Nullable Timer timer;
+    private volatile UnitHealth health = STANDING_BY;
 
     /** Another plan of the service is active. */
     public static final class BusyException extends RuntimeException {
@@ -95,6 +100,11 @@ public final class PlanEngine {
                 apps,
                 app -> core.find(app, ServiceSpec.REPLACE).map(PlanRun::startedAt));
         this.shell = new Shell<>(loop, log, LOG_NAME, core, effect -> {}, new Role());
+    }
+
+    /** Unhealthy while a plan cannot continue by itself. */
+    public UnitHealth health() {
+        return health;
     }
 
     /** Pauses nodes. */
@@ -303,6 +313,12 @@ public final class PlanEngine {
         sessions.keySet()
                 .removeIf(id -> active.stream().noneMatch(run -> run.id().equals(id)));
         active.forEach(run -> read(run, session(run)));
+        health = UNIT.unlessAny(
+                active.stream()
+                        .map(this::view)
+                        .flatMap(view -> view.trouble().stream())
+                        .toList(),
+                "active plans: " + active.size());
         findUpdates();
         lost.tick(loop.clock().now(), loop.clock().nanoTime());
     }
@@ -460,6 +476,7 @@ public final class PlanEngine {
     }
 
     private void stop() {
+        health = STANDING_BY;
         sessions.clear();
         obstacles.clear();
         lost.end();
@@ -487,6 +504,7 @@ public final class PlanEngine {
         @Override
         public void failed(LogException cause) {
             stop();
+            health = UNIT.unwell("its log failed: " + cause.getMessage());
         }
     }
 }

@@ -2,7 +2,9 @@ package io.slipway.services.run;
 
 import io.slipway.services.plan.Note;
 import io.slipway.services.plan.PlanRun;
+import io.slipway.services.plan.StepRun;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A run with what its steps do now.
@@ -15,5 +17,16 @@ public record PlanView(PlanRun run, Map<String, Note> notes, String problem) {
     /** Copies the map. */
     public PlanView {
         notes = Map.copyOf(notes);
+    }
+
+    /** Why the run cannot continue by itself; empty if it can. */
+    Optional<String> trouble() {
+        return run.steps()
+                .filter(step -> step.state() == StepRun.State.ERROR)
+                .findFirst()
+                .map(step -> "step " + step.name() + " failed: " + step.result()
+                        + "; restart the step or stop the plan, see 'slipway service plan --help'")
+                .or(() -> Optional.of(problem).filter(text -> !text.isEmpty()))
+                .map(why -> "plan '" + run.plan() + "' of " + run.app() + ": " + why);
     }
 }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.dns.Directory;
 import io.slipway.dns.names.Entry;
 import io.slipway.json.Json;
-import io.slipway.marathonapi.PersistentMap;
+import io.slipway.runtime.collections.PersistentMap;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

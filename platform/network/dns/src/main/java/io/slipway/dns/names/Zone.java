@@ -1,6 +1,6 @@
 package io.slipway.dns.names;
 
-import io.slipway.marathonapi.PersistentMap;
+import io.slipway.runtime.collections.PersistentMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

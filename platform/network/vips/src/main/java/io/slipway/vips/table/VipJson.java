@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.endpoints.Endpoint;
 import io.slipway.json.Json;
 import io.slipway.json.JsonPart;
-import io.slipway.marathonapi.PersistentMap;
+import io.slipway.runtime.collections.PersistentMap;
 import java.util.regex.Pattern;
 
 /** Tables as JSON: for nodes, for their files and for the command line. */

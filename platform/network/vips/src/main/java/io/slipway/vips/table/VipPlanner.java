@@ -1,7 +1,7 @@
 package io.slipway.vips.table;
 
-import io.slipway.marathonapi.PersistentMap;
 import io.slipway.marathonapi.VipLabel;
+import io.slipway.runtime.collections.PersistentMap;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.slipway.vips.table;
 
-import io.slipway.marathonapi.PersistentMap;
+import io.slipway.runtime.collections.PersistentMap;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,0 +1,51 @@
+package io.slipway.frontdoor;
+
+import io.slipway.http.HttpHandler;
+import io.slipway.http.HttpRequest;
+import io.slipway.http.HttpResponse;
+import io.slipway.http.paths.Component;
+import io.slipway.http.paths.Need;
+import io.slipway.output.NestedContainers;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** {@code /agent/<id>/...}: the APIs of agents, through the front door. Thread-safe. */
+public record AgentsApi(AgentRoutes agents, NestedContainers nested) implements HttpHandler {
+    /** What it serves. */
+    public static final Component COMPONENT = Component.of("agents", "/agent")
+            .serves("GET", "/agent/*/files/browse", Need.FILES, "files of tasks")
+            .serves("GET", "/agent/*/files/read", Need.FILES, "files of tasks")
+            .serves("GET", "/agent/*/files/download", Need.FILES, "files of tasks")
+            .serves("POST", "/agent/*/api/v1", Need.CALL, "an agent's calls: GET_* read, the rest is for operators")
+            .serves(
+                    "POST",
+                    "/agent/*/slave(1)/api/v1",
+                    Need.CALL,
+                    "an agent's calls: GET_* read, the rest is for operators")
+            .serves("POST", "/agent/*/images/check", Need.DEVELOP, "asking a registry for an image")
+            .serves("POST", "/agent/*/images/prune", Need.OPERATE, "deleting unused images")
+            .serves("", "/agent/*/exec/**", Need.EXEC, "commands in tasks")
+            .serves("POST", "/agent/*/exec-as", Need.OPERATE, "commands in tasks as another user")
+            .serves("GET", "/agent/*/**", Need.VIEW, "an agent's state");
+
+    private static final String PREFIX = "/agent/";
+
+    private static final HttpHandler NO_AGENT = request -> CompletableFuture.completedFuture(
+            HttpResponse.message(404, "there is no agent with this id; /mesos/slaves lists all agents"));
+
+    @Override
+    public CompletionStage<? extends HttpResponse> handle(HttpRequest request) {
+        if (!request.path().startsWith(PREFIX)) {
+            return PrefixRouter.NOT_FOUND.handle(request);
+        }
+        String idAndRest = request.path().substring(PREFIX.length());
+        int slash = idAndRest.indexOf('/');
+        String id = slash < 0 ? idAndRest : idAndRest.substring(0, slash);
+        HttpRequest inside = request.withPath(slash < 0 ? "/" : idAndRest.substring(slash));
+        return agents.find(id)
+                .<HttpResponse>thenCompose(agent -> agent.map(nested::inFrontOf)
+                        .orElse(NO_AGENT)
+                        .handle(inside)
+                        .thenApply(response -> response));
+    }
+}

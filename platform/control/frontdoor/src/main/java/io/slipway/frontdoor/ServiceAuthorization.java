@@ -1,0 +1,26 @@
+package io.slipway.frontdoor;
+
+import io.slipway.access.http.Visitors;
+import io.slipway.http.HttpRequest;
+import io.slipway.marathonapi.PathId;
+import io.slipway.routing.ServiceAccess;
+
+/**
+ * Connects access control with the routing of services: who may use a service behind the front door.
+ *
+ * @param visitors decides
+ */
+public record ServiceAuthorization(Visitors visitors) implements ServiceAccess {
+    @Override
+    public Decision check(HttpRequest request, PathId app, boolean ownLogin) {
+        Visitors.Decision decision = visitors.judge(request, app, ownLogin);
+        return decision instanceof Visitors.Admitted admitted
+                ? new Decision.Allowed(admitted.fields())
+                : new Decision.Denied(((Visitors.Refused) decision).answer());
+    }
+
+    @Override
+    public boolean setsSessionCookie(String name, String value) {
+        return Visitors.setsOurCookie(name, value);
+    }
+}

@@ -1,0 +1,107 @@
+package io.slipway.topology;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.dns.names.Answer;
+import io.slipway.dns.server.DnsConfig;
+import io.slipway.dns.source.Found;
+import io.slipway.dns.source.Names;
+import io.slipway.dns.source.VipNames;
+import io.slipway.endpoints.ProxyKind;
+import io.slipway.http.HealthPage;
+import io.slipway.http.HttpHandler;
+import io.slipway.http.HttpResponse;
+import io.slipway.http.HttpTransport;
+import io.slipway.json.Json;
+import io.slipway.routing.TrafficReporter;
+import io.slipway.runtime.id.Ids;
+import io.slipway.runtime.lifecycle.Closers;
+import io.slipway.runtime.time.Clock;
+import io.slipway.topology.names.NodeDns;
+import io.slipway.vips.NodeVips;
+import io.slipway.vips.VipsApi;
+import io.slipway.vips.copy.VipCopy;
+import io.slipway.vips.nft.Programs;
+import io.slipway.vips.table.Vip;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** What masters and agents have in common: a data path for virtual IPs, a copy of their table, and a DNS server. */
+public final class NodeNetwork implements AutoCloseable {
+    private final Closers closers = new Closers();
+    private final NodeVips vips;
+    private final NodeDns dns;
+
+    /**
+     * The settings of a node.
+     *
+     * @param host its name in reports
+     * @param dns empty if DNS is switched off
+     */
+    public record Config(String host, NodeVips.Config vips, Optional<DnsConfig> dns) {}
+
+    /**
+     * Starts all parts.
+     *
+     * @param masters the likely leader first */
+    public NodeNetwork(
+            Config config, Names names, Supplier<List<Supplier<HttpTransport>>> masters, Ids ids, Clock clock) {
+        vips = closers.add("virtual IPs", NodeVips.start(config.vips(), Programs.SYSTEM, clock));
+        closers.add("the copy of virtual IPs", VipCopy.start(masters, vips::offer));
+        TrafficReporter.Source source = new TrafficReporter.Source(
+                ids.hex(8),
+                config.host(),
+                ProxyKind.VIP,
+                vips::isUsed,
+                tasks -> vips().traffic(tasks).join());
+        closers.add("reports on virtual IPs", TrafficReporter.start(source, masters));
+        VipNames vipNames = new VipNames(names(vips, vips::localAddress), names(vips, Vip::address));
+        dns = closers.add("DNS", new NodeDns(config.dns(), names, vipNames, clock));
+    }
+
+    /** Its data path. */
+    public NodeVips vips() {
+        return vips;
+    }
+
+    /** Its DNS server. */
+    public NodeDns dns() {
+        return dns;
+    }
+
+    private static Names names(NodeVips vips, Function<Vip, String> address) {
+        return name -> vips.applied()
+                .map(table -> CompletableFuture.completedFuture(table.named(name)
+                        .map(vip -> new Found(true, List.of(new Answer.Address(address.apply(vip))), Map.of()))
+                        .orElseGet(() -> new Found(table.hasNamesBelow(name), List.of(), Map.of()))))
+                .orElseGet(() ->
+                        CompletableFuture.failedFuture(new IOException("no leader has sent the virtual IPs yet")));
+    }
+
+    /** An agent's API with the pages and the health units of DNS and virtual IPs. */
+    public HttpHandler inFrontOf(HttpHandler agent) {
+        return dns.inFrontOf(request -> switch (request.path()) {
+            case VipsApi.NODE -> VipsApi.report(vips);
+            case "/system/health/v1" -> agent.handle(request).thenApply(this::withUnits);
+            default -> agent.handle(request);
+        });
+    }
+
+    private HttpResponse withUnits(HttpResponse response) {
+        if (!(response instanceof HttpResponse.Full full) || full.status() != 200) {
+            return response;
+        }
+        JsonNode page = Json.parse(full.body());
+        Json.parse(HealthPage.json(List.of(dns.health(), vips.health()))).forEach(page.withArrayProperty("units")::add);
+        return HttpResponse.json(200, Json.bytes(page));
+    }
+
+    @Override
+    public void close() {
+        closers.close();
+    }
+}

@@ -1,0 +1,208 @@
+package io.slipway.topology.names;
+
+import io.slipway.dns.Directory;
+import io.slipway.dns.copy.ZoneChanges;
+import io.slipway.dns.copy.ZoneCopy;
+import io.slipway.dns.http.MesosDnsApi;
+import io.slipway.dns.names.Entry;
+import io.slipway.dns.names.Zone;
+import io.slipway.dns.server.DnsServer;
+import io.slipway.dns.source.Names;
+import io.slipway.endpoints.EndpointFeed;
+import io.slipway.http.HttpHandler;
+import io.slipway.http.HttpTransport;
+import io.slipway.master.http.MasterAccess;
+import io.slipway.membership.LeaderLocation;
+import io.slipway.membership.Leadership;
+import io.slipway.replication.raft.MemberStatus;
+import io.slipway.replication.raft.RaftLog;
+import io.slipway.runtime.component.ComponentContext;
+import io.slipway.runtime.loop.EventLoop;
+import io.slipway.runtime.time.Clock;
+import io.slipway.runtime.version.Build;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+
+/** The directory of a master, which follows the cluster while this master leads, and else the leader's. Thread-safe. */
+public final class ClusterNames implements AutoCloseable {
+    private static final Duration TICK = Duration.ofMillis(250);
+    private static final Duration RESOLVE_AGAIN = Duration.ofSeconds(30);
+    /** Between two readings of the endpoints, so that a large app that changes all the time costs little. */
+    private static final Duration PAUSE = Duration.ofMillis(100);
+
+    private static final long SILENT_MS = 10_000;
+    private static final int THREADS = 2;
+
+    private final ExecutorService blocking = threads("names");
+
+    /** Their own, because a resolver can hang for long. */
+    private final ExecutorService resolving = threads("host-names");
+
+    /** Reads the endpoints. It refuses nothing after its end, because the scheduler's thread gives it work. */
+    private final ScheduledExecutorService reading =
+            new ScheduledThreadPoolExecutor(1, daemons("listed-tasks"), new ThreadPoolExecutor.DiscardPolicy());
+
+    private final AtomicBoolean readingDue = new AtomicBoolean();
+    private final Directory directory = new Directory(Directory.Resolver.SYSTEM, resolving);
+    private final ZoneCopy copy = new ZoneCopy(directory, () -> !leads());
+    private final ZoneChanges changes;
+    private final Clock clock;
+    private final MasterAccess master;
+    private final EndpointFeed feed;
+    private final RaftLog log;
+    private final Leadership leadership;
+    private final List<EventLoop.Timer> timers;
+    private final HttpTransport leader;
+    private volatile long lastReadNanos;
+
+    /** Written by the loop. */
+    private volatile @Nullable MasterEntries entries;
+
+    /**
+     * Starts it.
+     *
+     * @param leader is asked for the names while this master does not lead */
+    public ClusterNames(
+            ComponentContext context,
+            MasterAccess master,
+            EndpointFeed feed,
+            RaftLog log,
+            Leadership leadership,
+            HttpTransport leader) {
+        this.leader = leader;
+        EventLoop loop = context.loop();
+        this.clock = context.clock();
+        this.changes = new ZoneChanges(directory, context.ids().hex(4));
+        this.master = master;
+        this.feed = feed;
+        this.lastReadNanos = clock.nanoTime();
+        this.log = log;
+        this.leadership = leadership;
+        this.timers = List.of(loop.every(TICK, this::follow), loop.every(RESOLVE_AGAIN, directory::refresh));
+        feed.subscribe((before, after) -> readEndpointsSoon());
+    }
+
+    private static ExecutorService threads(String name) {
+        return Executors.newFixedThreadPool(THREADS, daemons(name));
+    }
+
+    private static ThreadFactory daemons(String name) {
+        return work -> {
+            Thread thread = new Thread(work, name);
+            thread.setDaemon(true);
+            return thread;
+        };
+    }
+
+    /** The present zone. */
+    public Zone zone() {
+        return directory.zone();
+    }
+
+    /** The API of Mesos-DNS. */
+    public HttpHandler api(Optional<DnsServer> server) {
+        return new MesosDnsApi(directory, changes, () -> server, Build.VERSION, blocking);
+    }
+
+    /** The names for the DNS server of this master. */
+    public Names source() {
+        return Names.of(directory);
+    }
+
+    /** Whether the master knows all that runs. */
+    public boolean isComplete() {
+        return directory.isComplete();
+    }
+
+    /** Whether this master leads. */
+    public boolean leads() {
+        return leadership.leader() instanceof LeaderLocation.Local;
+    }
+
+    private void follow() {
+
+        if (leads()) {
+            lead();
+        } else if (leadership.leader() instanceof LeaderLocation.Remote) {
+            copy.update(leader, blocking);
+        }
+    }
+
+    private void readEndpointsSoon() {
+        if (entries != null && readingDue.compareAndSet(false, true)) {
+            long wait = lastReadNanos + PAUSE.toNanos() - clock.nanoTime();
+            Future<?> unused = reading.schedule(this::readEndpoints, wait, TimeUnit.NANOSECONDS);
+        }
+    }
+
+    private void readEndpoints() {
+        readingDue.set(false);
+        lastReadNanos = clock.nanoTime();
+        MasterEntries present = entries;
+        try {
+            if (present != null && !present.isClosed()) {
+                present.readEndpoints();
+            }
+        } catch (RuntimeException e) {
+            LoggerFactory.getLogger(ClusterNames.class).error("cannot read which tasks belong into DNS", e);
+        }
+    }
+
+    private void lead() {
+        MasterEntries present = entries;
+        if (present == null || present.isClosed()) {
+            MasterEntries next = new MasterEntries(directory, feed, clock);
+            present = next;
+            entries = next;
+            reading.execute(() -> {
+                readEndpoints(); // first, or tasks that stand by would have names for a moment
+                master.watch(next);
+            });
+        }
+        present.tick();
+        List<Entry.Master> masters = log.members().stream().map(this::entry).toList();
+        directory.change(before -> {
+            Zone zone = before;
+            for (Entry.Master known : before.masters()) {
+                zone = masters.contains(known) ? zone : zone.without(known.key());
+            }
+            for (Entry.Master one : masters) {
+                zone = zone.with(one);
+            }
+            return zone;
+        });
+    }
+
+    private Entry.Master entry(MemberStatus status) {
+        Leadership.Self self = leadership.self();
+        String id = status.member().id();
+        return id.equals(self.id())
+                ? new Entry.Master(
+                        id,
+                        self.url().getHost().replaceAll("[\\[\\]]", ""),
+                        self.url().getPort(),
+                        true,
+                        true)
+                : new Entry.Master(id, status.member().host(), 0, false, status.silentMs() < SILENT_MS);
+    }
+
+    @Override
+    public void close() {
+        timers.forEach(EventLoop.Timer::cancel);
+        reading.shutdownNow();
+        blocking.shutdownNow();
+        resolving.shutdownNow();
+    }
+}

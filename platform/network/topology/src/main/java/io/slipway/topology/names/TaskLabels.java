@@ -1,0 +1,100 @@
+package io.slipway.topology.names;
+
+import io.slipway.dns.names.Entry;
+import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.VipLabel;
+import io.slipway.mesosapi.DiscoveryInfo;
+import io.slipway.mesosapi.TaskInfo;
+import io.slipway.mesosapi.TaskState;
+import io.slipway.scheduler.instance.InstanceId;
+import io.slipway.vips.table.Backend;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the labels of tasks that ask for virtual IPs. Pure. */
+public final class TaskLabels {
+    /** The name of the framework of apps. */
+    public static final String MARATHON = "marathon";
+
+    private static final String GROUP = "HAPROXY_DEPLOYMENT_GROUP";
+    private static final Pattern OLD_NAME = Pattern.compile("vip_PORT([0-9]{1,2})");
+    private static final Pattern OLD_VALUE = Pattern.compile("(tcp|udp)://(.*)");
+
+    private TaskLabels() {}
+
+    /**
+     * Empty if the task does not run or has no such label.
+     *
+     * @param framework its name as in DNS
+     * @param hostPorts the ports among its resources
+     * @param healthy the last result of its health check; null without one
+     */
+    public static Optional<Entry.Backend> backend(
+            TaskInfo task,
+            TaskState state,
+            String frameworkId,
+            String framework,
+            List<Integer> hostPorts,
+            @Nullable Boolean healthy) {
+        List<Entry.Port> labels = labels(task, hostPorts);
+        if (labels.isEmpty() || (state != TaskState.TASK_RUNNING && state != TaskState.TASK_KILLING)) {
+            return Optional.empty();
+        }
+        Optional<PathId> app = InstanceId.ofTask(task.taskId())
+                .filter(any -> framework.equals(MARATHON))
+                .map(ref -> ref.instance().app());
+        return Optional.of(new Entry.Backend(
+                frameworkId,
+                task.taskId().value(),
+                task.agentId().value(),
+                framework,
+                app.map(id -> owner(id, task.labels())).orElse("the framework " + framework),
+                app.map(PathId::toString).orElse(""),
+                state(task, state, healthy).name(),
+                labels));
+    }
+
+    private static Backend.State state(TaskInfo task, TaskState state, @Nullable Boolean healthy) {
+        if (Boolean.FALSE.equals(healthy)) {
+            return Backend.State.UNHEALTHY;
+        } else if (healthy == null && task.healthCheck() != null) {
+            return Backend.State.UNCHECKED;
+        }
+        return state == TaskState.TASK_KILLING ? Backend.State.STOPPING : Backend.State.READY;
+    }
+
+    /**
+     * The apps of a deployment group share their virtual IPs, but not with other folders: those may be another team's.
+     */
+    public static String owner(PathId app, Map<String, String> labels) {
+        String group = labels.get(GROUP);
+        return group == null ? app.toString() : "the deployment group " + group + " in " + app.parent();
+    }
+
+    private static List<Entry.Port> labels(TaskInfo task, List<Integer> hostPorts) {
+        List<Entry.Port> found = new ArrayList<>();
+        DiscoveryInfo discovery = task.discovery();
+        for (DiscoveryInfo.Port port : discovery == null ? List.<DiscoveryInfo.Port>of() : discovery.ports()) {
+            int number = "container".equals(port.labels().get("network-scope")) ? 0 : port.number();
+            VipLabel.in(port.labels()).forEach(value -> found.add(new Entry.Port(number, value, port.protocol())));
+        }
+        task.labels().forEach((key, value) -> {
+            Matcher name = OLD_NAME.matcher(key);
+            if (name.matches()) {
+                int index = Integer.parseInt(name.group(1));
+                int number = index < hostPorts.size() ? hostPorts.get(index) : 0;
+                Matcher url = OLD_VALUE.matcher(value);
+                found.add(
+                        url.matches()
+                                ? new Entry.Port(number, url.group(2), url.group(1))
+                                : new Entry.Port(number, value, "tcp"));
+            }
+        });
+        return found;
+    }
+}

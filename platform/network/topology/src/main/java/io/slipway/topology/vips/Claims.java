@@ -1,0 +1,84 @@
+package io.slipway.topology.vips;
+
+import io.slipway.dns.names.Entry;
+import io.slipway.dns.names.Zone;
+import io.slipway.endpoints.AppEndpoints;
+import io.slipway.endpoints.Endpoint;
+import io.slipway.marathonapi.AppDefinition;
+import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.PortRequest;
+import io.slipway.marathonapi.VipLabel;
+import io.slipway.runtime.collections.PersistentMap;
+import io.slipway.topology.names.TaskLabels;
+import io.slipway.vips.table.Backend;
+import io.slipway.vips.table.Claim;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Who asks for virtual IPs. Tasks come from the master, which knows those of all frameworks. The scheduler adds what
+ * only it knows: its own checks, readiness, and that a task is about to be stopped. Pure.
+ */
+final class Claims {
+    private Claims() {}
+
+    /** @param stopping tasks that are about to be stopped; for pods, which have no endpoints */
+    static List<Claim> of(Zone zone, PersistentMap<PathId, AppEndpoints> apps, Set<String> stopping) {
+        List<Claim> claims = new ArrayList<>();
+        apps.values().forEach(app -> addDefinition(app.app(), claims));
+        Map<String, Optional<Map<String, Endpoint>>> endpoints = new HashMap<>();
+        Map<String, String> addresses = new HashMap<>();
+        for (Entry.Agent agent : zone.agents()) {
+            addresses.put(
+                    agent.id(),
+                    zone.addresses(agent.host()).stream()
+                            .filter(ip -> !ip.contains(":"))
+                            .findFirst()
+                            .orElse(""));
+        }
+        for (Entry.Backend task : zone.backends()) {
+            Backend.State own = Backend.State.valueOf(task.state());
+            Optional<Map<String, Endpoint>> ofApp = endpoints.computeIfAbsent(task.app(), app -> byTask(app, apps));
+            Optional<Endpoint> endpoint = ofApp.map(known -> known.get(task.id()));
+            Backend.State state = ofApp.isEmpty()
+                    ? combined(own, stopping.contains(task.id()) ? Endpoint.State.STOPPING : Endpoint.State.READY)
+                    : combined(own, endpoint.map(Endpoint::state).orElse(Endpoint.State.UNCHECKED));
+            int weight = endpoint.map(Endpoint::weight).orElse(Endpoint.WEIGHT);
+            for (Entry.Port label : task.labels()) {
+                Backend backend = new Backend(
+                        task.id(), addresses.getOrDefault(task.agentId(), ""), label.number(), state, weight);
+                claims.add(new Claim(task.owner(), task.framework(), label.name(), label.protocol(), backend));
+            }
+        }
+        return claims;
+    }
+
+    /** So an app keeps its virtual IP while no task runs. */
+    private static void addDefinition(AppDefinition app, List<Claim> claims) {
+        for (PortRequest port : app.portRequests()) {
+            for (String label : VipLabel.in(port.labels())) {
+                for (String protocol : port.protocol().split(",", -1)) {
+                    claims.add(new Claim(
+                            TaskLabels.owner(app.id(), app.labels()), TaskLabels.MARATHON, label, protocol, null));
+                }
+            }
+        }
+    }
+
+    private static Optional<Map<String, Endpoint>> byTask(String app, PersistentMap<PathId, AppEndpoints> apps) {
+        return Optional.ofNullable(app.isEmpty() ? null : apps.get(PathId.absolute(app)))
+                .map(known -> known.endpoints().stream().collect(Collectors.toMap(Endpoint::taskId, one -> one)));
+    }
+
+    /** A task that fails or has not passed its checks does not begin to serve because it is to be stopped. */
+    private static Backend.State combined(Backend.State ofMaster, Endpoint.State ofScheduler) {
+        return ofMaster == Backend.State.READY || ofScheduler == Endpoint.State.STANDBY
+                ? Backend.State.valueOf(ofScheduler.name())
+                : ofMaster;
+    }
+}

@@ -1,0 +1,141 @@
+package io.slipway.topology.vips;
+
+import io.slipway.dns.names.Entry;
+import io.slipway.dns.names.Labels;
+import io.slipway.dns.names.Zone;
+import io.slipway.endpoints.AppEndpoints;
+import io.slipway.endpoints.EndpointFeed;
+import io.slipway.endpoints.Proxies;
+import io.slipway.endpoints.ProxyKind;
+import io.slipway.http.paths.Started;
+import io.slipway.marathonapi.PathId;
+import io.slipway.runtime.collections.PersistentMap;
+import io.slipway.runtime.component.ComponentContext;
+import io.slipway.runtime.events.EventLog;
+import io.slipway.runtime.loop.EventLoop;
+import io.slipway.scheduler.Scheduler;
+import io.slipway.topology.names.ClusterNames;
+import io.slipway.vips.NodeVips;
+import io.slipway.vips.VipsApi;
+import io.slipway.vips.copy.VipChanges;
+import io.slipway.vips.table.Backend;
+import io.slipway.vips.table.VipPlanner;
+import io.slipway.vips.table.VipTable;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The virtual IPs of a master: the table, while it leads, and its own data path. Thread-safe. */
+public final class ClusterVips {
+    private static final Duration TICK = Duration.ofMillis(200);
+
+    private final ClusterNames names;
+    private final EndpointFeed feed;
+    private final Proxies proxies;
+    private final EventLog events;
+    private final VipChanges changes;
+
+    /** Owned by the loop. */
+    private Optional<Input> planned = Optional.empty();
+
+    /** @param heard the agents that were known a tick earlier: the master reports an agent before its tasks */
+    private record Input(
+            Zone zone,
+            PersistentMap<PathId, AppEndpoints> apps,
+            Set<String> draining,
+            boolean complete,
+            Set<String> heard) {}
+
+    private ClusterVips(ComponentContext context, ClusterNames names, Scheduler scheduler) {
+        this.names = names;
+        this.feed = scheduler.endpoints();
+        this.proxies = scheduler.proxies();
+        this.events = context.events();
+        this.changes = new VipChanges(context.ids().hex(4));
+    }
+
+    /**
+     * Starts to plan the table.
+     *
+     * @param own the data path of this master
+     * @param networks where labels with an address may have it
+     */
+    public static Started start(
+            ComponentContext context, ClusterNames names, Scheduler scheduler, NodeVips own, List<String> networks) {
+        ClusterVips vips = new ClusterVips(context, names, scheduler);
+        VipPlanner planner = new VipPlanner(networks, Labels::framework);
+        EventLoop.Timer timer = context.loop().every(TICK, () -> vips.tick(planner, own));
+        return Started.serving(new VipsApi(vips.changes, () -> Optional.of(own)))
+                .withHealth(own::health)
+                .withClose(() -> {
+                    timer.cancel();
+                    vips.changes.withdraw();
+                });
+    }
+
+    @SuppressWarnings("ReferenceEquality") // both are replaced when they change
+    private void tick(VipPlanner planner, NodeVips vips) {
+        if (!names.leads()) {
+            changes.withdraw();
+            planned = Optional.empty();
+            return;
+        }
+        boolean complete = names.isComplete();
+        Input input = new Input(
+                names.zone(),
+                feed.apps(),
+                proxies.draining(ProxyKind.VIP),
+                complete,
+                complete
+                        ? Set.of()
+                        : planned.map(last -> addresses(last.zone(), last.zone().agents()))
+                                .orElse(Set.of()));
+        if (planned.filter(last -> last.complete()
+                        && last.zone() == input.zone()
+                        && last.apps() == input.apps()
+                        && last.draining().equals(input.draining()))
+                .isPresent()) {
+            return;
+        }
+        planned = Optional.of(input);
+        VipTable before = changes.table().or(vips::table).orElse(VipTable.EMPTY);
+        Set<String> nodes = addresses(input.zone(), input.zone().agents());
+        nodes.addAll(addresses(input.zone(), input.zone().masters()));
+        VipTable next = planner.plan(
+                before,
+                Claims.of(input.zone(), input.apps(), stopping(before, input.draining())),
+                nodes,
+                backend -> !complete && !input.heard().contains(backend.ip()));
+        changes.publish(next);
+        next.problems().stream()
+                .filter(problem -> !before.problems().contains(problem))
+                .forEach(problem -> events.log(
+                        "vip-refused",
+                        "service",
+                        problem.owner(),
+                        "label",
+                        problem.label(),
+                        "reason",
+                        problem.reason()));
+    }
+
+    /** A task stays so between its kill and the master's report of that. */
+    private static Set<String> stopping(VipTable before, Set<String> draining) {
+        Set<String> tasks = new HashSet<>(draining);
+        before.vips()
+                .values()
+                .forEach(vip -> vip.backends().stream()
+                        .filter(backend -> backend.state() == Backend.State.STOPPING)
+                        .forEach(backend -> tasks.add(backend.task())));
+        return tasks;
+    }
+
+    private static Set<String> addresses(Zone zone, List<? extends Entry.Located> nodes) {
+        return nodes.stream()
+                .flatMap(one -> zone.addresses(one.host()).stream())
+                .collect(Collectors.toCollection(HashSet::new));
+    }
+}

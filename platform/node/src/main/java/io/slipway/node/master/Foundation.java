@@ -1,0 +1,82 @@
+package io.slipway.node.master;
+
+import io.slipway.events.EventFile;
+import io.slipway.membership.LeaderLocation;
+import io.slipway.membership.Leadership;
+import io.slipway.membership.LogMembership;
+import io.slipway.membership.LogMetrics;
+import io.slipway.membership.MembershipEvents;
+import io.slipway.node.process.Home;
+import io.slipway.node.process.NodeException;
+import io.slipway.node.process.ProcessContext;
+import io.slipway.replication.MeasuredLog;
+import io.slipway.replication.ReplicatedLog;
+import io.slipway.replication.raft.RaftLog;
+import io.slipway.runtime.component.ComponentContext;
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/**
+ * What all components of a master are started on.
+ *
+ * @param home the folder with its state
+ * @param raft the members of the log
+ * @param log the same log with metrics; components join it before it starts
+ * @param shared the context of small components that share an event loop
+ */
+record Foundation(
+        ProcessContext process,
+        ControlPlane.Config config,
+        Home home,
+        RaftLog raft,
+        ReplicatedLog log,
+        Leadership leadership,
+        ComponentContext shared,
+        EventFile events) {
+    private static final Duration READY_LIMIT = Duration.ofSeconds(60);
+
+    /** @param schedules whether the scheduler has taken over */
+    static Foundation open(
+            ProcessContext process,
+            ControlPlane.Config config,
+            Home home,
+            BooleanSupplier schedules,
+            Consumer<String> onFailure) {
+        RaftLog raft =
+                new RaftLog(config.membership().log(home).withTls(config.tls().map(ControlPlane.Tls::log)));
+        ReplicatedLog log = new MeasuredLog(raft, process.metrics(), process.clock());
+        ComponentContext shared = process.component("node");
+        raft.keepFormatLevel(shared.loop());
+        Leadership.Self self = new Leadership.Self(config.membership().self(), config.frontDoor());
+        Leadership leadership =
+                new Leadership(self, shared.loop(), log, raft::leader, schedules, raft::majorityContactMs, onFailure);
+        return new Foundation(process, config, home, raft, log, leadership, shared, process.openEventLog(home));
+    }
+
+    /** The context of a component with an event loop of its own. */
+    ComponentContext component(String name) {
+        return process.component(name, events);
+    }
+
+    /** From now on the components get the state of the cluster. */
+    void startLog() {
+        boolean replicated = config.membership().isReplicated();
+        if (replicated) {
+            MembershipEvents.start(shared.loop(), LogMembership.of(raft), events);
+        }
+        log.start();
+        LogMetrics.register(process.metrics(), raft);
+        if (!replicated) {
+            awaitLeadership(leadership);
+        }
+    }
+
+    private static void awaitLeadership(Leadership leadership) {
+        LeaderLocation leader = leadership.awaitLeader(READY_LIMIT).join();
+        if (leader instanceof LeaderLocation.Unknown unknown) {
+            throw new NodeException("the only master did not become the leader within " + READY_LIMIT.toSeconds()
+                    + " s: " + unknown.reason());
+        }
+    }
+}

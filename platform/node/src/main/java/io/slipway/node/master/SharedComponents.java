@@ -1,0 +1,147 @@
+package io.slipway.node.master;
+
+import io.slipway.access.Auth;
+import io.slipway.access.AuthConfig;
+import io.slipway.access.secrets.Secrets;
+import io.slipway.admission.Admission;
+import io.slipway.events.EventFile;
+import io.slipway.http.HttpHandler;
+import io.slipway.http.HttpTransport;
+import io.slipway.http.LoopbackTransport;
+import io.slipway.http.paths.Started;
+import io.slipway.jobs.Jobs;
+import io.slipway.jobs.JobsConfig;
+import io.slipway.master.Master;
+import io.slipway.master.MasterConfig;
+import io.slipway.membership.MissingLeader;
+import io.slipway.node.process.Distribution;
+import io.slipway.node.process.Home;
+import io.slipway.node.process.ProcessContext;
+import io.slipway.replication.ReplicatedLog;
+import io.slipway.runtime.component.ComponentContext;
+import io.slipway.runtime.events.EventLog;
+import io.slipway.scheduler.Scheduler;
+import io.slipway.scheduler.SchedulerConfig;
+import io.slipway.scheduler.SchedulerMeters;
+import io.slipway.scheduler.events.EventHub;
+import io.slipway.scheduler.http.MarathonApi;
+import io.slipway.scheduler.http.ServerInfo;
+import io.slipway.scheduler.launch.TaskFactory;
+import io.slipway.services.Services;
+import io.slipway.topology.NodeNetwork;
+import io.slipway.topology.names.ClusterNames;
+import java.net.URI;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The components of a master that others use. All the rest start in their entry of {@link Components#ALL}.
+ *
+ * @param marathon the scheduler's API, with all permissions
+ * @param plans runs the plans of stateful services
+ * @param network the DNS server and the virtual IPs of this master
+ */
+record SharedComponents(
+        Admission admission,
+        Secrets secrets,
+        Master master,
+        Scheduler scheduler,
+        HttpHandler marathon,
+        Jobs jobs,
+        Auth auth,
+        Started plans,
+        ClusterNames names,
+        NodeNetwork network) {
+    /** @param leader the components of the leader, as a node of the cluster */
+    static SharedComponents start(Foundation base, HttpTransport leader) {
+        ProcessContext process = base.process();
+        ControlPlane.Config config = base.config();
+        ReplicatedLog log = base.log();
+        Admission admission = Admission.start(base.shared(), log);
+        Secrets secrets = Secrets.start(base.shared(), log);
+        Master master = Master.start(config.master(), base.component("master"), log, secrets::find);
+        EventHub hub = eventHub(process);
+        Scheduler scheduler = Scheduler.start(
+                config.scheduler(), base.component("scheduler"), log, master.schedulerGateway(), hub::publish);
+        Jobs jobs = Jobs.start(jobs(config), base.component("jobs"), log, master.schedulerGateway());
+        MarathonApi marathon = new MarathonApi(
+                scheduler.api(), hub, info(config, config.scheduler()), process.metrics(), process.clock());
+        AuthConfig authConfig = config.auth()
+                .withAwaited(() -> MissingLeader.describe(base.leadership(), base.raft()))
+                .withPaths(Components.PATHS);
+        Auth auth = auth(process, authConfig, base.home(), log, base.events());
+        Started plans = Services.start(
+                new ComponentContext(base.shared().loop(), process.ids(), process.metrics(), base.events()),
+                log,
+                new LoopbackTransport(marathon),
+                scheduler.endpoints());
+        ClusterNames names = process.closers()
+                .add(
+                        "names",
+                        new ClusterNames(
+                                base.shared(), master, scheduler.endpoints(), base.raft(), base.leadership(), leader));
+        return new SharedComponents(
+                admission,
+                secrets,
+                master,
+                scheduler,
+                marathon,
+                jobs,
+                auth,
+                plans,
+                names,
+                network(base, names, leader));
+    }
+
+    private static NodeNetwork network(Foundation base, ClusterNames names, HttpTransport leader) {
+        ControlPlane.Config config = base.config();
+        return new NodeNetwork(
+                new NodeNetwork.Config(
+                        config.master().hostname(),
+                        config.vips()
+                                .dataPath(
+                                        base.home(),
+                                        URI.create(config.publicUrl()).getPort()),
+                        config.dns()),
+                names.source(),
+                () -> List.of(() -> leader),
+                base.shared().ids(),
+                base.shared().clock());
+    }
+
+    private static EventHub eventHub(ProcessContext process) {
+        process.metrics().declare(SchedulerMeters.ALL); // a gauge has no help if it is declared later
+        return new EventHub(
+                process.loop("events"), process.metrics(), process.ids().hex(4));
+    }
+
+    /** Tasks of jobs are created like those of apps. */
+    private static JobsConfig jobs(ControlPlane.Config config) {
+        return new JobsConfig(
+                config.master().hostname(),
+                config::publicUrl,
+                (app, id, offer, fit) -> TaskFactory.single(app, id, offer, fit, config.publicUrl()));
+    }
+
+    private static Auth auth(ProcessContext process, AuthConfig config, Home home, ReplicatedLog log, EventLog events) {
+        Auth.AuditLog audit = new Auth.AuditLog(EventLog.NONE, last -> CompletableFuture.completedFuture(List.of()));
+        if (config.on()) {
+            EventFile file = process.openPrivateEventLog(
+                    "audit log", home.resolve("logs").resolve("audit.log"));
+            audit = new Auth.AuditLog(file, last -> file.read(-1, last, line -> true));
+        }
+        return process.closers().add("auth", Auth.start(config, process.component("auth", events), log, audit));
+    }
+
+    private static ServerInfo info(ControlPlane.Config config, SchedulerConfig scheduler) {
+        MasterConfig master = config.master();
+        return new ServerInfo(
+                Distribution.VERSION,
+                master.hostname() + ":" + master.port(),
+                master.port(),
+                "https".equals(config.frontDoor().getScheme()),
+                scheduler.frameworkName(),
+                scheduler.roles().get(0),
+                scheduler.failoverTimeout().toSeconds());
+    }
+}

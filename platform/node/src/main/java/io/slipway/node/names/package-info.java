@@ -1,5 +1,0 @@
-/** Keeps the names of tasks and nodes up to date. */
-@NullMarked
-package io.slipway.node.names;
-
-import org.jspecify.annotations.NullMarked;
