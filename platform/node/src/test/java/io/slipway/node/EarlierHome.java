@@ -15,6 +15,7 @@ import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.LoopbackTransport;
+import io.slipway.http.paths.Started;
 import io.slipway.jobs.Jobs;
 import io.slipway.jobs.JobsConfig;
 import io.slipway.jobs.http.JobsApi;
@@ -23,9 +24,9 @@ import io.slipway.master.Master;
 import io.slipway.master.MasterConfig;
 import io.slipway.membership.Leadership;
 import io.slipway.node.master.Components;
-import io.slipway.node.master.PrometheusClient;
 import io.slipway.packages.Packages;
 import io.slipway.packages.PackagesConfig;
+import io.slipway.probes.PrometheusClient;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.replication.raft.RaftLog;
 import io.slipway.replication.raft.RaftLogConfig;
@@ -129,7 +130,7 @@ record EarlierHome(
         Secrets secrets = Secrets.start(node, log);
         Admission.start(node, log);
         Jobs jobs = jobs(node, log, master);
-        Services services = Services.start(node, log, new LoopbackTransport(marathon), scheduler.endpoints());
+        Started services = Services.start(node, log, new LoopbackTransport(marathon), scheduler.endpoints());
         HttpHandler autoscale = autoscale(node, log, marathon, scheduler, services);
         Leadership leadership = new Leadership(
                 new Leadership.Self("1", URI.create("http://localhost:7070")),
@@ -165,7 +166,7 @@ record EarlierHome(
                 auth,
                 auth.gate(marathon),
                 jobsApi,
-                services.api(),
+                services.handler(),
                 autoscale);
     }
 
@@ -176,11 +177,11 @@ record EarlierHome(
     }
 
     private static HttpHandler autoscale(
-            ComponentContext node, ReplicatedLog log, HttpHandler marathon, Scheduler scheduler, Services services) {
+            ComponentContext node, ReplicatedLog log, HttpHandler marathon, Scheduler scheduler, Started services) {
         Sources sources = new Sources(
                 agent -> CompletableFuture.completedFuture(Optional.empty()),
                 scheduler.proxies(),
-                new LoopbackTransport(services.api()),
+                new LoopbackTransport(services.handler()),
                 PrometheusClient.of(Optional.empty()));
         return new AutoscaleApi(new Autoscaler(
                 node,

@@ -112,7 +112,7 @@ public final class AgentApi {
             return new HealthPage(
                             info.hostname(),
                             info.hostname(),
-                            info.version(),
+                            info.release(),
                             isPublic ? "agent_public" : "agent",
                             id == null ? "" : id.value())
                     .answer(snapshot.units());

@@ -76,7 +76,7 @@ record AgentCalls(
         switch (type) {
             case "GET_HEALTH" -> member.put("healthy", true);
             case "GET_VERSION" ->
-                member.putObject("version_info").put("version", snapshot.info().version());
+                member.putObject("version_info").put("version", snapshot.info().release());
             case "GET_FLAGS" -> member.putArray("flags");
             case "GET_OPERATIONS" -> member.putArray("operations");
             case "GET_AGENT" -> member.set("agent_info", MesosJson.agent(snapshot.info()));

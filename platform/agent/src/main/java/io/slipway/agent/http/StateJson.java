@@ -36,7 +36,7 @@ final class StateJson {
     static ObjectNode state(AgentSnapshot snapshot) {
         AgentInfo info = snapshot.info();
         ObjectNode json = JsonNodeFactory.instance.objectNode();
-        json.put("version", info.version());
+        json.put("version", info.release());
         json.put("id", info.id() == null ? "" : info.id().value());
         json.put("pid", "slave(1)@" + info.hostname() + ":" + info.port());
         json.put("hostname", info.hostname());

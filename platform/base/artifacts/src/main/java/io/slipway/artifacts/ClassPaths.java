@@ -59,13 +59,44 @@ final class ClassPaths {
         MavenUri uri = MavenUri.parse(item.uri());
         Destination destination = Destination.of(item, request.sandbox());
         Path folder = destination.folder(destination.path());
-        List<LockFile.Entry> wanted = uri.lock() == null
-                ? resolve(uri).stream()
-                        .map(coordinate -> new LockFile.Entry(coordinate, null, 0))
-                        .toList()
-                : lockFile(uri, request).entries();
-        List<StoredFile> files = obtain(wanted, uri.lock() != null);
         Set<String> taken = new HashSet<>();
+        if (uri.lock() == null) {
+            List<LockFile.Entry> wanted = resolve(uri).stream()
+                    .map(coordinate -> new LockFile.Entry(coordinate, null, 0))
+                    .toList();
+            place(wanted, obtain(wanted, false), folder, taken);
+        } else {
+            LockFile lock = lockFile(uri, request);
+            place(lock.entries(), obtain(lock.entries(), true), folder, taken);
+            addLaterLibraries(lock, folder, taken);
+        }
+        return folder;
+    }
+
+    /** An earlier bundle lacks later third-party libraries, and its apps must still start without internet access. */
+    private void addLaterLibraries(LockFile lock, Path folder, Set<String> taken) {
+        List<LockFile.Entry> missing = ProgramLibraries.missingIn(lock, maven.bundledFolder());
+        if (missing.isEmpty()) {
+            return;
+        }
+        List<LockFile.Entry> own =
+                missing.stream().filter(entry -> entry.coordinate().own()).toList();
+        place(own, obtain(own, true), folder, taken);
+        List<LockFile.Entry> foreign =
+                missing.stream().filter(entry -> !own.contains(entry)).toList();
+        DownloadLimits once = new DownloadLimits(limits.connect(), limits.stall(), 1, limits.backoff());
+        try {
+            place(foreign, new ClassPaths(cache, maven, downloads, once, job).obtain(foreign, true), folder, taken);
+        } catch (ArtifactException e) {
+            job.cancellation().check();
+            LOG.warn(
+                    "{} starts without the libraries that later releases have added: {}",
+                    lock.request(),
+                    e.getMessage());
+        }
+    }
+
+    private void place(List<LockFile.Entry> wanted, List<StoredFile> files, Path folder, Set<String> taken) {
         for (int i = 0; i < files.size(); i++) {
             Coordinate coordinate = wanted.get(i).coordinate();
             String name = coordinate.fileName();
@@ -75,7 +106,6 @@ final class ClassPaths {
             }
             cache.place(files.get(i), folder.resolve(name), false);
         }
-        return folder;
     }
 
     /** Resolves the class path and creates its lock file. */

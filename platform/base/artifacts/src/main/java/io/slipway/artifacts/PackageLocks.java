@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Creates the lock files of a package source: each {@code mvn:} address in the {@code assets.uris} of its {@code
@@ -74,6 +75,33 @@ public final class PackageLocks {
         }
         throw new ArtifactException(
                 Code.BAD_LOCK, "there is no lock file for " + uri + " in " + folder + "; run 'slipway package lock'");
+    }
+
+    /** Whether a package has a later release than the one in {@code folder}. */
+    static boolean isSuperseded(Path folder) {
+        long own = release(folder);
+        try (Stream<Path> others = Files.list(folder.resolve(".."))) {
+            return own >= 0 && others.anyMatch(other -> release(other) > own);
+        } catch (IOException e) {
+            throw ArtifactException.local("list the releases beside", folder, e);
+        }
+    }
+
+    /** Whether {@code folder} is an earlier release with all its locks, which installed apps may name. */
+    public static boolean isFrozen(Path folder) {
+        return isSuperseded(folder)
+                && read(folder.resolve("resource.json"))
+                        .at("/assets/uris")
+                        .valueStream()
+                        .map(JsonNode::asText)
+                        .filter(MavenUri::isOne)
+                        .allMatch(uri -> MavenUri.parse(uri).lock() != null);
+    }
+
+    /** The number of the release in {@code folder}; -1 if it is none. */
+    static long release(Path folder) {
+        String name = String.valueOf(folder.getFileName());
+        return name.matches("[0-9]{1,18}") ? Long.parseLong(name) : -1;
     }
 
     private static JsonNode read(Path file) {

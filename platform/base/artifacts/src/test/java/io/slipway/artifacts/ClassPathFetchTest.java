@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slipway.artifacts.cache.Sha256;
+import io.slipway.artifacts.maven.Coordinate;
 import io.slipway.artifacts.maven.LockFile;
 import io.slipway.artifacts.maven.MavenUri;
 import io.slipway.artifacts.testing.Fetchers;
@@ -289,5 +290,52 @@ class ClassPathFetchTest {
         fetch(fetcher, "mvn:org.example:lib:1.0", null);
         assertThat(sandbox.resolve("lib/lib-1.0.jar")).hasBinaryContent(jarBytes("org.example:lib:1.0"));
         assertThat(server.count("/maven/org/example/lib/1.0/lib-1.0.jar")).isEqualTo(2);
+    }
+
+    @Test
+    void laterReleaseServesEarlierCoordinatesAndWritesTheSameLock() throws IOException {
+        new MavenFolder(folder.resolve("bundled"))
+                .jar("io.slipway:later:0.10.0", dependency("io.slipway:part:0.10.0", "compile"), "")
+                .jar("io.slipway:part:0.10.0", "", "");
+
+        fetch(fetcher, "mvn:io.slipway:later:0.9.0", null);
+
+        assertThat(sandbox.resolve("lib/later-0.9.0.jar"))
+                .hasSameBinaryContentAs(folder.resolve("bundled/io/slipway/later/0.10.0/later-0.10.0.jar"));
+        assertThat(lock("mvn:io.slipway:later:0.9.0").toText())
+                .contains("part:0.9.0")
+                .doesNotContain("0.10.0");
+        assertFails(Code.NOT_FOUND, "upgrade this machine", () -> fetch(fetcher, "mvn:io.slipway:later:0.11.0", null));
+    }
+
+    @Test
+    void earlierLockKeepsItsVersionsAndGetsLibrariesThatItsProgramHasGained() throws IOException {
+        restartAfterGaining(lock("mvn:org.example:app:1.0").entries());
+        assertThat(jars())
+                .containsExactly(
+                        "app-1.0.jar", "lib-2.0.jar", "logging-0.9.jar", "package-app-0.1.0.jar", "part-0.2.0.jar");
+    }
+
+    @Test
+    void earlierLockStartsWithoutLaterLibrariesThatCannotBeDownloaded() throws IOException {
+        restartAfterGaining(List.of(new LockFile.Entry(Coordinate.parse("org.example:absent:1"), "0".repeat(64), 1)));
+        assertThat(jars()).containsExactly("lib-2.0.jar", "logging-0.9.jar", "package-app-0.1.0.jar", "part-0.2.0.jar");
+    }
+
+    private void restartAfterGaining(List<LockFile.Entry> libraries) throws IOException {
+        LockFile earlier = lock("mvn:io.slipway:package-app:0.1.0");
+        server.at(
+                "/package/locks/" + earlier.sha256(),
+                exchange -> ScriptedServer.send(exchange, 200, earlier.toText().getBytes(StandardCharsets.UTF_8)));
+        new MavenFolder(folder.resolve("bundled")).jar("io.slipway:part:0.2.0", "", "");
+        String newest = new LockFile(MavenUri.parse("mvn:io.slipway:package-app:0.2.0"), libraries).toText();
+        Path releases = folder.resolve("universe/A/app");
+        Files.writeString(
+                Files.createDirectories(releases.resolve("9")).resolve("node.lock"),
+                newest + "io.slipway:dropped:0.2.0 bundled");
+        Files.writeString(
+                Files.createDirectories(releases.resolve("10")).resolve("node.lock"),
+                newest + "io.slipway:part:0.2.0 bundled");
+        fetch(fetcher, earlier.request().lockedBy(earlier).toString(), server.uri("/package/locks/"));
     }
 }

@@ -11,6 +11,7 @@ import io.slipway.artifacts.transfer.Cancellation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -61,5 +62,18 @@ class PackageLocksTest {
             assertThatThrownBy(() -> PackageLocks.write(folder, fetcher, FetchListener.SILENT, new Cancellation()))
                     .hasMessageContaining("expected a package source folder");
         }
+    }
+
+    @Test
+    void onlyEarlierReleasesWithLocksAreFrozen(@TempDir Path releases) throws IOException {
+        for (String release : List.of("0", "1", "2")) {
+            String uri = "mvn:a:b:1" + (release.equals("0") ? "" : "?lock=" + "0".repeat(64));
+            Files.writeString(
+                    Files.createDirectory(releases.resolve(release)).resolve("resource.json"),
+                    "{\"assets\":{\"uris\":{\"a\":\"" + uri + "\"}}}");
+        }
+        assertThat(List.of("0", "1", "2"))
+                .filteredOn(release -> PackageLocks.isFrozen(releases.resolve(release)))
+                .containsExactly("1");
     }
 }

@@ -390,8 +390,8 @@ class CliTest {
             """.replace("URL", door.url()));
         assertThat(tree.out()).isEqualTo(quick.out());
         assertThat(CommandRun.of(door, "node", "list").out()).isEqualTo("""
-            NODE       STATE   CPUS   MEM            DISK            ATTRIBUTES  ID
-            127.0.0.1  active  0.5/4  512 MiB/8 GiB  0 MiB/1000 MiB  jdk={17}    a
+            NODE       STATE   CPUS   MEM            DISK            ATTRIBUTES  VERSION  ID
+            127.0.0.1  active  0.5/4  512 MiB/8 GiB  0 MiB/1000 MiB  jdk={17}    -        a
             """);
     }
 

@@ -17,9 +17,10 @@ class MasterTest {
     private static final String LIST = "GET /system/v1/masters";
     private static final String THREE = "{\"leader\":\"m1\",\"masters\":["
             + "{\"id\":\"m1\",\"host\":\"10.0.0.1\",\"port\":7071,\"role\":\"leader\",\"term\":4,\"last_index\":1200,"
-            + "\"lag\":0,\"silent_ms\":0,\"url\":\"http://10.0.0.1:7070\"},"
+            + "\"lag\":0,\"silent_ms\":0,\"version\":\"0.2.0\",\"commit\":\"0a1b2c3d\","
+            + "\"url\":\"http://10.0.0.1:7070\"},"
             + "{\"id\":\"m2\",\"host\":\"10.0.0.2\",\"port\":7071,\"role\":\"follower\",\"term\":4,\"last_index\":1188,"
-            + "\"lag\":12,\"silent_ms\":80},"
+            + "\"lag\":12,\"silent_ms\":80,\"version\":\"0.1.0\"},"
             + "{\"id\":\"m3\",\"host\":\"10.0.0.3\",\"port\":7071,\"role\":\"follower\",\"term\":4,\"silent_ms\":65000}]}";
 
     @TempDir
@@ -38,10 +39,10 @@ class MasterTest {
 
         assertThat(run.out().lines().map(line -> line.replaceAll(" {2,}", "|").strip()))
                 .containsExactly(
-                        "MASTER|ROLE|LAG|LAST CONTACT|ADDRESS|FRONT DOOR",
-                        "m1|leader|0|-|10.0.0.1:7071|http://10.0.0.1:7070",
-                        "m2|follower|12|now|10.0.0.2:7071|-",
-                        "m3|follower|-|65 s ago|10.0.0.3:7071|-");
+                        "MASTER|ROLE|LAG|LAST CONTACT|ADDRESS|FRONT DOOR|VERSION",
+                        "m1|leader|0|-|10.0.0.1:7071|http://10.0.0.1:7070|0.2.0+0a1b2c3d",
+                        "m2|follower|12|now|10.0.0.2:7071|-|0.1.0",
+                        "m3|follower|-|65 s ago|10.0.0.3:7071|-|-");
         assertThat(CommandRun.of(door, "master", "list", "--json").out()).contains("65000");
     }
 

@@ -176,4 +176,14 @@ class PackageTest {
         CommandRun run = CommandRun.of(door, "package", "describe", "kafak");
         assertThat(run.err()).isEqualTo("slipway: there is no package 'kafak'. Did you mean 'kafka'?\n");
     }
+
+    @Test
+    void listNamesTheCommandThatTakesAnUpdate() {
+        door.on("POST /package/list", 200, """
+            {"packages":[{"appId":"/log","updateVersion":"2",
+              "packageInformation":{"packageDefinition":{"name":"kafka","version":"1"}}}]}""");
+        CommandRun run = CommandRun.of(door, "package", "list");
+        assertThat(run.out()).containsPattern("kafka +1 +/log +.update available");
+        assertThat(run.err()).contains("updated to 2: slipway package update kafka --app-id /log");
+    }
 }

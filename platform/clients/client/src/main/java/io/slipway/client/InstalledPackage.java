@@ -25,6 +25,14 @@ public record InstalledPackage(Json json) {
         return definition().get("description").text("");
     }
 
+    /**
+     * The version that an update would install; the installed one if only its definition has changed. Empty if there is
+     * no update. Only {@link Packages#listWithUpdates} sets it.
+     */
+    public String update() {
+        return json.get("updateVersion").text("");
+    }
+
     private Json definition() {
         return json.at("packageInformation", "packageDefinition");
     }

@@ -24,6 +24,16 @@ public record Master(Json json) {
         return json.get("role").text("");
     }
 
+    /** Its version of Slipway; empty if it is not known. */
+    public String version() {
+        return json.get("version").text("");
+    }
+
+    /** The commit of its build; empty if it is not known. */
+    public String commit() {
+        return json.get("commit").text("");
+    }
+
     /** The URL of its front door; empty if it has never led. */
     public String url() {
         return json.get("url").text("");

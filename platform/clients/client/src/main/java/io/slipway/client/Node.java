@@ -15,6 +15,16 @@ public record Node(Json json) {
         return json.get("id").text("");
     }
 
+    /** Its version of Slipway; empty if it is not known. */
+    public String version() {
+        return json.get("version").text("");
+    }
+
+    /** The commit of its build; empty if it is not known. */
+    public String commit() {
+        return json.get("commit").text("");
+    }
+
     /** The host name or address. */
     public String hostname() {
         return json.get("hostname").text("");

@@ -43,7 +43,16 @@ public final class Packages {
     }
 
     public List<InstalledPackage> list() {
-        return call("list", 1, Json.object()).get("packages").items().stream()
+        return list(Json.object());
+    }
+
+    /** The installed packages, each with its {@link InstalledPackage#update}. The masters read the repositories. */
+    public List<InstalledPackage> listWithUpdates() {
+        return list(Json.object().with("includeUpdates", true));
+    }
+
+    private List<InstalledPackage> list(Json request) {
+        return call("list", 1, request).get("packages").items().stream()
                 .map(InstalledPackage::new)
                 .toList();
     }

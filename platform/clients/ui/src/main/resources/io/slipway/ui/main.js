@@ -95,7 +95,7 @@ function Preferences({ onHelp }) {
       </select>
       <button type="button" class="link" data-key="?" onClick=${onHelp}>Keyboard</button>
       ${user && html`<button type="button" class="link" onClick=${logOut}>Log out ${user}</button>`}
-      ${about?.version && html`<small>Slipway ${about.version}</small>`}
+      ${about?.version && html`<small>Slipway ${about.version} ${about.commit}</small>`}
     </div>`;
 }
 

@@ -4,7 +4,9 @@ import io.slipway.replication.raft.MemberStatus;
 import io.slipway.replication.raft.MembersChange;
 import io.slipway.replication.raft.RaftLog;
 import io.slipway.replication.raft.RaftLogConfig.Member;
+import io.slipway.runtime.version.Build;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -16,6 +18,9 @@ public interface LogMembership {
 
     /** @see RaftLog#members */
     List<MemberStatus> members();
+
+    /** @see RaftLog#builds */
+    CompletableFuture<Map<String, Build>> builds();
 
     /** @see RaftLog#onMembersChange */
     void onMembersChange(Consumer<MembersChange> watcher);
@@ -46,6 +51,11 @@ public interface LogMembership {
             @Override
             public List<MemberStatus> members() {
                 return log.members();
+            }
+
+            @Override
+            public CompletableFuture<Map<String, Build>> builds() {
+                return log.builds();
             }
 
             @Override

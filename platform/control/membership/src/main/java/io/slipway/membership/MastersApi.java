@@ -17,10 +17,12 @@ import io.slipway.replication.NotLeadingException;
 import io.slipway.replication.raft.MemberStatus;
 import io.slipway.replication.raft.RaftLogConfig.Member;
 import io.slipway.runtime.config.ConfigException;
+import io.slipway.runtime.version.Build;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -74,7 +76,9 @@ public final class MastersApi implements HttpHandler {
                 return method.equals("GET") ? backup() : refuse(405, "GET is the only method here");
             }
             if (path.equals(MASTERS) && method.equals("GET")) {
-                return CompletableFuture.completedFuture(json(200, list()));
+                return log.builds()
+                        .<HttpResponse>thenApply(builds -> json(200, list(builds)))
+                        .exceptionally(MastersApi::failed);
             }
             if (path.equals(MASTERS) && method.equals("POST")) {
                 return add(Json.parse(request.body()));
@@ -124,7 +128,7 @@ public final class MastersApi implements HttpHandler {
                 || (member.silentMs() >= 0 && member.silentMs() < SILENCE_MAX.toMillis());
     }
 
-    private ObjectNode list() {
+    private ObjectNode list(Map<String, Build> builds) {
         ObjectNode answer = Json.object();
         log.leader().ifPresent(leader -> answer.put("leader", leader));
         leadership.lastBackup().ifPresent(time -> answer.put("last_backup", time.toString()));
@@ -140,6 +144,8 @@ public final class MastersApi implements HttpHandler {
             known(one, "last_index", status.lastIndex());
             known(one, "lag", status.lag());
             known(one, "silent_ms", status.silentMs());
+            Optional.ofNullable(builds.get(member.id()))
+                    .ifPresent(build -> one.put("version", build.version()).put("commit", build.commit()));
             leadership.url(member.id()).ifPresent(url -> one.put("url", url.toString()));
         }
         return answer;
@@ -234,7 +240,7 @@ public final class MastersApi implements HttpHandler {
     }
 
     private HttpResponse changed() {
-        HttpResponse.Full answer = json(200, list());
+        HttpResponse.Full answer = json(200, list(Map.of()));
         int size = log.members().size();
         return size % 2 == 1
                 ? answer

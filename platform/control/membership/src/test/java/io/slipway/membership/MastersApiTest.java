@@ -14,10 +14,12 @@ import io.slipway.replication.raft.MembersChange;
 import io.slipway.replication.raft.RaftLogConfig.Member;
 import io.slipway.runtime.config.ConfigException;
 import io.slipway.runtime.testing.SimulatedTime;
+import io.slipway.runtime.version.Build;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -59,6 +61,11 @@ class MastersApiTest {
         @Override
         public Optional<String> leader() {
             return Optional.of("m1");
+        }
+
+        @Override
+        public CompletableFuture<Map<String, Build>> builds() {
+            return CompletableFuture.completedFuture(Map.of("m1", new Build("1.2.3", "0a1b2c3d")));
         }
 
         @Override

@@ -6,9 +6,11 @@ import io.slipway.replication.raft.MemberStatus;
 import io.slipway.replication.raft.MembersChange;
 import io.slipway.replication.raft.RaftLogConfig.Member;
 import io.slipway.runtime.testing.SimulatedTime;
+import io.slipway.runtime.version.Build;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -28,6 +30,11 @@ class MembershipEventsTest {
         @Override
         public Optional<String> leader() {
             return leader;
+        }
+
+        @Override
+        public CompletableFuture<Map<String, Build>> builds() {
+            return CompletableFuture.completedFuture(Map.of("m1", new Build("1.2.3", "0a1b2c3d")));
         }
 
         @Override

@@ -87,4 +87,22 @@ class NodeVipsTest {
             assertThat(node.table()).isEmpty();
         }
     }
+
+    @Test
+    void isUnhealthyOnlyWithoutADataPath() {
+        try (NodeVips node = start(NodeVips.Mode.NFTABLES, refusing)) {
+            node.offer(ONE);
+            node.report().join();
+            assertThat(node.health().healthy()).isFalse();
+            assertThat(node.health().output()).contains("Operation not permitted");
+            node.offer(VipTable.EMPTY);
+            node.report().join();
+            assertThat(node.health().healthy()).isTrue();
+        }
+        try (NodeVips laptop = start(NodeVips.Mode.AUTO, refusing)) {
+            laptop.offer(ONE);
+            laptop.report().join();
+            assertThat(laptop.health().healthy()).isTrue();
+        }
+    }
 }

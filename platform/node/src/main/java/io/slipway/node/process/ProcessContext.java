@@ -20,6 +20,7 @@ import io.slipway.runtime.loop.ThreadEventLoop;
 import io.slipway.runtime.metrics.Meter;
 import io.slipway.runtime.metrics.Metrics;
 import io.slipway.runtime.time.Clock;
+import io.slipway.runtime.version.Build;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,9 +32,14 @@ import java.util.function.Function;
  * thread that starts the process, and at the end by the one that stops it.
  */
 public final class ProcessContext implements AutoCloseable {
-    /** Metrics of the event loops. */
-    public static final List<Meter> METERS =
-            List.of(Meter.gauge("loop.mailbox.tasks", "Tasks that wait in the mailbox of an event loop.", "loop"));
+    /** Metrics of the process and its event loops. */
+    public static final List<Meter> METERS = List.of(
+            Meter.gauge(
+                    "slipway.build.info",
+                    "Always 1; the labels say which build this process runs.",
+                    "version",
+                    "commit"),
+            Meter.gauge("loop.mailbox.tasks", "Tasks that wait in the mailbox of an event loop.", "loop"));
 
     private static final long EVENT_FILE_BYTES = 10 << 20;
 
@@ -49,6 +55,13 @@ public final class ProcessContext implements AutoCloseable {
         this.clock = clock;
         this.paths = paths;
         metrics.declare(METERS);
+        metrics.gauge(
+                "slipway.build.info",
+                () -> 1,
+                "version",
+                Build.VERSION,
+                "commit",
+                Build.own().commit());
     }
 
     /**

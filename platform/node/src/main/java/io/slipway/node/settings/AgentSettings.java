@@ -3,7 +3,6 @@ package io.slipway.node.settings;
 import io.slipway.agent.AgentConfig;
 import io.slipway.artifacts.cache.CacheLimits;
 import io.slipway.http.BearerToken;
-import io.slipway.node.process.Distribution;
 import io.slipway.node.process.Home;
 import io.slipway.node.process.Logging;
 import io.slipway.node.process.OverloadLimits;
@@ -12,6 +11,7 @@ import io.slipway.runtime.config.ConfigException;
 import io.slipway.runtime.config.Problems;
 import io.slipway.runtime.config.Values;
 import io.slipway.runtime.jdk.JavaSource;
+import io.slipway.runtime.version.Build;
 import io.slipway.settings.AgentKeys;
 import io.slipway.settings.DnsKeys;
 import java.net.URI;
@@ -101,7 +101,7 @@ public record AgentSettings(
                 port,
                 values.get(AgentKeys.PUBLIC) ? resources.withRole(MachineResources.PUBLIC_ROLE) : resources,
                 values.get(AgentKeys.ATTRIBUTES),
-                Distribution.VERSION,
+                Build.own().text(),
                 Logging.file(home()),
                 new AgentConfig.Containment(
                         values.get(AgentKeys.CONTROL_GROUPS),

@@ -2,7 +2,6 @@ package io.slipway.node.settings;
 
 import io.slipway.agent.AgentConfig;
 import io.slipway.http.CrossOrigin;
-import io.slipway.node.process.Distribution;
 import io.slipway.node.process.Home;
 import io.slipway.node.process.Logging;
 import io.slipway.resources.Attributes;
@@ -11,6 +10,7 @@ import io.slipway.resources.Resources;
 import io.slipway.runtime.config.ConfigException;
 import io.slipway.runtime.config.Problems;
 import io.slipway.runtime.jdk.JavaSource;
+import io.slipway.runtime.version.Build;
 import io.slipway.settings.CommonKeys;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -201,7 +201,7 @@ public record UpSettings(
                 actualPort,
                 offered,
                 Attributes.NONE,
-                Distribution.VERSION,
+                Build.own().text(),
                 Logging.file(home),
                 AgentConfig.Containment.DEFAULT,
                 AgentConfig.DEFAULT_SANDBOX_MAX_AGE,

@@ -73,6 +73,23 @@ class AutoscaleScenariosTest {
     }
 
     @Test
+    void isUnhealthyAfterMinutesWithoutData() {
+        Run run = new Run(-1, 8);
+        Autoscaler autoscaler = run.autoscalers.get(run.leader());
+        run.work = OptionalDouble.empty();
+        run.world.pass(Duration.ofMinutes(4));
+        assertThat(autoscaler.health().healthy()).isTrue();
+
+        run.world.pass(Duration.ofMinutes(2));
+        assertThat(autoscaler.health().healthy()).isFalse();
+        assertThat(autoscaler.health().output()).contains("/web", "the query has no value");
+
+        run.work = OptionalDouble.of(20);
+        run.world.pass(Duration.ofMinutes(1));
+        assertThat(autoscaler.health().healthy()).isTrue();
+    }
+
+    @Test
     void withoutDataNothingChangesAndAStoppedAppStaysStopped() {
         Run run = new Run(-1, 8);
         run.work = OptionalDouble.empty();
@@ -137,7 +154,7 @@ class AutoscaleScenariosTest {
         OptionalDouble work = OptionalDouble.of(20);
         Duration answerTime = Duration.ofMillis(500);
         Runnable onQuery = () -> {};
-        private final Map<MasterNode, AutoscaleApi> apis = new HashMap<>();
+        private final Map<MasterNode, Autoscaler> autoscalers = new HashMap<>();
         private final int failAt;
         private int step;
         private boolean counting;
@@ -170,9 +187,9 @@ class AutoscaleScenariosTest {
             });
             HttpTransport none =
                     new LoopbackTransport(request -> CompletableFuture.completedFuture(HttpResponse.empty(404)));
-            apis.put(
+            autoscalers.put(
                     node,
-                    new AutoscaleApi(new Autoscaler(
+                    new Autoscaler(
                             new ComponentContext(
                                     context.loop(),
                                     context.ids(),
@@ -187,7 +204,7 @@ class AutoscaleScenariosTest {
                                     agent -> CompletableFuture.completedFuture(Optional.empty()),
                                     scheduler.proxies(),
                                     none,
-                                    prometheus))));
+                                    prometheus)));
         }
 
         /** After a crash at the first step, the call is made but does not last; at the second, its answer is lost. */
@@ -230,8 +247,9 @@ class AutoscaleScenariosTest {
                     .containsExactly(2, 4, 6, 1);
             assertThat(Duration.between(made.get(1), made.get(2))).isGreaterThan(PERIOD.minusSeconds(1));
             assertThat(Duration.between(lastHigh, made.get(3))).isBetween(WINDOW, WINDOW.plusSeconds(45));
-            CompletableFuture<HttpResponse.Full> shown =
-                    new LoopbackTransport(apis.get(leader())).send(HttpRequest.get("/slipway/v1/autoscale/web"));
+            CompletableFuture<HttpResponse.Full> shown = new LoopbackTransport(
+                            new AutoscaleApi(autoscalers.get(leader())))
+                    .send(HttpRequest.get("/slipway/v1/autoscale/web"));
             world.until("the leader answers", shown::isDone, TIMEOUT);
             assertThat(Json.parse(shown.join().body()).path("changes").findValuesAsText("to"))
                     .containsExactly("4", "6", "1");

@@ -3,6 +3,7 @@ package io.slipway.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.runtime.version.Build;
 import io.slipway.testing.Checkout;
 import io.slipway.testing.SystemTest;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -92,6 +94,17 @@ class ObserveSystemTest {
         assertThat(report.path("Units").fieldNames())
                 .toIterable()
                 .contains("slipway-master", "slipway-scheduler", "slipway-packages", "slipway-log", "slipway-agent");
+        for (String id : List.of("slipway-plans", "slipway-autoscaler", "slipway-dns", "slipway-vips")) {
+            assertThat(slipway.json("/system/health/v1/units/" + id)
+                            .path("health")
+                            .asInt(1))
+                    .as(id)
+                    .isZero();
+        }
+        JsonNode about = slipway.json("/system/v1/about");
+        String build = new Build(Build.VERSION, about.path("commit").asText()).text();
+        assertThat(slipway.cli("node", "list").out()).contains(build);
+        assertThat(slipway.cli("master", "list").out()).contains(build);
         JsonNode unit = slipway.json("/system/health/v1/units/slipway-log");
         assertThat(unit.path("health").asInt()).as(report.toPrettyString()).isZero();
         assertThat(slipway.json("/system/health/v1").path("node_role").asText()).isEqualTo("master");

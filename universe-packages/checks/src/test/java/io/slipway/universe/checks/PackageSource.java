@@ -8,6 +8,7 @@ import io.slipway.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +35,8 @@ record PackageSource(Path folder) {
     static PackageSource named(String name) throws IOException {
         return all().stream()
                 .filter(source -> source.name().equals(name))
-                .findFirst()
+                .max(Comparator.comparingLong(
+                        source -> Long.parseLong(source.folder.getFileName().toString())))
                 .orElseThrow();
     }
 

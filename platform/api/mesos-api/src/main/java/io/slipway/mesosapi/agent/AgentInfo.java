@@ -13,10 +13,20 @@ import org.jspecify.annotations.Nullable;
  * @param port the port of its API
  * @param resources all its resources
  * @param attributes its attributes, including the JDKs
- * @param version the software version
+ * @param version the software version; if its commit is known, that follows after a {@code +}
  */
 public record AgentInfo(
         @Nullable AgentId id, String hostname, int port, Resources resources, Attributes attributes, String version) {
+    /** The version without the commit. */
+    public String release() {
+        return version.split("\\+", 2)[0];
+    }
+
+    /** The commit of its build; empty if it is not known. */
+    public String commit() {
+        return version.contains("+") ? version.substring(version.indexOf('+') + 1) : "";
+    }
+
     /** A copy with the id assigned by the master. */
     public AgentInfo withId(AgentId given) {
         return new AgentInfo(given, hostname, port, resources, attributes, version);

@@ -65,6 +65,11 @@ public final class MavenRepositories implements AutoCloseable {
         this.bundled = new BundledArtifacts(config.bundled());
     }
 
+    /** The distribution's repository; null if there is none. */
+    public @Nullable Path bundledFolder() {
+        return config.bundled();
+    }
+
     /** A file of the distribution. */
     public Optional<Path> bundled(Coordinate coordinate) {
         return bundled.find(coordinate);

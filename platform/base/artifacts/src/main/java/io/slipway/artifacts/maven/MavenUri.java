@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,6 +89,13 @@ public record MavenUri(
                 .findFirst()
                 .map(root -> file.withVersion(root.version()))
                 .orElse(file);
+    }
+
+    /** Whether one of its exclusions matches a file. */
+    public boolean excludes(Coordinate file) {
+        return Stream.of(file.group(), "*")
+                .anyMatch(group ->
+                        exclusions.contains(group + ":*") || exclusions.contains(group + ":" + file.artifact()));
     }
 
     /** A copy with this lock. */

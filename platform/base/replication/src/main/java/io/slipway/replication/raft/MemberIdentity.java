@@ -1,6 +1,7 @@
 package io.slipway.replication.raft;
 
 import io.slipway.replication.FormatLevel;
+import io.slipway.runtime.version.Build;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -13,7 +14,8 @@ import java.util.TreeMap;
 /**
  * The identity and state of a member, which members exchange before they take part. Format, big-endian: format (1 byte,
  * 1), cluster, member, folder, stage and founders (2 bytes + UTF-8 each), then the number of folders (4 bytes) and each
- * as member and folder, then the latest level (4 bytes), which 0.1.0 neither sends nor reads.
+ * as member and folder, then the latest level (4 bytes) and the build (2 bytes + UTF-8), which 0.1.0
+ * neither sends nor reads.
  *
  * @param cluster its cluster
  * @param member its id
@@ -23,6 +25,7 @@ import java.util.TreeMap;
  * @param folders the ids of the folders with which the founders started, by member; empty for a member that was not a
  *     founder, or started before these ids were recorded
  * @param latestLevel the highest format level that its version reads
+ * @param build what it runs
  */
 record MemberIdentity(
         String cluster,
@@ -31,8 +34,12 @@ record MemberIdentity(
         Stage stage,
         String founders,
         Map<String, String> folders,
-        int latestLevel) {
+        int latestLevel,
+        Build build) {
     private static final int FORMAT = 1;
+
+    /** The only release that does not send its build. */
+    private static final Build UNREPORTED = new Build("0.1.0", "");
 
     /** The progress of a member. */
     enum Stage {
@@ -51,7 +58,7 @@ record MemberIdentity(
     /** A member that runs this version. */
     MemberIdentity(
             String cluster, String member, String folder, Stage stage, String founders, Map<String, String> folders) {
-        this(cluster, member, folder, stage, founders, folders, FormatLevel.LATEST);
+        this(cluster, member, folder, stage, founders, folders, FormatLevel.LATEST, Build.own());
     }
 
     byte[] encode() {
@@ -69,6 +76,7 @@ record MemberIdentity(
                 out.writeUTF(other.getValue());
             }
             out.writeInt(latestLevel);
+            out.writeUTF(build.text());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -92,7 +100,8 @@ record MemberIdentity(
                 folders.put(in.readUTF(), in.readUTF());
             }
             int latestLevel = in.available() > 0 ? in.readInt() : FormatLevel.FIRST;
-            return new MemberIdentity(cluster, member, folder, stage, founders, folders, latestLevel);
+            Build build = in.available() > 0 ? Build.parse(in.readUTF()) : UNREPORTED;
+            return new MemberIdentity(cluster, member, folder, stage, founders, folders, latestLevel, build);
         } catch (IOException e) {
             throw new IllegalArgumentException("a truncated member identity", e);
         }

@@ -4,6 +4,7 @@ import io.slipway.replication.FormatLevel;
 import io.slipway.replication.LogException;
 import io.slipway.replication.NotLeadingException;
 import io.slipway.runtime.config.Problems;
+import io.slipway.runtime.version.Build;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -37,6 +38,7 @@ final class Membership {
     private final RatisMember self;
     private final CommitPipeline pipeline;
     private final Executor changes;
+    private final MemberBuilds builds;
     private final Supplier<MemberIdentity> identity;
 
     /** @param identity returns this member's identity */
@@ -52,6 +54,7 @@ final class Membership {
         this.self = self;
         this.pipeline = pipeline;
         this.changes = changes;
+        this.builds = new MemberBuilds(config, identity);
     }
 
     /** Whether this member takes part. */
@@ -70,6 +73,10 @@ final class Membership {
     /** See {@link RatisMember#startElection}. */
     boolean startElection(String gone) throws IOException {
         return self.startElection(gone);
+    }
+
+    CompletableFuture<Map<String, Build>> builds() {
+        return builds.of(list());
     }
 
     List<MemberStatus> list() {

@@ -6,6 +6,7 @@ import io.slipway.replication.LogListener;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.runtime.config.Problems;
 import io.slipway.runtime.loop.EventLoop;
+import io.slipway.runtime.version.Build;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -102,6 +103,11 @@ public final class RaftLog implements ReplicatedLog {
      */
     public void keepFormatLevel(EventLoop loop) {
         pipeline.keepLevel(new StoredLevel(loop));
+    }
+
+    /** The builds of the members by id, within a second. For a member that does not answer, the last known one. */
+    public CompletableFuture<Map<String, Build>> builds() {
+        return membership().builds();
     }
 
     /** The {@link FormatLevel}, as far as this member knows. */

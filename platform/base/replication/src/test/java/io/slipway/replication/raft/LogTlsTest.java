@@ -8,10 +8,13 @@ import io.slipway.http.Peer;
 import io.slipway.http.tls.NodeTls;
 import io.slipway.http.tls.TlsFolder;
 import io.slipway.runtime.time.Clock;
+import io.slipway.runtime.version.Build;
+import io.slipway.testing.Commands;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -65,6 +68,16 @@ class LogTlsTest {
         cluster.append(leader, "one", "two");
         cluster.members().forEach(member -> cluster.awaitLines(member.id(), List.of("one", "two")));
 
+        Commands.await(
+                "the builds of all members",
+                Duration.ofMinutes(1),
+                () -> cluster.get(leader)
+                                .log()
+                                .builds()
+                                .join()
+                                .equals(Map.of("1", Build.own(), "2", Build.own(), "3", Build.own()))
+                        ? true
+                        : null);
         cluster.kill(leader);
         String next = cluster.awaitLeader(leader);
         cluster.append(next, "three");

@@ -24,6 +24,17 @@ public record Build(String version, String commit) {
         return OWN;
     }
 
+    /** Reads the result of {@link #text}. */
+    public static Build parse(String text) {
+        int plus = text.indexOf('+');
+        return plus < 0 ? new Build(text, "") : new Build(text.substring(0, plus), text.substring(plus + 1));
+    }
+
+    /** As nodes report it: {@code 1.2.3+commit}, or only the version. */
+    public String text() {
+        return commit.isEmpty() ? version : version + "+" + commit;
+    }
+
     private static String readVersion() {
         try (InputStream in = Build.class.getResourceAsStream("version.txt")) {
             if (in == null) {

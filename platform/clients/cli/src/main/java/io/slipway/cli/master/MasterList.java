@@ -8,6 +8,7 @@ import io.slipway.cli.terminal.Table;
 import io.slipway.client.ClientException;
 import io.slipway.client.Master;
 import io.slipway.client.json.Json;
+import io.slipway.runtime.version.Build;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
@@ -32,7 +33,7 @@ final class MasterList extends ApiCommand {
             terminal().json(Json.array(masters.stream().map(Master::json).toList()));
             return;
         }
-        Table table = new Table("MASTER", "ROLE", "LAG", "LAST CONTACT", "ADDRESS", "FRONT DOOR");
+        Table table = new Table("MASTER", "ROLE", "LAG", "LAST CONTACT", "ADDRESS", "FRONT DOOR", "VERSION");
         for (Master master : masters) {
             table.row(
                     master.id(),
@@ -40,7 +41,8 @@ final class MasterList extends ApiCommand {
                     known(master.lag()),
                     contact(master),
                     master.address(),
-                    master.url().isEmpty() ? "-" : master.url());
+                    master.url().isEmpty() ? "-" : master.url(),
+                    master.version().isEmpty() ? "-" : new Build(master.version(), master.commit()).text());
         }
         table.print(terminal());
         try {

@@ -7,6 +7,7 @@ import io.slipway.cli.terminal.State;
 import io.slipway.cli.terminal.Table;
 import io.slipway.client.Node;
 import io.slipway.client.json.Json;
+import io.slipway.runtime.version.Build;
 import java.util.List;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -33,7 +34,8 @@ final class NodeList extends ApiCommand {
             terminal().line("There are no agents, so no tasks can run.");
             return;
         }
-        Table table = new Table("NODE", "STATE", "CPUS", "MEM", "DISK", "ATTRIBUTES", "ID");
+        // Cells have spaces, so scripts find the id as the last field.
+        Table table = new Table("NODE", "STATE", "CPUS", "MEM", "DISK", "ATTRIBUTES", "VERSION", "ID");
         for (Node node : nodes) {
             table.row(
                     node.hostname(),
@@ -42,6 +44,7 @@ final class NodeList extends ApiCommand {
                     use(node, "mem"),
                     use(node, "disk"),
                     attributes(node),
+                    node.version().isEmpty() ? "-" : new Build(node.version(), node.commit()).text(),
                     node.id());
         }
         table.print(terminal());

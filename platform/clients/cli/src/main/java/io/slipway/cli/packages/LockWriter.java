@@ -41,7 +41,12 @@ final class LockWriter {
         try (Fetcher fetcher =
                 Fetcher.open(FetcherConfig.of(store, DownloadFolders.artefacts()), context.clock(), Ids.secure())) {
             for (Path source : sources) {
-                done.addAll(lock(fetcher, source));
+                if (sources.size() == 1 || !PackageLocks.isFrozen(source)) {
+                    done.addAll(lock(fetcher, source));
+                } else if (!quiet) {
+                    context.terminal()
+                            .note(source + ": an earlier release keeps its locks; name its folder to lock it again");
+                }
             }
         } catch (ArtifactException e) {
             throw new CommandException("cannot lock " + sources + ": " + e.getMessage());

@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "list",
         aliases = "ls",
-        description = "Lists the installed packages.",
+        description = "Lists the installed packages, and which of them have an update.",
         footer = {"%nExamples:", "  slipway package list"})
 final class PackageList extends ApiCommand {
     PackageList(Context context) {
@@ -21,7 +21,7 @@ final class PackageList extends ApiCommand {
 
     @Override
     protected void run() {
-        List<InstalledPackage> installed = client().packages().list();
+        List<InstalledPackage> installed = client().packages().listWithUpdates();
         if (json()) {
             terminal()
                     .json(Json.array(
@@ -37,7 +37,16 @@ final class PackageList extends ApiCommand {
                 one.name(),
                 one.version(),
                 one.appId(),
-                one.description().lines().findFirst().orElse("")));
+                (one.update().isEmpty() ? "" : "[update available] ")
+                        + one.description().lines().findFirst().orElse("")));
         table.print(terminal());
+        installed.stream().filter(one -> !one.update().isEmpty()).forEach(this::noteUpdate);
+    }
+
+    private void noteUpdate(InstalledPackage one) {
+        terminal()
+                .note(one.appId() + " can be updated to "
+                        + (one.update().equals(one.version()) ? "a changed definition of " : "") + one.update()
+                        + ": slipway package update " + one.name() + " --app-id " + one.appId());
     }
 }

@@ -157,7 +157,8 @@ function About({ node }) {
         ['GPUs', node.total.gpus > 0 && `${amount('gpus', node.used.gpus)} of ${amount('gpus', node.total.gpus)}`],
         ['Sandboxes', html`<${DiskUse} agent=${node.id} />`], ['Images', hasEngine && html`<${Images} node=${node} />`],
         ['DNS', html`<a href=${withQuery('/ui/networking/dns', { node: node.id })}>Resolve a name on this node</a>`],
-        ['Attributes', attributes(node)], ['Version', node.version], ['Id', html`<code>${node.id}</code>`],
+        ['Attributes', attributes(node)], ['Version', node.version], ['Commit', node.commit],
+        ['Id', html`<code>${node.id}</code>`],
       ]} />
     <//>`;
 }

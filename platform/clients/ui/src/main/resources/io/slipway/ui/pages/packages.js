@@ -16,13 +16,14 @@ const CRUMBS = [['Catalogue', '/ui/packages']];
 const External = ({ to, children }) =>
   (/^https?:\/\//.test(to ?? '') ? html`<a href=${to} rel="noreferrer">${children}</a>` : children);
 
-function InstalledActions({ row, newest }) {
+function InstalledActions({ row }) {
   const uninstall = values =>
     cosmos('package/uninstall', { packageName: row.name, appId: row.id, ...(values.wipe && { wipe: true }) });
   const form = version => withQuery(`${links.package(row.name)}/-/install`, { app: row.id, version });
+  const update = row.update === row.version ? 'Update definition' : `Update to ${row.update}`;
   return may.change(row.id) && html`
     <span class="row">
-      ${newest && newest !== row.version && html`<a class="button small" href=${form(newest)}>Update to ${newest}</a>`}
+      ${row.update && html`<a class="button small" href=${form(row.update)}>${update}</a>`}
       <a class="button small" href=${form(row.version)}>Change options</a>
       <${Action} label="Uninstall" title="Uninstall ${row.id}" kind="small danger" typed=${row.id} run=${uninstall}
         done="Uninstalled ${row.id}.">
@@ -32,15 +33,16 @@ function InstalledActions({ row, newest }) {
     </span>`;
 }
 
-/** @param newest returns the newest version of a package */
-function Installed({ name, newest }) {
-  const load = () => cosmos('package/list', name ? { packageName: name } : {});
+function Installed({ name }) {
+  const load = () => cosmos('package/list', { packageName: name, includeUpdates: true });
   const state = useData(`installed ${name}`, { load, watch: { deployments: '*' } });
-  const rows = (state.data?.packages ?? []).map(one => ({ ...one.packageInformation.packageDefinition, id: one.appId }));
+  const rows = (state.data?.packages ?? [])
+    .map(one => ({ ...one.packageInformation.packageDefinition, id: one.appId, update: one.updateVersion }));
   const columns = [
     { name: 'Id', cell: row => html`<a href=${withQuery('/ui/services', { q: row.id })}>${row.id}</a>` },
-    { name: 'Package', cell: row => html`<a href=${links.package(row.name)}>${row.name}</a> <span class="soft">${row.version}</span>` },
-    { name: 'Actions', unnamed: true, cell: row => html`<${InstalledActions} row=${row} newest=${newest(row.name)} />` },
+    { name: 'Package', cell: row => html`<a href=${links.package(row.name)}>${row.name}</a> <span class="soft">${row.version}</span>
+      ${row.update && html`<small>An update is available.</small>`}` },
+    { name: 'Actions', unnamed: true, cell: row => html`<${InstalledActions} row=${row} />` },
   ];
   return rows.length > 0 && html`<${Card} title="Installed"><${Table} label="Installed" columns=${columns} rows=${rows} /><//>`;
 }
@@ -48,10 +50,9 @@ function Installed({ name, newest }) {
 function Catalogue({ query }) {
   const load = () => cosmos('package/search', query.q ? { query: query.q } : {});
   const state = useData(`search ${query.q}`, { load, keep: true });
-  const newest = name => state.data?.packages.find(one => one.name === name)?.currentVersion;
   return html`
     <${Heading} title="Catalogue"><${QueryInput} name="q" label="Search packages" /><//>
-    <${Installed} newest=${newest} />
+    <${Installed} />
     <${Loaded} state=${state}>${({ packages }) => (!packages.length ? html`<${Empty}>No package matches.<//>` : html`
       <div class="cards">
         ${packages.slice(0, CARDS_MAX).map(one => html`
@@ -75,7 +76,7 @@ function Description({ definition, versions }) {
     </select>`;
   const notes = (title, text) => text && html`<h3>${title}</h3><p class="lines">${text}</p>`;
   return html`
-    <${Installed} name=${definition.name} newest=${() => versions[0]} />
+    <${Installed} name=${definition.name} />
     <div class="columns">
       <${Card} title="About">
         <p class="lines">${definition.description}</p>

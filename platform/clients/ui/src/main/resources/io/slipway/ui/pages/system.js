@@ -17,6 +17,7 @@ const SILENT_MS = 3000;
 const MASTERS = [
   { name: 'Master', cell: master => html`<b>${master.id}</b><small>${master.url || master.host}</small>` },
   { name: 'Role', cell: master => sentence(master.role) },
+  { name: 'Version', minor: true, cell: master => html`${master.version ?? 'Not known'}<small>${master.commit}</small>` },
   {
     name: 'State',
     cell: master => (master.silent_ms > SILENT_MS
@@ -74,7 +75,7 @@ function Cluster() {
       <//>
       <${Card} title="Cluster">
         <${Facts} of=${[
-          ['Version', about.version], ['Id', html`<code>${about.cluster_id}</code>`],
+          ['Version', about.version], ['Commit', about.commit], ['Id', html`<code>${about.cluster_id}</code>`],
           ['Logins', about.features.auth ? 'Required' : 'Off'], ['TLS', about.features.tls ? 'On' : 'Off'],
           ['Certificate', about.certificate_expires && html`That of this master expires <${Time} at=${about.certificate_expires} />`],
           ['Last backup', state.data && (state.data.last_backup ? html`<${Time} at=${state.data.last_backup} />` : 'None recorded')],

@@ -207,7 +207,7 @@ final class LegacyState {
         slave.put("active", agent.active());
         slave.put("connected", agent.connected());
         AgentCalls.put(agent.deactivation(), slave);
-        slave.put("version", agent.info().version());
+        putBuild(slave, agent.info());
         slave.putArray("capabilities");
         if (agent.notOffered() != null) {
             slave.put("not_offered", agent.notOffered());
@@ -244,7 +244,8 @@ final class LegacyState {
         slave.set("attributes", LegacyResources.of(info.attributes()));
         slave.set("resources", LegacyResources.of(info.resources()));
         slave.set("reserved_resources", LegacyResources.reserved(info.resources()));
-        return slave.put("version", info.version());
+        putBuild(slave, info);
+        return slave;
     }
 
     private static ObjectNode frameworkSummary(FrameworkView framework) {
@@ -362,5 +363,12 @@ final class LegacyState {
 
     private static ObjectNode object() {
         return JsonNodeFactory.instance.objectNode();
+    }
+
+    private static void putBuild(ObjectNode slave, AgentInfo info) {
+        slave.put("version", info.release());
+        if (!info.commit().isEmpty()) {
+            slave.put("commit", info.commit());
+        }
     }
 }

@@ -126,7 +126,7 @@ final class OperatorViews {
     static ObjectNode agent(AgentView agent) {
         ObjectNode entry = Json.object();
         entry.set("agent_info", MesosJson.agent(agent.info()));
-        entry.put("active", agent.active()).put("version", agent.info().version());
+        entry.put("active", agent.active()).put("version", agent.info().release());
         entry.put("pid", LegacyState.pid(agent));
         entry.set("registered_time", OperatorJson.time(agent.registeredAt()));
         if (agent.reregisteredAt() != null) {

@@ -12,8 +12,8 @@ public final class AgentVersions {
         return Stream.concat(
                         view.agents().stream()
                                 .map(AgentView::info)
-                                .filter(agent -> !agent.version().equals(version))
-                                .map(agent -> "agent " + agent.hostname() + " runs " + agent.version() + ", the leader "
+                                .filter(agent -> !agent.release().equals(version))
+                                .map(agent -> "agent " + agent.hostname() + " runs " + agent.release() + ", the leader "
                                         + version + ": upgrade it"),
                         view.awaited().values().stream()
                                 .map(

@@ -122,7 +122,7 @@ public final class NodeRows {
                 .forEach((name, value) ->
                         text.append(' ').append(name).append(':').append(value));
         return new Row(id, status, text.toString(), columns, json -> {
-            json.put("reason", reason).put("version", info.version());
+            json.put("reason", reason).put("version", info.release()).put("commit", info.commit());
             ObjectNode attributes = json.putObject("attributes");
             info.attributes().values().forEach((name, value) -> attributes.put(name, value.toString()));
             json.set("total", amounts(total::amount));

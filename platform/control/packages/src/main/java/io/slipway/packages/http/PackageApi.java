@@ -30,11 +30,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** The calls below {@code /package}. Rendering and validation run on the executor. Thread-safe. */
 final class PackageApi {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
+    private static final Catalog NO_PACKAGES = Catalog.of(List.of());
+    private static final long UPDATES_WAIT_SECONDS = 10;
     private static final List<String> DESCRIBED_V2 = List.of(
             "packagingVersion",
             "name",
@@ -210,19 +213,28 @@ final class PackageApi {
         String appId = request.appId();
         String id = appId == null || appId.startsWith("/") ? appId : "/" + appId;
         ResourceUrls urls = ResourceUrls.of(http);
-        return services.list(Caller.of(http)).thenApply(all -> {
-            ArrayNode packages = JSON.arrayNode();
-            all.stream()
-                    .filter(one -> request.packageName() == null
-                            || request.packageName().equals(one.packageName()))
-                    .filter(one -> id == null || id.equals(one.id()))
-                    .forEach(one -> packages.add(listed(one, urls)));
-            return JSON.objectNode().set("packages", packages);
-        });
+        // An extension of Cosmos. Without it, the list does not wait for repositories.
+        CompletableFuture<Catalog> offered = body.path("includeUpdates").asBoolean()
+                ? repositories.catalog().completeOnTimeout(NO_PACKAGES, UPDATES_WAIT_SECONDS, TimeUnit.SECONDS)
+                : CompletableFuture.completedFuture(NO_PACKAGES);
+        return services.list(Caller.of(http))
+                .thenCombineAsync(
+                        offered,
+                        (all, catalog) -> {
+                            ArrayNode packages = JSON.arrayNode();
+                            all.stream()
+                                    .filter(one -> request.packageName() == null
+                                            || request.packageName().equals(one.packageName()))
+                                    .filter(one -> id == null || id.equals(one.id()))
+                                    .forEach(one -> packages.add(listed(one, catalog, urls)));
+                            return JSON.objectNode().set("packages", packages);
+                        },
+                        worker);
     }
 
-    private static ObjectNode listed(Installed installed, ResourceUrls urls) {
+    private static ObjectNode listed(Installed installed, Catalog catalog, ResourceUrls urls) {
         ObjectNode json = JSON.objectNode().put("appId", installed.id());
+        installed.update(catalog).ifPresent(version -> json.put("updateVersion", version));
         ObjectNode information = json.putObject("packageInformation");
         ObjectNode definition = installed.definition();
         JsonNode resource = definition.path("resource");

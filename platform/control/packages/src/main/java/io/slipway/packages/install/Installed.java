@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.cosmosapi.PackageDefinition;
+import io.slipway.json.Json;
 import io.slipway.packages.render.PackageLabels;
 import io.slipway.packages.repository.Catalog;
 import java.util.ArrayList;
@@ -80,6 +81,28 @@ public record Installed(String id, boolean group, List<JsonNode> apps) {
         return PackageLabels.definition(labels())
                 .flatMap(Installed::usable)
                 .or(() -> catalog.find(packageName(), packageVersion()).map(Catalog.Entry::definition));
+    }
+
+    /**
+     * The version that an update would install: a later release, or a changed definition of the installed version.
+     * Empty if there is none, or if it does not accept an upgrade from the installed version.
+     */
+    public Optional<String> update(Catalog catalog) {
+        return definition(catalog)
+                .flatMap(current -> catalog.find(packageName(), null)
+                        .map(Catalog.Entry::definition)
+                        .filter(offered -> isUpdate(current, offered))
+                        .map(PackageDefinition::version));
+    }
+
+    private static boolean isUpdate(PackageDefinition current, PackageDefinition offered) {
+        if (offered.version().equals(current.version())) {
+            // Read again, because equal numbers of different Java types are not equal nodes.
+            return !Json.parse(Json.bytes(offered.json())).equals(Json.parse(Json.bytes(current.json())));
+        }
+        return offered.releaseVersion() >= current.releaseVersion()
+                && (offered.upgradesFrom().contains("*")
+                        || offered.upgradesFrom().contains(current.version()));
     }
 
     private static Optional<PackageDefinition> usable(ObjectNode json) {

@@ -92,4 +92,38 @@ class EarlierDefinitionTest {
         assertThat(refusal.at("/data/errors/0/message").asText()).contains("'security.tls'", "cannot be changed");
         assertThat(app().path("cmd").asText()).isEqualTo("earlier");
     }
+
+    private String offeredUpdate() {
+        return json(cosmos.post("/package/list", "list", 1, "{\"includeUpdates\":true}"))
+                .at("/packages/0/updateVersion")
+                .asText();
+    }
+
+    @Test
+    void listShowsAnUpdateUntilItIsTaken() {
+        assertThat(offeredUpdate()).isNotEmpty();
+        assertThat(cosmos.post("/package/list", "list", 1, "{}").text()).doesNotContain("updateVersion");
+
+        update("'packageVersion':'" + offeredUpdate() + "'");
+
+        assertThat(offeredUpdate()).isEmpty();
+    }
+
+    @Test
+    void aLaterReleaseIsAnUpdateAndAnEarlierOneIsNot(@TempDir Path later) throws IOException {
+        Path kafka = Files.createDirectories(later.resolve("K/kafka/1000"));
+        Files.writeString(
+                kafka.resolve("package.json"),
+                Files.readString(OWN.resolve("K/kafka/0/package.json")).replace(version, "next"));
+        Files.copy(OWN.resolve("K/kafka/0/config.json"), kafka.resolve("config.json"));
+        Files.writeString(kafka.resolve("marathon.json.mustache"), "{\"id\":\"/kafka\",\"cmd\":\"later\"}");
+        cosmos.close();
+        cosmos = new TestCosmos(later, new MemoryDisk(), marathon);
+        assertThat(offeredUpdate()).isEqualTo("next");
+        assertThat(update("'packageVersion':'next'").status()).isEqualTo(200);
+
+        cosmos.close();
+        cosmos = new TestCosmos(OWN, new MemoryDisk(), marathon);
+        assertThat(offeredUpdate()).isEmpty();
+    }
 }

@@ -406,11 +406,15 @@ class PlanEngineTest {
         assertThat(failed.run().steps().map(StepRun::state))
                 .containsExactly(StepRun.State.ERROR, StepRun.State.PENDING, StepRun.State.PENDING);
         time.advance(Duration.ofMinutes(5));
+        assertThat(engine.health().healthy()).isFalse();
+        assertThat(engine.health().output()).contains("plan 'work' of /db", "failed");
         assertThat(service.operations).hasSize(1);
         service.failing = false;
         StepRun step = failed.run().steps().findFirst().orElseThrow();
         get(engine.change("/db", "work", PlanChange.RESTART, Optional.of("a"), Optional.of(step.name())));
         await("work", PlanEngineTest::isComplete);
         assertThat(service.operations).hasSize(4);
+        time.advance(Duration.ofSeconds(2));
+        assertThat(engine.health().healthy()).isTrue();
     }
 }

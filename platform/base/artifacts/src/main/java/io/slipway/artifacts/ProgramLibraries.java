@@ -1,0 +1,77 @@
+package io.slipway.artifacts;
+
+import io.slipway.artifacts.maven.Coordinate;
+import io.slipway.artifacts.maven.LockFile;
+import io.slipway.artifacts.transfer.ArtifactException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the programs of this distribution need on their class paths, from the locks of its newest packages. An app of an
+ * earlier release runs these programs with its own lock, which may lack libraries that they have gained since.
+ */
+final class ProgramLibraries {
+    private static final int DEPTH = 4;
+
+    private ProgramLibraries() {}
+
+    /**
+     * The files that {@code lock} has in no version, and that its programs need now.
+     *
+     * @param repository that of the distribution; its package sources are in {@code universe} beside it
+     */
+    static List<LockFile.Entry> missingIn(LockFile lock, @Nullable Path repository) {
+        Set<String> programs = names(lock.request().roots().stream().filter(Coordinate::own));
+        if (repository == null || programs.isEmpty()) {
+            return List.of();
+        }
+        Set<String> present = names(lock.entries().stream().map(LockFile.Entry::coordinate));
+        List<LockFile.Entry> missing = new ArrayList<>();
+        for (LockFile newest : newestLocks(repository.resolveSibling("universe"))) {
+            if (programs.containsAll(names(newest.request().roots().stream()))) {
+                for (LockFile.Entry entry : newest.entries()) {
+                    if (!lock.request().excludes(entry.coordinate()) && present.add(name(entry.coordinate()))) {
+                        missing.add(entry);
+                    }
+                }
+            }
+        }
+        return missing;
+    }
+
+    private static List<LockFile> newestLocks(Path sources) {
+        if (!Files.isDirectory(sources)) {
+            return List.of();
+        }
+        List<LockFile> locks = new ArrayList<>();
+        try (Stream<Path> files =
+                Files.find(sources, DEPTH, (file, unused) -> file.toString().endsWith(".lock"))) {
+            for (Path file : files.sorted().toList()) {
+                Path folder = Objects.requireNonNull(file.getParent());
+                if (PackageLocks.release(folder) >= 0 && !PackageLocks.isSuperseded(folder)) {
+                    locks.add(LockFile.parse(Files.readString(file)));
+                }
+            }
+        } catch (IOException e) {
+            throw ArtifactException.local("read the lock files in", sources, e);
+        }
+        return locks;
+    }
+
+    private static Set<String> names(Stream<Coordinate> files) {
+        return files.map(ProgramLibraries::name).collect(Collectors.toCollection(HashSet::new));
+    }
+
+    private static String name(Coordinate file) {
+        return file.group() + ":" + file.artifact() + ":" + file.classifier();
+    }
+}
