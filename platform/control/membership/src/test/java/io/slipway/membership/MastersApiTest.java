@@ -127,7 +127,8 @@ class MastersApiTest {
         assertThat(ask("GET", "/system/v1/masters", "").text())
                 .isEqualTo("{\"leader\":\"m1\",\"masters\":["
                         + "{\"id\":\"m1\",\"host\":\"10.0.0.1\",\"port\":7071,\"role\":\"leader\",\"term\":3,"
-                        + "\"last_index\":100,\"lag\":0,\"silent_ms\":0,\"url\":\"http://10.0.0.1:7070\"},"
+                        + "\"last_index\":100,\"lag\":0,\"silent_ms\":0,"
+                        + "\"version\":\"1.2.3\",\"commit\":\"0a1b2c3d\",\"url\":\"http://10.0.0.1:7070\"},"
                         + "{\"id\":\"m2\",\"host\":\"10.0.0.2\",\"port\":7071,\"role\":\"follower\",\"term\":3,"
                         + "\"last_index\":99,\"lag\":1,\"silent_ms\":50},"
                         + "{\"id\":\"m3\",\"host\":\"10.0.0.3\",\"port\":7071,\"role\":\"follower\",\"term\":3,"

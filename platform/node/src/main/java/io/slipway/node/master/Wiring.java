@@ -21,8 +21,8 @@ import java.util.function.Supplier;
  */
 record Wiring(Component component, boolean fullPath, Function<Context, Started> start) {
     /**
-     * What components are started with. Requests to {@code agents}, {@code door} and {@code leader} wait until the front
-     * door is open.
+     * What components are started with. Requests to {@code agents}, {@code door} and {@code leader} wait until the
+     * front door is open.
      *
      * @param agents forwards requests to agents
      * @param door all components of this master, behind the check of permissions
