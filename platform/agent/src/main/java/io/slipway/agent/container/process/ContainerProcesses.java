@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
  * @param table the machine's processes
  * @param cgroup its cgroups; null when it has none
  * @param marker the variable that all its processes have
- * @param leader the task's first process, which leads its session and process group; 0 when there was none
+ * @param leader the task's first process, which leads its session and process group; 0 when it is not known
  */
 record ContainerProcesses(ProcessTable table, @Nullable Cgroup cgroup, String marker, long leader) {
     private static final Logger LOG = LoggerFactory.getLogger(ContainerProcesses.class);
@@ -64,6 +64,7 @@ record ContainerProcesses(ProcessTable table, @Nullable Cgroup cgroup, String ma
     /** The same processes, if the leader only holds a terminal: it would give the task two seconds to end. */
     ContainerProcesses insideTerminal() {
         return PseudoTerminal.inside(leader)
+                .filter(inside -> leader > 0)
                 .map(inside -> new ContainerProcesses(table, cgroup, marker, inside.pid()))
                 .orElse(this);
     }
@@ -72,7 +73,7 @@ record ContainerProcesses(ProcessTable table, @Nullable Cgroup cgroup, String ma
     void terminate() {
         boolean led =
                 table.find(leader).isPresent() || table.led(leader).stream().anyMatch(entry -> entry.group() == leader);
-        if (!led) {
+        if (leader == 0 || !led) {
             return; // none is left, and another process group may have the number by now
         }
         try {

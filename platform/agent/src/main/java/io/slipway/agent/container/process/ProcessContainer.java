@@ -82,9 +82,11 @@ final class ProcessContainer implements Container {
         this.spec = spec;
         this.records = new SupervisorFiles(spec.records());
         this.recorded = recorded;
-        this.processes =
-                new ContainerProcesses(runtime.table(), cgroup, ProcessContainerizer.marker(spec), recorded.task());
         this.sameBoot = recorded.bootId().equals(runtime.table().bootId());
+        // If the task ended while no agent watched, its id may by now be that of a stranger's session.
+        boolean ownsId = !recovered || (sameBoot && runtime.table().alive(recorded.task(), recorded.taskStart()));
+        this.processes = new ContainerProcesses(
+                runtime.table(), cgroup, ProcessContainerizer.marker(spec), ownsId ? recorded.task() : 0);
         this.terminal = Files.exists(records.keys());
         this.started = records.started();
         this.period = recovered ? RECOVERED : SLOW;
@@ -156,7 +158,7 @@ final class ProcessContainer implements Container {
         if (accounted != null) {
             return accounted;
         }
-        List<ProcessTable.Entry> entries = runtime.table().belonging(pid(), processes.marker());
+        List<ProcessTable.Entry> entries = runtime.table().belonging(processes.leader(), processes.marker());
         return new ContainerUsage(
                 entries.size(),
                 entries.stream().mapToDouble(ProcessTable.Entry::userSeconds).sum(),

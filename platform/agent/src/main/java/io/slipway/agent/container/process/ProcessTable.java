@@ -77,6 +77,7 @@ final class ProcessTable {
     List<Entry> led(long leader) {
         if (!hasProc) {
             return ProcessHandle.of(leader).stream()
+                    .filter(handle -> leader > 0) // 0 is the kernel, from which all descend
                     .flatMap(handle -> Stream.concat(Stream.of(handle), handle.descendants()))
                     .flatMap(handle -> find(handle.pid()).stream())
                     .toList();

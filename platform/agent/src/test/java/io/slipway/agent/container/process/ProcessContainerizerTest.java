@@ -180,20 +180,32 @@ class ProcessContainerizerTest {
         assertThat(Await.get(after.exited())).isEqualTo(ContainerExit.of(9));
     }
 
-    @Test
-    void doesNotMistakeALaterProcessWithTheSameIdForTheTask() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void leavesALaterProcessWithTheSameIdAlone(boolean machineRestarted) throws Exception {
         ContainerSpec spec = fixture.shell("true");
         Await.get(fixture.launch(spec).exited());
-        long own = ProcessHandle.current().pid();
+        fixture.launched.clear();
+        ContainerSpec strangerSpec = fixture.shell("echo ready; sleep 1000");
+        long stranger = fixture.launch(strangerSpec).pid(); // it leads a session, as daemons do
+        fixture.printed(strangerSpec, "ready");
+        String boot = machineRestarted ? "another-boot" : new ProcessTable().bootId();
         Files.delete(spec.records().resolve("exit"));
-        Files.writeString(
-                spec.records().resolve("process"), own + " 1 " + own + " 1 " + new ProcessTable().bootId() + "\n");
+        Files.writeString(spec.records().resolve("process"), stranger + " 1 " + stranger + " 1 " + boot + "\n");
         fixture.restart();
+        fixture.launched.set(
+                0, Await.get(fixture.containers.recover(strangerSpec)).orElseThrow());
+
         ContainerExit exit = Await.get(
                 Await.get(fixture.containers.recover(spec)).orElseThrow().exited());
+
         assertThat(exit.code()).isNull();
-        assertThat(exit.problem()).contains("supervisor (process " + own + ")");
-        fixture.launched.clear();
+        assertThat(exit.problem())
+                .contains(
+                        machineRestarted
+                                ? "the machine was restarted while the task ran"
+                                : "supervisor (process " + stranger + ")");
+        assertThat(new ProcessTable().find(stranger)).isPresent();
     }
 
     @Test
@@ -206,19 +218,6 @@ class ProcessContainerizerTest {
         Container after = Await.get(fixture.containers.recover(spec)).orElseThrow();
         assertThat(Await.get(after.exited()).problem()).startsWith("ended by the agent: the record ");
         Await.until("end", () -> new ProcessTable().find(before.pid()).isEmpty());
-        fixture.launched.clear();
-    }
-
-    @Test
-    void detectsARestartOfTheMachine() throws Exception {
-        ContainerSpec spec = fixture.shell("true");
-        Await.get(fixture.launch(spec).exited());
-        Files.delete(spec.records().resolve("exit"));
-        Files.writeString(spec.records().resolve("process"), "1 1 1 1 another-boot\n");
-        fixture.restart();
-        ContainerExit exit = Await.get(
-                Await.get(fixture.containers.recover(spec)).orElseThrow().exited());
-        assertThat(exit.problem()).isEqualTo("the machine was restarted while the task ran");
         fixture.launched.clear();
     }
 
