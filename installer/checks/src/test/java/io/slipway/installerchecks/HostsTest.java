@@ -76,8 +76,8 @@ class HostsTest {
     }
 
     /**
-     * What this machine has of one site: processes, mounts, interfaces, firewall rules, cgroups and named namespaces. They
-     * are found by its name, its addresses and its cgroup, because other tests have engines at the same time.
+     * What this machine has of one site: processes, mounts, interfaces, firewall rules, cgroups and named namespaces.
+     * They are found by its name, its addresses and its cgroup, because other tests have engines at the same time.
      */
     private static String listing(String name, String subnet) {
         String script = """

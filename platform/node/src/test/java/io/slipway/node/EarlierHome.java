@@ -110,12 +110,7 @@ record EarlierHome(
         Ids ids = Ids.secure();
         MasterConfig config = MasterConfig.of("test", "localhost", 7070, "0.1.0");
         Master master = Master.start(config, context(closers, "master", clock, ids, metrics), log);
-        Scheduler scheduler = Scheduler.start(
-                SchedulerConfig.of("localhost", () -> "http://localhost:7070"),
-                new ComponentContext(loop(closers, "scheduler", clock), ids, metrics),
-                log,
-                master.schedulerGateway(),
-                event -> {});
+        Scheduler scheduler = scheduler(context(closers, "scheduler", clock, ids, metrics), log, master);
         EventHub hub = new EventHub(loop(closers, "events", clock), metrics, "test");
         ServerInfo info = new ServerInfo("0.1.0", "localhost:7070", 7070, false, "marathon", "slave_public", 0);
         MarathonApi marathon = new MarathonApi(scheduler.api(), hub, info, metrics, clock);
@@ -140,14 +135,7 @@ record EarlierHome(
                 () -> scheduler.api().isLeading(),
                 raft::majorityContactMs,
                 failure -> {});
-        Auth auth = closers.add(
-                "auth",
-                Auth.start(
-                        AuthConfig.of(true, "0.1.0", "localhost", Optional.empty())
-                                .withPaths(Components.PATHS),
-                        context(closers, "users", clock, ids, metrics),
-                        log,
-                        new Auth.AuditLog(EventLog.NONE, last -> CompletableFuture.completedFuture(List.of()))));
+        Auth auth = closers.add("auth", auth(context(closers, "users", clock, ids, metrics), log));
         closers.onClose("log", log::close);
         closers.onClose("packages", packages::close);
         closers.onClose("jobs", jobs::close);
@@ -168,6 +156,19 @@ record EarlierHome(
                 jobsApi,
                 services.handler(),
                 autoscale);
+    }
+
+    private static Scheduler scheduler(ComponentContext context, ReplicatedLog log, Master master) {
+        return Scheduler.start(
+                SchedulerConfig.of("localhost", () -> URL), context, log, master.schedulerGateway(), event -> {});
+    }
+
+    private static Auth auth(ComponentContext context, ReplicatedLog log) {
+        return Auth.start(
+                AuthConfig.of(true, "0.1.0", "localhost", Optional.empty()).withPaths(Components.PATHS),
+                context,
+                log,
+                new Auth.AuditLog(EventLog.NONE, last -> CompletableFuture.completedFuture(List.of())));
     }
 
     private static Jobs jobs(ComponentContext node, ReplicatedLog log, Master master) {

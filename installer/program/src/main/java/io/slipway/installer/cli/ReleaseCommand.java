@@ -10,8 +10,8 @@ import picocli.CommandLine.Option;
 abstract class ReleaseCommand extends HostsCommand {
     @Option(
             names = "--ignore-missing-programs",
-            description =
-                    "Continue although installed packages need programs of a later release. Their tasks keep running, but cannot restart.")
+            description = "Continue although installed packages need programs of a later release."
+                    + " Their tasks keep running, but cannot restart.")
     private boolean ignoreMissingPrograms;
 
     ReleaseCommand(InstallerContext context) {

@@ -16,7 +16,8 @@ import picocli.CommandLine.Parameters;
         name = "upgrade",
         description = {
             "Upgrades the cluster to another release while tasks keep running.",
-            "It takes a backup. Followers are upgraded first, then the leader, then the agents one by one; it waits for each."
+            "It takes a backup. Followers are upgraded first, then the leader, then the agents one by one;"
+                    + " it waits for each."
                     + " It stops at the first failure: run it again to continue, or go back with 'slipway install"
                     + " rollback'. Hosts keep the new and the previous release; older ones are removed at the end."
                     + " 'slipway install finalize' completes the upgrade."
@@ -65,8 +66,8 @@ final class UpgradeCommand extends ReleaseCommand {
                     .filter(last -> last.formatLevel() == Compatibility.BEFORE_LEVELS)
                     .isPresent()) {
                 terminal()
-                        .note(
-                                "warning: the cluster runs an early build of 0.1.0, which cannot read the log of later releases; only a backup leads back to it");
+                        .note("warning: the cluster runs an early build of 0.1.0, which cannot read"
+                                + " the log of later releases; only a backup leads back to it");
             }
         }
         releases.upgrade(fresh);

@@ -75,7 +75,7 @@ final class MasterRestarts {
                 .anyMatch(step -> step.item().name().equals(Layout.unit("master")));
     }
 
-    /** Says from time to time what it waits for, and gives up as soon as one of the {@code started} masters has ended. */
+    /** Reports what it waits for, and gives up as soon as one of the {@code started} masters has ended. */
     private void await(List<Node> started, String what, Supplier<Optional<String>> missing) {
         AtomicLong reported = new AtomicLong(setting.clock().nanoTime());
         Poller.until(setting.clock(), QUORUM_LIMIT, what, () -> {

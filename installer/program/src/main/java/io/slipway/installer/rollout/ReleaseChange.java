@@ -98,7 +98,9 @@ public final class ReleaseChange {
             throw new RolloutException(
                     "release " + setting.release().id().id() + " lacks programs that tasks need to restart: "
                             + String.join(", ", missing)
-                            + ". Nothing was changed. Return each to an earlier version with 'slipway package update NAME --package-version VERSION', remove it, or use --ignore-missing-programs.");
+                            + ". Nothing was changed. Return each to an earlier version with"
+                            + " 'slipway package update NAME --package-version VERSION', remove it,"
+                            + " or use --ignore-missing-programs.");
         }
     }
 

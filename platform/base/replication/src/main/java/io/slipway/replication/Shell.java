@@ -94,8 +94,9 @@ public final class Shell<S extends Core<R>, R, E> implements LogListener {
     /**
      * Decides on the loop and replies when the records are durable.
      *
-     * @return fails with {@link NotLeadingException}, with {@link FormatLevelException} or the exception of the decider (nothing is changed then), or
-     *     with {@link RejectedExecutionException} if the loop is full or too many decisions wait for the log
+     * @return fails with {@link NotLeadingException}, with {@link FormatLevelException} or the exception of the
+     *     decider (nothing is changed then), or with {@link RejectedExecutionException} if the loop is full or too
+     *     many decisions wait for the log
      */
     public <T> CompletableFuture<T> submit(Decider<S, R, E, T> decider) {
         CompletableFuture<T> reply = new CompletableFuture<>();
@@ -183,7 +184,7 @@ public final class Shell<S extends Core<R>, R, E> implements LogListener {
         }
     }
 
-    /** The {@link FormatLevel} of the log, for components that do without a new record until the upgrade is finalized. */
+    /** The {@link FormatLevel} of the log, for components that do without a new record until it is raised. */
     public int formatLevel() {
         return channel.formatLevel();
     }

@@ -17,8 +17,8 @@ public final class LocalUpgrade {
     private LocalUpgrade() {}
 
     /**
-     * Raises the format level of an older log, after writing a backup for the previous release into {@code home}. If that
-     * file cannot be written, the log keeps its level until the next start. Blocks; this process must lead.
+     * Raises the format level of an older log, after writing a backup for the previous release into {@code home}. If
+     * that file cannot be written, the log keeps its level until the next start. Blocks; this process must lead.
      */
     public static void complete(RaftLog log, Path home) {
         int level = log.formatLevel();

@@ -96,8 +96,8 @@ public final class RaftLog implements ReplicatedLog {
     }
 
     /**
-     * Stores a {@link FormatLevel} in this log: the latest if the log is new. An existing or restored log keeps its level.
-     * Call it before {@link #start}, on all members.
+     * Stores a {@link FormatLevel} in this log: the latest if the log is new. An existing or restored log keeps its
+     * level. Call it before {@link #start}, on all members.
      *
      * @param loop on which {@link #raiseFormatLevel} completes
      */

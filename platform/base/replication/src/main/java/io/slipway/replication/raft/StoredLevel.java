@@ -33,7 +33,7 @@ final class StoredLevel implements LogListener {
         return founding ? FormatLevel.LATEST : committed;
     }
 
-    /** Sets whether this leader has begun an empty log with the latest level: no append is committed without that record. */
+    /** Sets whether this leader has begun an empty log with the latest level, which precedes all its appends. */
     void founding(boolean begun) {
         founding = begun;
     }

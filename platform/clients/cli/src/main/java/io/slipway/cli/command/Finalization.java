@@ -12,8 +12,8 @@ public final class Finalization {
     public static void run(Masters masters, Terminal terminal, boolean json) {
         LogFormat before = masters.format()
                 .orElseThrow(
-                        () -> new CommandException(
-                                "cannot finalize: the leader runs 0.1.0, which has no format levels. Upgrade all nodes first."));
+                        () -> new CommandException("cannot finalize: the leader runs 0.1.0, which has no format levels."
+                                + " Upgrade all nodes first."));
         LogFormat after = masters.finalizeUpgrade();
         if (json) {
             terminal.json(after.json());

@@ -16,9 +16,8 @@ public final class AgentVersions {
                                 .map(agent -> "agent " + agent.hostname() + " runs " + agent.release() + ", the leader "
                                         + version + ": upgrade it"),
                         view.awaited().values().stream()
-                                .map(
-                                        agent -> "agent " + agent.hostname()
-                                                + " has not registered with this leader yet: wait until it has, or is unreachable"))
+                                .map(agent -> "agent " + agent.hostname() + " has not registered with this leader yet:"
+                                        + " wait until it has, or is unreachable"))
                 .sorted()
                 .toList();
     }
