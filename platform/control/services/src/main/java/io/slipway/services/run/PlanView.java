@@ -25,7 +25,7 @@ public record PlanView(PlanRun run, Map<String, Note> notes, String problem) {
                 .filter(step -> step.state() == StepRun.State.ERROR)
                 .findFirst()
                 .map(step -> "step " + step.name() + " failed: " + step.result()
-                        + "; restart the step or stop the plan, see 'slipway service plan --help'")
+                        + "; restart the step or stop the plan, see 'slipway service --help'")
                 .or(() -> Optional.of(problem).filter(text -> !text.isEmpty()))
                 .map(why -> "plan '" + run.plan() + "' of " + run.app() + ": " + why);
     }
