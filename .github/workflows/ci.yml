@@ -33,7 +33,9 @@ jobs:
           persist-credentials: false
       - uses: actions/cache@v4
         with:
-          path: /root/.m2/repository
+          path: |
+            /root/.m2/repository
+            /root/.cache/slipway
           key: maven-${{ hashFiles('**/pom.xml') }}
           restore-keys: maven-
       - run: .ci/run
