@@ -58,22 +58,9 @@ final class HostNetwork implements AutoCloseable, MasterFleet.Site {
     /** Connects the network of process {@code to} to the switch with a virtual cable {@code name}. */
     private void connect(String name, String to) {
         String port = "p" + to;
-        Commands.run(
-                List.of(
-                        "ip",
-                        "link",
-                        "add",
-                        name,
-                        "netns",
-                        to,
-                        "type",
-                        "veth",
-                        "peer",
-                        "name",
-                        port,
-                        "netns",
-                        String.valueOf(hub.pid())),
-                "");
+        // From the switch's network: older kernels refuse a name, such as eth0, that the caller's network has.
+        String add = "nsenter -t %d --net ip link add %s type veth peer name %s netns %s";
+        Commands.run(add.formatted(hub.pid(), port, name, to).split(" "));
         hub.run("ip", "link", "set", port, "master", "br0");
         hub.run("ip", "link", "set", port, "up");
     }
