@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.slipway.installer.release.Compatibility;
+import io.slipway.installer.release.ReleaseArchive;
 import io.slipway.testing.Checkout;
 import io.slipway.testing.Commands;
 import io.slipway.testing.Part;
@@ -44,6 +46,14 @@ class ReleaseTest {
                         .lines()
                         .toList());
         Commands.run("sh", "-c", "cd '" + release.sums().getParent() + "' && sha256sum -c SHA256SUMS");
+    }
+
+    @Test
+    void theInstallerReadsItsVersionAndFormatLevel() throws IOException {
+        int level = Integer.parseInt(
+                Files.readString(Checkout.path("distribution/format-level")).strip());
+        assertThat(Compatibility.of(ReleaseArchive.of(release.archive())))
+                .isEqualTo(new Compatibility(level, Release.version()));
     }
 
     @Test

@@ -22,7 +22,8 @@ public record Compatibility(int formatLevel, String version) {
     public static final int FIRST_LEVEL = 1;
 
     private static final String VERSION = "(\\d{1,9}(?:\\.\\d{1,9})*)";
-    private static final Pattern LIBRARY = Pattern.compile("[^/]*/lib/slipway-replication-" + VERSION + ".*\\.jar");
+    private static final Pattern LIBRARY =
+            Pattern.compile("[^/]*/lib/(?:client/)?slipway-replication-" + VERSION + ".*\\.jar");
     private static final Pattern PROGRAM = Pattern.compile("io\\.slipway:[a-z0-9-]+:" + VERSION);
 
     /** Reads an archive, which takes a few seconds. */

@@ -145,7 +145,8 @@ public final class ReleaseChange {
                     .answering(setting.inventory().masters())
                     .masters()
                     .backup();
-            Files.createDirectories(folder);
+            Files.setPosixFilePermissions(
+                    Files.createDirectories(folder), PosixFilePermissions.fromString("rwx------"));
             WholeFile.write(file, out -> out.write(backup));
             Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
         } catch (HostException | ClientException | IOException e) {

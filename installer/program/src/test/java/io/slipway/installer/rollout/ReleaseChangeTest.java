@@ -32,9 +32,9 @@ class ReleaseChangeTest {
     @BeforeEach
     void create() throws IOException {
         cluster = new FolderCluster(folder, master, HOST);
-        early = release("early", "lib/slipway-replication-0.1.0.jar");
-        first = release("first", "lib/slipway-replication-0.1.0.jar", "lib/slipway-jobs-0.1.0.jar");
-        second = release("second", "lib/slipway-replication-0.10.0.jar", "format-level");
+        early = release("early", "lib/client/slipway-replication-0.1.0.jar");
+        first = release("first", "lib/client/slipway-replication-0.1.0.jar", "lib/slipway-jobs-0.1.0.jar");
+        second = release("second", "lib/client/slipway-replication-0.10.0.jar", "format-level");
     }
 
     @AfterEach
