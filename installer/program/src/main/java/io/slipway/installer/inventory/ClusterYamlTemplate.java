@@ -50,7 +50,7 @@ public final class ClusterYamlTemplate {
                 answers.sshKey().isEmpty() ? "# ssh-key: ~/.ssh/id_ed25519\n" : "ssh-key: " + answers.sshKey() + "\n");
         text.append("# ssh-port: 22\n");
         text.append("# ssh-jump-host: admin@bastion.example\n\n");
-        text.append("# Proxy for the daemons and their tasks:\n");
+        text.append("# Proxy through which agents fetch artefacts:\n");
         text.append("# http-proxy: http://proxy.example:3128\n");
         text.append("# https-proxy: http://proxy.example:3128\n");
         text.append("# no-proxy: [.example]\n\n");

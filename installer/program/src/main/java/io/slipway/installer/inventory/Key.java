@@ -63,7 +63,12 @@ public enum Key {
             "`5052`",
             "Port of the agents for their own tasks, on the loopback address, with TLS."),
     USE_PROXY("use-proxy", "use_proxy", "true or false", "`true` if a proxy is set", "`false` disables the proxies."),
-    HTTP_PROXY("http-proxy", "http_proxy", "a URL", "none", "Proxy for the daemons and their tasks."),
+    HTTP_PROXY(
+            "http-proxy",
+            "http_proxy",
+            "a URL",
+            "none",
+            "Proxy through which agents fetch artefacts. Tasks do not inherit it: set it in their `env`."),
     HTTPS_PROXY("https-proxy", "https_proxy", "a URL", "none", "The same for https."),
     NO_PROXY(
             "no-proxy",

@@ -3,7 +3,7 @@ package io.slipway.installer.inventory;
 import java.util.List;
 
 /**
- * The proxy for daemons and their tasks; empty texts for none.
+ * The proxy for daemons; empty texts for none.
  *
  * @param http for {@code http:} URLs
  * @param https for {@code https:} URLs
