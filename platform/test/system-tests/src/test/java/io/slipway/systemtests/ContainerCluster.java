@@ -1,9 +1,11 @@
 package io.slipway.systemtests;
 
+import io.slipway.testing.Await;
 import io.slipway.testing.DockerEngine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -12,6 +14,9 @@ import java.util.Optional;
 final class ContainerCluster implements AutoCloseable {
     /** The registry that needs a login. */
     static final String PRIVATE = "127.0.0.1:5001";
+
+    /** Long enough for a busy machine to unpack a layer. */
+    static final Duration PULL_STALL = Await.scaled(Duration.ofSeconds(15));
 
     final HostNetwork network;
     final DockerEngine engine;
@@ -42,7 +47,7 @@ final class ContainerCluster implements AutoCloseable {
                 "resources",
                 "cpus(slave_public):4;mem(slave_public):4096;disk(slave_public):4096;ports(slave_public):[31000-32000];cpus:1;mem:512;disk:100;ports:[30000-30010];gpus:1");
         settings.put("docker", engine.socket().toString());
-        settings.put("pull-stall", "5s");
+        settings.put("pull-stall", PULL_STALL.toSeconds() + "s");
         settings.put("container-dns", network.address("node"));
         agent = new RoleProcess("agent", folder, "agent", settings).on(Optional.of(host));
         master.start();

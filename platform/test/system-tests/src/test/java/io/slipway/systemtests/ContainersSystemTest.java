@@ -292,7 +292,9 @@ class ContainersSystemTest {
             add(
                     "stalled",
                     "'container':{'docker':{'image':'" + network.ownAddress() + ":" + silent.getLocalPort() + "/a'}}");
-            assertThat(awaitFailure("stalled")).contains("no progress for 5 s, waiting for the registry");
+            assertThat(awaitFailure("stalled"))
+                    .contains("no progress for " + ContainerCluster.PULL_STALL.toSeconds()
+                            + " s, waiting for the registry");
         }
     }
 
