@@ -91,8 +91,7 @@ final class RequestHandler extends Handler.Abstract {
             refuse(request, response, completion, HttpResponse.message(403, revoked.get()));
             return true;
         }
-        String path = request.getHttpURI().getDecodedPath();
-        if (path != null && relayed.test(path)) {
+        if (isRelayed(request)) {
             answer(request, response, NO_BODY, false, completion);
         } else if (RecordRequests.isOne(request)) {
             readRecords(request, response, completion);
@@ -100,6 +99,11 @@ final class RequestHandler extends Handler.Abstract {
             readBody(request, response, completion);
         }
         return true;
+    }
+
+    private boolean isRelayed(Request request) {
+        String path = request.getHttpURI().getDecodedPath();
+        return path != null && relayed.test(path);
     }
 
     private void readRecords(Request request, Response response, Callback completion) {
@@ -202,6 +206,10 @@ final class RequestHandler extends Handler.Abstract {
         if (answer instanceof HttpResponse.Relay relay) {
             started().relay(request, response, relay, callback);
             return;
+        }
+        if (hasBody(request) && isRelayed(request) && !request.consumeAvailable()) {
+            // Nobody reads the rest of this body, so the client must not send another request after it.
+            response.getHeaders().put(HttpHeader.CONNECTION, "close");
         }
         response.setStatus(answer.status());
         answer.headers().forEach((name, value) -> {

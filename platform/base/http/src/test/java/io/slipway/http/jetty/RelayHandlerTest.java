@@ -100,6 +100,16 @@ class RelayHandlerTest {
     }
 
     @Test
+    void aRefusalBeforeTheBodyHasArrivedSaysThatTheConnectionEnds() throws IOException {
+        try (Socket socket = new Socket("127.0.0.1", proxy.port())) {
+            String request = "POST /s/refused HTTP/1.1\r\nHost: localhost\r\nContent-Length: 1\r\n\r\n";
+            write(socket.getOutputStream(), request.getBytes(StandardCharsets.US_ASCII));
+
+            assertThat(head(socket.getInputStream())).contains("403 Forbidden", "Connection: close");
+        }
+    }
+
+    @Test
     void refusesWithoutReadingTheBody() {
         assertThat(ask(HttpRequest.of("POST", "/s/refused", Headers.NONE, new byte[100]))
                         .status())
