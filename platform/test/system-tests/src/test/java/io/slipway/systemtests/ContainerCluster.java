@@ -30,7 +30,10 @@ final class ContainerCluster implements AutoCloseable {
         host.run("ip", "route", "add", "11.0.0.0/8", "dev", "eth0"); // for virtual IPs; it has no default route
         TestImages.registry(host, folder, 5000, false);
         TestImages.registry(host, folder, 5001, true);
-        engine = DockerEngine.inNetworkOf(host.pid(), "--live-restore", "--registry-mirror", "http://127.0.0.1:5000");
+        // The engine gives up a silent registry after 10 s, before PULL_STALL; one that may use HTTP gets 15 s more.
+        String silent = "--insecure-registry=" + network.ownAddress() + "/32";
+        engine = DockerEngine.inNetworkOf(
+                host.pid(), "--live-restore", "--registry-mirror", "http://127.0.0.1:5000", silent);
         engine.start();
         TestImages.build(engine);
         TestImages.push(engine, "127.0.0.1:5000/library/nginx:1.9.14");

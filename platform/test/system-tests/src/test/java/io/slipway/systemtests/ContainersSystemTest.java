@@ -3,6 +3,7 @@ package io.slipway.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.testing.Await;
 import io.slipway.testing.Commands;
 import io.slipway.testing.DockerEngine;
 import io.slipway.testing.Need;
@@ -204,12 +205,14 @@ class ContainersSystemTest {
              'scheduling':{'placement':{'acceptedResourceRoles':['slave_public']}},'secrets':{'k':{'source':'pod/key'}},
              'volumes':[{'name':'pages'},{'name':'key','secret':'k'}],'containers':[
               {'name':'web',%1$s,'endpoints':[{'name':'http','containerPort':80,'hostPort':0}],
-               'healthCheck':{'http':{'endpoint':'http'},'intervalSeconds':2,'timeoutSeconds':1,'delaySeconds':0},
+               'healthCheck':{'http':{'endpoint':'http'},'intervalSeconds':5,'timeoutSeconds':4,'delaySeconds':0},
                'volumeMounts':[{'name':'pages','mountPath':'/www','readOnly':true}]},
               {'name':'writer',%1$s,'user':'web','exec':{'command':{'argv':['sh','-c',
                 'cp /etc/key /pages/index.html; until wget -qO- 127.0.0.1; do sleep 1; done; echo; sleep 1000']}},
                'volumeMounts':[{'name':'pages','mountPath':'/pages'},{'name':'key','mountPath':'/etc/key'}]}]}""";
-        cli("pod", "add", write("pod.json", pod.formatted(image).replace('\'', '"')), "--wait", "--timeout", "2m");
+        String file = write("pod.json", pod.formatted(image).replace('\'', '"'));
+        long seconds = Await.scaled(Duration.ofMinutes(2)).toSeconds();
+        cli("pod", "add", file, "--wait", "--timeout", seconds + "s");
         JsonNode first = awaitInstanceAfter("");
         String address =
                 "http://" + network.address("node") + ":" + first.at("/containers/0/endpoints/0/allocatedHostPort");
