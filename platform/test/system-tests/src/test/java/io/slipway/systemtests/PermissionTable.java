@@ -63,6 +63,8 @@ final class PermissionTable {
         List<String> wrong = new ArrayList<>();
         for (User user : User.values()) {
             table.create(user);
+        }
+        for (User user : User.values()) {
             for (Call call : calls) {
                 table.send(call, user, wrong);
             }
@@ -134,12 +136,22 @@ final class PermissionTable {
         }
     }
 
+    /** The login form answers a wrong password with 401, which would look like a refusal by the table. */
+    private static String body(Call call) {
+        if (READING.contains(call.method())) {
+            return "";
+        }
+        return call.path().equals("/login")
+                ? "uid=" + User.MEMBER.uid() + "&password=" + PASSWORD.replace(' ', '+')
+                : "{";
+    }
+
     private void send(Call call, User user, List<String> wrong) throws IOException, InterruptedException {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(admin.url() + call.path()))
                 .timeout(Duration.ofSeconds(60))
                 .header("Origin", admin.url()) // the login form wants it
                 .header("Content-Type", "application/json")
-                .method(call.method(), HttpRequest.BodyPublishers.ofString(READING.contains(call.method()) ? "" : "{"));
+                .method(call.method(), HttpRequest.BodyPublishers.ofString(body(call)));
         if (user != User.ANONYMOUS) {
             request.header(
                     "Authorization",
