@@ -85,6 +85,7 @@
         <!-- One fixed time stamp for every archive: the same sources give the same bytes. -->
         <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
         <maven.compiler.release>17</maven.compiler.release>
+        <slipway.warnings>-Werror</slipway.warnings>
         <!-- Tests of whole programs run through `./slipway test`. -->
         <excludedGroups>system</excludedGroups>
         <version.errorprone>2.42.0</version.errorprone>
@@ -697,7 +698,7 @@
                     <showWarnings>true</showWarnings>
                     <compilerArgs>
                         <arg>-Xlint:all,-processing,-serial,-classfile</arg>
-                        <arg>-Werror</arg>
+                        <arg>${slipway.warnings}</arg>
                         <arg>-XDcompilePolicy=simple</arg>
                         <arg>--should-stop=ifError=FLOW</arg>
                         <arg>-Xplugin:ErrorProne -XepOpt:NullAway:OnlyNullMarked=true -Xep:NullAway:ERROR -Xep:MissingSummary:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:StringSplitter:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:CanIgnoreReturnValueSuggester:OFF -Xep:InlineMeSuggester:OFF -Xep:ArrayRecordComponent:OFF</arg>
@@ -722,7 +723,7 @@
                             <!-- Tests hand null to what they provoke on purpose. -->
                             <compilerArgs combine.self="override">
                                 <arg>-Xlint:all,-processing,-serial,-classfile</arg>
-                                <arg>-Werror</arg>
+                                <arg>${slipway.warnings}</arg>
                                 <arg>-XDcompilePolicy=simple</arg>
                                 <arg>--should-stop=ifError=FLOW</arg>
                                 <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:OFF</arg>
@@ -773,6 +774,16 @@
     </build>
 
     <profiles>
+        <profile>
+            <!-- Each JDK adds warnings. CI has 17 and does not see them, so they must not stop a user's build. -->
+            <id>later-jdk</id>
+            <activation>
+                <jdk>[18,)</jdk>
+            </activation>
+            <properties>
+                <slipway.warnings>-deprecation</slipway.warnings>
+            </properties>
+        </profile>
         <profile>
             <!-- For `./slipway test`, which starts the tests itself: each module writes down their class path. -->
             <id>tests</id>

@@ -220,7 +220,6 @@ record ContainerRequest(
                 .put("ReadOnly", readOnly);
     }
 
-    /** Adds what depends on the parameters, and what they must not change. */
     /** The parameter {@code dns} takes precedence. On the host's network a container has the host's resolver. */
     private void addNameServers(ObjectNode host) {
         if (!settings.nameServers().isEmpty()
@@ -230,6 +229,7 @@ record ContainerRequest(
         }
     }
 
+    /** Adds what depends on the parameters, and what they must not change. */
     private void complete(ObjectNode request) {
         request.withObject("/Labels")
                 .put(AGENT_LABEL, settings.agent())
