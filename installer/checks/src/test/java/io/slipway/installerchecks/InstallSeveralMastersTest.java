@@ -2,6 +2,7 @@ package io.slipway.installerchecks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.runtime.loop.Blocking;
 import io.slipway.testing.Commands;
 import io.slipway.testing.LongTest;
 import io.slipway.testing.Need;
@@ -58,13 +59,18 @@ class InstallSeveralMastersTest {
     /** Problems that are found before any change stop the installation; a failure of one agent does not. */
     private void goesOnWithTheOthersWhenAHostDiesOrIsFull(TestHost dying, TestHost full) throws IOException {
         full.root("mkdir -p /opt/slipway && mount -t tmpfs -o size=16m full /opt/slipway");
-        CompletableFuture<Void> death = CompletableFuture.runAsync(() -> {
-            Commands.await(
-                    "the deployment to begin",
-                    SOON,
-                    () -> dying.root("ls /opt/slipway 2>/dev/null || true").isBlank() ? null : true);
-            dying.powerOff();
-        });
+        CompletableFuture<Void> death = CompletableFuture.runAsync(
+                () -> {
+                    Commands.await(
+                            "the deployment to begin",
+                            SOON,
+                            () -> dying.root("ls /opt/slipway 2>/dev/null || true")
+                                            .isBlank()
+                                    ? null
+                                    : true);
+                    dying.powerOff();
+                },
+                Blocking.THREADS);
         site.narrow(NARROW_MEGABITS);
         long before = site.sentBytes();
 

@@ -7,6 +7,7 @@ import com.microsoft.playwright.options.ColorScheme;
 import io.slipway.client.json.Json;
 import io.slipway.installer.web.WebInstaller;
 import io.slipway.runtime.id.Ids;
+import io.slipway.runtime.loop.Blocking;
 import io.slipway.runtime.time.Clock;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
@@ -243,14 +244,16 @@ class WebInstallerBrowserTest {
         browser.awaitText("#summary-hosts", "9.1 s");
         browser.picture("5-summary");
         CountDownLatch ended = new CountDownLatch(1);
-        CompletableFuture<Integer> code = CompletableFuture.supplyAsync(() -> {
-            try {
-                ended.countDown();
-                return installer.await();
-            } catch (InterruptedException e) {
-                throw new AssertionError(e);
-            }
-        });
+        CompletableFuture<Integer> code = CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        ended.countDown();
+                        return installer.await();
+                    } catch (InterruptedException e) {
+                        throw new AssertionError(e);
+                    }
+                },
+                Blocking.THREADS);
         assertThat(ended.await(10, TimeUnit.SECONDS)).isTrue();
         page.click("#summary-end");
         browser.awaitText("#lost", "The installer has stopped.");

@@ -1,5 +1,6 @@
 package io.slipway.installer.host;
 
+import io.slipway.runtime.loop.Blocking;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -91,7 +92,7 @@ public final class LocalHost implements Host {
             Process process = builder.start();
             CompletableFuture<String> out = gather(process.getInputStream());
             CompletableFuture<String> err = gather(process.getErrorStream());
-            CompletableFuture<Void> fed = CompletableFuture.runAsync(() -> feed(process, in));
+            CompletableFuture<Void> fed = CompletableFuture.runAsync(() -> feed(process, in), Blocking.THREADS);
             if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
                 process.descendants().forEach(ProcessHandle::destroyForcibly);
                 process.destroyForcibly();
@@ -115,15 +116,17 @@ public final class LocalHost implements Host {
     }
 
     private static CompletableFuture<String> gather(InputStream stream) {
-        return CompletableFuture.supplyAsync(() -> {
-            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-            try (stream) {
-                stream.transferTo(bytes);
-            } catch (IOException e) {
-                // the process has ended; its output so far is used
-            }
-            return bytes.toString(StandardCharsets.UTF_8);
-        });
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+                    try (stream) {
+                        stream.transferTo(bytes);
+                    } catch (IOException e) {
+                        // the process has ended; its output so far is used
+                    }
+                    return bytes.toString(StandardCharsets.UTF_8);
+                },
+                Blocking.THREADS);
     }
 
     private static void feed(Process process, InputStream in) {

@@ -3,6 +3,7 @@ package io.slipway.installer.rollout;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.HttpTransport;
+import io.slipway.runtime.loop.Blocking;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -39,7 +40,7 @@ final class LoginTransport implements HttpTransport {
     }
 
     private CompletableFuture<HttpResponse.Full> retry(HttpRequest request) {
-        return CompletableFuture.supplyAsync(this::refreshToken)
+        return CompletableFuture.supplyAsync(this::refreshToken, Blocking.THREADS)
                 .thenCompose(newToken -> transport.send(with(request, newToken)));
     }
 

@@ -10,6 +10,7 @@ import io.slipway.artifacts.transfer.ArtifactException;
 import io.slipway.artifacts.transfer.ArtifactException.Code;
 import io.slipway.artifacts.transfer.Cancellation;
 import io.slipway.artifacts.transfer.FetchProgress;
+import io.slipway.runtime.loop.Blocking;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -291,10 +292,12 @@ class HttpFetchTest {
         server.at("/data.bin", ScriptedServer.stallsAfter(10, CONTENT, begun, released));
         FetchItem item = pinned(server.uri("/data.bin"), Sha256.of(CONTENT));
         Path other = Files.createDirectory(folder.resolve("other"));
-        CompletableFuture<FetchResult> first = CompletableFuture.supplyAsync(() -> fetch(item));
+        CompletableFuture<FetchResult> first = CompletableFuture.supplyAsync(() -> fetch(item), Blocking.THREADS);
         assertThat(begun.await(10, TimeUnit.SECONDS)).isTrue();
-        CompletableFuture<FetchResult> second = CompletableFuture.supplyAsync(() ->
-                fetcher.fetch(new FetchRequest(List.of(item), other, null), FetchListener.SILENT, new Cancellation()));
+        CompletableFuture<FetchResult> second = CompletableFuture.supplyAsync(
+                () -> fetcher.fetch(
+                        new FetchRequest(List.of(item), other, null), FetchListener.SILENT, new Cancellation()),
+                Blocking.THREADS);
         released.countDown();
         first.get(10, TimeUnit.SECONDS);
         second.get(10, TimeUnit.SECONDS);
@@ -309,10 +312,12 @@ class HttpFetchTest {
         CountDownLatch released = new CountDownLatch(1);
         server.at("/data.bin", ScriptedServer.stallsAfter(10, CONTENT, begun, released));
         Cancellation cancellation = new Cancellation();
-        CompletableFuture<FetchResult> running = CompletableFuture.supplyAsync(() -> fetcher.fetch(
-                new FetchRequest(List.of(cached(server.uri("/data.bin"))), sandbox, null),
-                FetchListener.SILENT,
-                cancellation));
+        CompletableFuture<FetchResult> running = CompletableFuture.supplyAsync(
+                () -> fetcher.fetch(
+                        new FetchRequest(List.of(cached(server.uri("/data.bin"))), sandbox, null),
+                        FetchListener.SILENT,
+                        cancellation),
+                Blocking.THREADS);
         assertThat(begun.await(10, TimeUnit.SECONDS)).isTrue();
         cancellation.cancel();
         assertThatThrownBy(() -> running.get(10, TimeUnit.SECONDS))

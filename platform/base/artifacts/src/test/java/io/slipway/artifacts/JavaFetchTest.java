@@ -9,6 +9,7 @@ import io.slipway.artifacts.testing.ScriptedServer;
 import io.slipway.artifacts.transfer.Cancellation;
 import io.slipway.runtime.jdk.JavaBuild;
 import io.slipway.runtime.jdk.JavaSource;
+import io.slipway.runtime.loop.Blocking;
 import io.slipway.testing.Commands;
 import io.slipway.testing.JavaMirror;
 import java.io.IOException;
@@ -60,7 +61,7 @@ class JavaFetchTest {
 
     @Test
     void fetchesTheFirstVersionOfAMirrorOnceAndKeepsItWhenTheCacheIsPruned() {
-        var other = CompletableFuture.supplyAsync(() -> fetch(mirror, LINUX));
+        var other = CompletableFuture.supplyAsync(() -> fetch(mirror, LINUX), Blocking.THREADS);
         Path home = fetch(mirror, new JavaBuild(21, "linux", "x64"), LINUX);
         assertThat(other.join()).isEqualTo(home);
         assertThat(server.count("/java/" + archive.getFileName())).isEqualTo(1);

@@ -1,5 +1,6 @@
 package io.slipway.http;
 
+import io.slipway.runtime.loop.Blocking;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -57,7 +58,7 @@ public final class LoopbackTransport implements HttpTransport {
         } else if (response instanceof HttpResponse.Stream stream) {
             stream.body().open(queue);
         } else if (response instanceof HttpResponse.File file) {
-            CompletableFuture.runAsync(() -> sendFile(file, queue));
+            CompletableFuture.runAsync(() -> sendFile(file, queue), Blocking.THREADS);
         } else {
             queue.fail("proxied responses are only available over the network");
         }

@@ -3,6 +3,7 @@ package io.slipway.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.runtime.loop.Blocking;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -89,7 +90,7 @@ class StreamQueueTest {
             @Override
             public void write(byte[] bytes, Consumer<Throwable> done) {
                 out.add(bytes);
-                CompletableFuture.runAsync(() -> done.accept(null));
+                CompletableFuture.runAsync(() -> done.accept(null), Blocking.THREADS);
             }
 
             @Override
@@ -103,11 +104,13 @@ class StreamQueueTest {
         CompletableFuture<?>[] senders = new CompletableFuture<?>[4];
         for (int s = 0; s < senders.length; s++) {
             byte id = (byte) s;
-            senders[s] = CompletableFuture.runAsync(() -> {
-                for (int i = 0; i < 2000; i++) {
-                    shared.send(new byte[] {id, (byte) i});
-                }
-            });
+            senders[s] = CompletableFuture.runAsync(
+                    () -> {
+                        for (int i = 0; i < 2000; i++) {
+                            shared.send(new byte[] {id, (byte) i});
+                        }
+                    },
+                    Blocking.THREADS);
         }
         CompletableFuture.allOf(senders).get(10, TimeUnit.SECONDS);
         shared.close();

@@ -16,6 +16,7 @@ import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.Need;
 import io.slipway.json.Json;
 import io.slipway.mesoswire.Refusal;
+import io.slipway.runtime.loop.Blocking;
 import io.slipway.runtime.time.Clock;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -77,13 +78,15 @@ public final class DiagnosticsApi implements HttpHandler {
     }
 
     private CompletionStage<HttpResponse> answer(Page page) {
-        return Polling.guarded(() -> CompletableFuture.supplyAsync(() -> {
-            try {
-                return page.get();
-            } catch (IOException e) {
-                return HttpResponse.message(500, "cannot use the folder " + folder + ": " + e);
-            }
-        }));
+        return Polling.guarded(() -> CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        return page.get();
+                    } catch (IOException e) {
+                        return HttpResponse.message(500, "cannot use the folder " + folder + ": " + e);
+                    }
+                },
+                Blocking.THREADS));
     }
 
     private static HttpResponse json(JsonNode json) {

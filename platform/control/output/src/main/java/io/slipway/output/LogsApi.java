@@ -13,6 +13,7 @@ import io.slipway.master.tasks.Task;
 import io.slipway.master.view.MasterView;
 import io.slipway.mesosapi.ExecutorInfo;
 import io.slipway.mesoswire.Refusal;
+import io.slipway.runtime.loop.Blocking;
 import io.slipway.runtime.time.Clock;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
@@ -121,14 +122,20 @@ public record LogsApi(
                     400,
                     "the file has more than " + CHARACTERS_MAX + " characters; ask for its last lines with skip=-N");
         }
-        return file.next(true).thenComposeAsync(lines -> {
-            lines.forEach(line -> text.append(json ? entry(line) : line).append('\n'));
-            if (!lines.isEmpty() && file.offset() < size) {
-                return collect(file, size, json, text);
-            }
-            return CompletableFuture.completedStage(
-                    json ? HttpResponse.json(200, text.toString()) : HttpResponse.text(200, text.toString()));
-        });
+        return file.next(true)
+                .thenComposeAsync(
+                        lines -> {
+                            lines.forEach(line ->
+                                    text.append(json ? entry(line) : line).append('\n'));
+                            if (!lines.isEmpty() && file.offset() < size) {
+                                return collect(file, size, json, text);
+                            }
+                            return CompletableFuture.completedStage(
+                                    json
+                                            ? HttpResponse.json(200, text.toString())
+                                            : HttpResponse.text(200, text.toString()));
+                        },
+                        Blocking.THREADS);
     }
 
     private void follow(LogFile file, HttpResponse.StreamSink sink) {

@@ -11,11 +11,11 @@ import io.slipway.json.JsonPart;
 import io.slipway.mesosapi.json.OperatorJson;
 import io.slipway.mesoswire.Format;
 import io.slipway.mesoswire.MessageType;
+import io.slipway.runtime.loop.Blocking;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ForkJoinPool;
 import java.util.function.BiConsumer;
 import java.util.function.IntSupplier;
 
@@ -34,7 +34,7 @@ public final class MasterLog {
         this.verbosity = verbosity;
         this.setVerbosity = setVerbosity;
         this.files = FilesApi.ofLog(file);
-        files.register(router, ForkJoinPool.commonPool());
+        files.register(router, Blocking.THREADS);
         router.on(
                 "GET",
                 "/files/debug",
@@ -65,7 +65,7 @@ public final class MasterLog {
         String type = body.path("type").asText();
         switch (type) {
             case "LIST_FILES", "READ_FILE":
-                return CompletableFuture.supplyAsync(() -> answer(request, files.call(type, call)));
+                return CompletableFuture.supplyAsync(() -> answer(request, files.call(type, call)), Blocking.THREADS);
             case "GET_LOGGING_LEVEL":
                 return CompletableFuture.completedStage(answer(
                         request, OperatorJson.typed(type, member -> member.put("level", verbosity.getAsInt()))));

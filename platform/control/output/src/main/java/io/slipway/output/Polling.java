@@ -8,6 +8,7 @@ import io.slipway.json.Json;
 import io.slipway.json.JsonException;
 import io.slipway.mesoswire.Refusal;
 import io.slipway.replication.NotLeadingException;
+import io.slipway.runtime.loop.Blocking;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -43,7 +44,7 @@ final class Polling {
     }
 
     static Executor after(long ms) {
-        return CompletableFuture.delayedExecutor(ms, TimeUnit.MILLISECONDS);
+        return CompletableFuture.delayedExecutor(ms, TimeUnit.MILLISECONDS, Blocking.THREADS);
     }
 
     /** Sends a request whose response is in memory. */

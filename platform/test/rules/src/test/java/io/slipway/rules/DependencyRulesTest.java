@@ -19,8 +19,11 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -250,6 +253,19 @@ class DependencyRulesTest {
                 .dependOnClassesThat()
                 .areAssignableTo(LockSupport.class)
                 .because("Clock, Ids and Pause of the module runtime do that")
+                .check(classes);
+    }
+
+    @Test
+    void nothingWaitsInTheCommonPool() {
+        noClasses()
+                .should()
+                .callMethod(CompletableFuture.class, "runAsync", Runnable.class)
+                .orShould()
+                .callMethod(CompletableFuture.class, "supplyAsync", Supplier.class)
+                .orShould()
+                .callMethod(ForkJoinPool.class, "commonPool")
+                .because("it may have only one thread; use Blocking.THREADS")
                 .check(classes);
     }
 

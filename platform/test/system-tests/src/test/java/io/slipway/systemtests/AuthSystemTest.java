@@ -2,6 +2,7 @@ package io.slipway.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.runtime.loop.Blocking;
 import io.slipway.testing.Commands;
 import io.slipway.testing.SystemTest;
 import java.io.IOException;
@@ -74,9 +75,10 @@ class AuthSystemTest {
             slipway.logIn("admin", password);
             assertThat(add(slipway.url(), text, "/team/b")).isZero();
             restoringAVersionChecksPermissions(slipway, text);
-            CompletableFuture<HttpResponse<String>> events =
-                    CompletableFuture.supplyAsync(() -> Slipway.at(slipway.url())
-                            .get("/v2/events", "Accept", "text/event-stream", "Authorization", "token=" + text));
+            CompletableFuture<HttpResponse<String>> events = CompletableFuture.supplyAsync(
+                    () -> Slipway.at(slipway.url())
+                            .get("/v2/events", "Accept", "text/event-stream", "Authorization", "token=" + text),
+                    Blocking.THREADS);
             typed(slipway.url(), password + "\n", "auth", "login", "--user", "admin", "--password-stdin");
             assertThat(cli(slipway.url(), "auth", "token", "revoke", "--all-of", "dev")
                             .exitCode())

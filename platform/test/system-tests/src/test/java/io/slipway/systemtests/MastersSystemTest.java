@@ -3,6 +3,7 @@ package io.slipway.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.runtime.loop.Blocking;
 import io.slipway.testing.SystemTest;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -201,7 +202,7 @@ class MastersSystemTest {
         int leader = fleet.awaitLeader();
         int through = fleet.other(leader);
         CompletableFuture<Integer> exit =
-                CompletableFuture.supplyAsync(() -> fleet.master(leader).terminate());
+                CompletableFuture.supplyAsync(() -> fleet.master(leader).terminate(), Blocking.THREADS);
 
         double seconds = secondsUntilAWrite(through);
 

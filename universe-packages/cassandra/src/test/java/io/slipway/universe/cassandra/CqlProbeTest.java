@@ -2,6 +2,7 @@ package io.slipway.universe.cassandra;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.runtime.loop.Blocking;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -15,15 +16,17 @@ import org.junit.jupiter.api.Timeout;
 class CqlProbeTest {
     private static String asked(byte[] answer) throws Exception {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            CompletableFuture<byte[]> request = CompletableFuture.supplyAsync(() -> {
-                try (Socket socket = server.accept()) {
-                    byte[] frame = socket.getInputStream().readNBytes(9);
-                    socket.getOutputStream().write(answer);
-                    return frame;
-                } catch (IOException e) {
-                    throw new IllegalStateException(e);
-                }
-            });
+            CompletableFuture<byte[]> request = CompletableFuture.supplyAsync(
+                    () -> {
+                        try (Socket socket = server.accept()) {
+                            byte[] frame = socket.getInputStream().readNBytes(9);
+                            socket.getOutputStream().write(answer);
+                            return frame;
+                        } catch (IOException e) {
+                            throw new IllegalStateException(e);
+                        }
+                    },
+                    Blocking.THREADS);
             String problem =
                     new CqlProbe("127.0.0.1", server.getLocalPort()).get().orElse("");
             assertThat(request.get()).containsExactly(4, 0, 0, 0, 5, 0, 0, 0, 0);

@@ -14,6 +14,7 @@ import io.slipway.http.NetworkTransport;
 import io.slipway.http.ServerSentEvents;
 import io.slipway.http.testing.RecordedStream;
 import io.slipway.runtime.config.ConfigException;
+import io.slipway.runtime.loop.Blocking;
 import io.slipway.testing.Ports;
 import java.io.IOException;
 import java.net.Socket;
@@ -105,8 +106,12 @@ class HttpServerTest {
         CompletableFuture<HttpResponse> later = new CompletableFuture<>();
         handler.set(request -> later);
         CompletableFuture<HttpResponse.Full> answer = client.send(HttpRequest.get("/"));
-        CompletableFuture.runAsync(() -> later.complete(new HttpResponse.Full(
-                201, Headers.of("Location", "/x", "Set-Cookie", "a", "Set-Cookie", "b"), "made".getBytes(UTF_8))));
+        CompletableFuture.runAsync(
+                () -> later.complete(new HttpResponse.Full(
+                        201,
+                        Headers.of("Location", "/x", "Set-Cookie", "a", "Set-Cookie", "b"),
+                        "made".getBytes(UTF_8))),
+                Blocking.THREADS);
 
         HttpResponse.Full whole = answer.orTimeout(10, TimeUnit.SECONDS).join();
         assertThat(whole.status()).isEqualTo(201);
@@ -376,7 +381,7 @@ class HttpServerTest {
         stream.status();
         CompletableFuture<HttpResponse.Full> answer = client.send(HttpRequest.get("/slow"));
         asked.get(60, TimeUnit.SECONDS);
-        CompletableFuture<Void> stopped = CompletableFuture.runAsync(patient::close);
+        CompletableFuture<Void> stopped = CompletableFuture.runAsync(patient::close, Blocking.THREADS);
 
         assertThat(stream.end().get(60, TimeUnit.SECONDS)).isEmpty();
         assertThatThrownBy(() -> stopped.get(300, TimeUnit.MILLISECONDS)).isInstanceOf(TimeoutException.class);

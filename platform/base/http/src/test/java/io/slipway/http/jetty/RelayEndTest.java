@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.Servers;
+import io.slipway.runtime.loop.Blocking;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -67,7 +68,8 @@ class RelayEndTest {
         try (ServerSocket service = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 HttpServer proxy = proxy(URI.create("http://127.0.0.1:" + service.getLocalPort()));
                 Socket caller = new Socket(InetAddress.getLoopbackAddress(), proxy.port())) {
-            CompletableFuture<Boolean> served = CompletableFuture.supplyAsync(() -> serve(service, answer));
+            CompletableFuture<Boolean> served =
+                    CompletableFuture.supplyAsync(() -> serve(service, answer), Blocking.THREADS);
             caller.setSoTimeout(SILENT_MS);
             String request = "GET /s/a HTTP/1.1\r\nHost: 127.0.0.1:" + proxy.port()
                     + (answer.contains(" 101 ") ? "\r\nConnection: Upgrade\r\nUpgrade: websocket" : "") + "\r\n\r\n";

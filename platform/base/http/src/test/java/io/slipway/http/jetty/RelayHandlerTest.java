@@ -8,6 +8,7 @@ import io.slipway.http.HttpResponse;
 import io.slipway.http.HttpTransport;
 import io.slipway.http.NetworkTransport;
 import io.slipway.http.Servers;
+import io.slipway.runtime.loop.Blocking;
 import io.slipway.testing.Ports;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -133,17 +134,20 @@ class RelayHandlerTest {
         AtomicLong got = new AtomicLong();
         try (ServerSocket sink = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             target = URI.create("http://127.0.0.1:" + sink.getLocalPort());
-            CompletableFuture<Long> read = CompletableFuture.supplyAsync(() -> {
-                try (Socket socket = sink.accept()) {
-                    InputStream in = socket.getInputStream();
-                    head(in);
-                    long bytes = in.readNBytes(LONG).length;
-                    socket.getOutputStream().write("HTTP/1.1 204 No Content\r\n\r\n".getBytes(StandardCharsets.UTF_8));
-                    return bytes;
-                } catch (IOException e) {
-                    throw new IllegalStateException(e);
-                }
-            });
+            CompletableFuture<Long> read = CompletableFuture.supplyAsync(
+                    () -> {
+                        try (Socket socket = sink.accept()) {
+                            InputStream in = socket.getInputStream();
+                            head(in);
+                            long bytes = in.readNBytes(LONG).length;
+                            socket.getOutputStream()
+                                    .write("HTTP/1.1 204 No Content\r\n\r\n".getBytes(StandardCharsets.UTF_8));
+                            return bytes;
+                        } catch (IOException e) {
+                            throw new IllegalStateException(e);
+                        }
+                    },
+                    Blocking.THREADS);
             assertThat(ask(HttpRequest.of("PUT", "/s/a", Headers.NONE, new byte[LONG]))
                             .status())
                     .isEqualTo(204);
@@ -192,7 +196,7 @@ class RelayHandlerTest {
         new Random(7).nextBytes(many);
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             target = URI.create("http://127.0.0.1:" + server.getLocalPort());
-            CompletableFuture<String> asked = CompletableFuture.supplyAsync(() -> echo(server));
+            CompletableFuture<String> asked = CompletableFuture.supplyAsync(() -> echo(server), Blocking.THREADS);
             try (Socket client = new Socket(InetAddress.getLoopbackAddress(), proxy.port())) {
                 client.setSoTimeout((int) Duration.ofSeconds(20).toMillis());
                 OutputStream out = client.getOutputStream();
@@ -204,7 +208,7 @@ class RelayHandlerTest {
                 assertThat(answer).startsWith("http/1.1 101").contains("upgrade: websocket", "sec-websocket-accept: a");
                 assertThat(new String(client.getInputStream().readNBytes(5), StandardCharsets.UTF_8))
                         .isEqualTo("hello");
-                CompletableFuture<Void> sent = CompletableFuture.runAsync(() -> write(out, many));
+                CompletableFuture<Void> sent = CompletableFuture.runAsync(() -> write(out, many), Blocking.THREADS);
                 assertThat(client.getInputStream().readNBytes(many.length)).isEqualTo(many);
                 sent.join();
                 client.shutdownOutput();
@@ -253,7 +257,7 @@ class RelayHandlerTest {
     void refusesOtherUpgrades() throws Exception {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             target = URI.create("http://127.0.0.1:" + server.getLocalPort());
-            CompletableFuture<String> asked = CompletableFuture.supplyAsync(() -> echo(server));
+            CompletableFuture<String> asked = CompletableFuture.supplyAsync(() -> echo(server), Blocking.THREADS);
             assertThat(lines("h2c")).as("the service upgrades nevertheless").startsWith("HTTP/1.1 502");
             assertThat(asked.join().toLowerCase(Locale.ROOT)).doesNotContain("upgrade");
         }

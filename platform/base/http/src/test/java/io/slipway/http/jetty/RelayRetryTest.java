@@ -7,6 +7,7 @@ import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.NetworkTransport;
 import io.slipway.http.Servers;
+import io.slipway.runtime.loop.Blocking;
 import io.slipway.testing.Ports;
 import java.io.IOException;
 import java.io.InputStream;
@@ -97,18 +98,20 @@ class RelayRetryTest {
 
     /** Accepts one request and closes the connection without a response. */
     private static CompletableFuture<Void> hangUp(ServerSocket server) {
-        return CompletableFuture.runAsync(() -> {
-            try (Socket socket = server.accept()) {
-                InputStream in = socket.getInputStream();
-                StringBuilder head = new StringBuilder();
-                while (head.indexOf("\r\n\r\n") < 0) {
-                    head.append((char) in.read());
-                }
-                in.readNBytes(head.indexOf("Content-Length: 5") > 0 ? 5 : 0);
-            } catch (IOException e) {
-                throw new IllegalStateException(e);
-            }
-        });
+        return CompletableFuture.runAsync(
+                () -> {
+                    try (Socket socket = server.accept()) {
+                        InputStream in = socket.getInputStream();
+                        StringBuilder head = new StringBuilder();
+                        while (head.indexOf("\r\n\r\n") < 0) {
+                            head.append((char) in.read());
+                        }
+                        in.readNBytes(head.indexOf("Content-Length: 5") > 0 ? 5 : 0);
+                    } catch (IOException e) {
+                        throw new IllegalStateException(e);
+                    }
+                },
+                Blocking.THREADS);
     }
 
     @ValueSource(strings = {"GET", "POST", "DELETE"})

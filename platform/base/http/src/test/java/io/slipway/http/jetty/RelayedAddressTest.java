@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.Servers;
+import io.slipway.runtime.loop.Blocking;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -81,7 +82,7 @@ class RelayedAddressTest {
     }
 
     private void assertPassedOn(String address, String passed) throws Exception {
-        CompletableFuture<String> seen = CompletableFuture.supplyAsync(this::answerOne);
+        CompletableFuture<String> seen = CompletableFuture.supplyAsync(this::answerOne, Blocking.THREADS);
         String answer;
         try (Socket caller = new Socket(InetAddress.getLoopbackAddress(), proxy.port())) {
             caller.setSoTimeout(20_000);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.replication.testing.ListComponent;
 import io.slipway.runtime.lifecycle.Closers;
+import io.slipway.runtime.loop.Blocking;
 import io.slipway.runtime.loop.ThreadEventLoop;
 import io.slipway.runtime.time.Clock;
 import io.slipway.testing.Ports;
@@ -144,10 +145,12 @@ final class RaftCluster implements AutoCloseable {
     CompletableFuture<Void> stopping(String id) {
         Running stopped = get(id);
         running.remove(id);
-        return CompletableFuture.runAsync(() -> {
-            stopped.log().close();
-            stopped.loop().close();
-        });
+        return CompletableFuture.runAsync(
+                () -> {
+                    stopped.log().close();
+                    stopped.loop().close();
+                },
+                Blocking.THREADS);
     }
 
     /** Simulates a crash of a member: it completes no writes and does not transfer leadership. */

@@ -6,6 +6,7 @@ import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.HttpTransport;
+import io.slipway.runtime.loop.Blocking;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -133,7 +134,7 @@ final class ClusterFacts {
         HttpRequest request = HttpRequest.of(
                 "GET", path, Headers.of("Accept", path.endsWith(LOG) ? "text/plain" : "application/json"), new byte[0]);
         try {
-            return CompletableFuture.supplyAsync(() -> transport.send(request))
+            return CompletableFuture.supplyAsync(() -> transport.send(request), Blocking.THREADS)
                     .thenCompose(answer -> answer)
                     .get(ANSWER_SECONDS, TimeUnit.SECONDS);
         } catch (TimeoutException e) {

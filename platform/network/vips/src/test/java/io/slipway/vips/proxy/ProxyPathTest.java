@@ -3,6 +3,7 @@ package io.slipway.vips.proxy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slipway.runtime.loop.Blocking;
 import io.slipway.runtime.time.Clock;
 import io.slipway.testing.Ports;
 import io.slipway.vips.TestTables;
@@ -63,14 +64,16 @@ class ProxyPathTest {
     }
 
     private static byte[] transfer(byte[] data, Socket from, Socket to) throws IOException {
-        CompletableFuture<Void> sent = CompletableFuture.runAsync(() -> {
-            try {
-                from.getOutputStream().write(data);
-                from.shutdownOutput();
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        });
+        CompletableFuture<Void> sent = CompletableFuture.runAsync(
+                () -> {
+                    try {
+                        from.getOutputStream().write(data);
+                        from.shutdownOutput();
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                },
+                Blocking.THREADS);
         byte[] received = to.getInputStream().readAllBytes();
         sent.join();
         return received;

@@ -5,6 +5,7 @@ import io.slipway.benchmarks.Result;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.runtime.files.FileTree;
+import io.slipway.runtime.loop.Blocking;
 import io.slipway.runtime.loop.ThreadEventLoop;
 import io.slipway.runtime.metrics.Metrics;
 import io.slipway.runtime.time.Clock;
@@ -98,13 +99,15 @@ public final class LargeCluster {
 
     private void latencies(int apps, int instances) {
         AtomicBoolean reading = new AtomicBoolean(true);
-        CompletableFuture<Integer> trees = CompletableFuture.supplyAsync(() -> {
-            int count = 0;
-            for (; reading.get(); count++) {
-                call("GET", "/v2/groups", "");
-            }
-            return count;
-        });
+        CompletableFuture<Integer> trees = CompletableFuture.supplyAsync(
+                () -> {
+                    int count = 0;
+                    for (; reading.get(); count++) {
+                        call("GET", "/v2/groups", "");
+                    }
+                    return count;
+                },
+                Blocking.THREADS);
         double read = p99(number -> call("GET", "/v2/apps/app-" + number % apps, ""));
         reading.set(false);
         System.out.printf("GET of one app: p99 %.1f ms, beside %d GETs of all groups%n", read, trees.join());
