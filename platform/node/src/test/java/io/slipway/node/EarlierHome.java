@@ -118,14 +118,15 @@ record EarlierHome(
                 PackagesConfig.of(home, home.resolve("bundles"), "m1", "0.1.0", "marathon"),
                 context(closers, "packages", clock, ids, metrics),
                 log,
-                new LoopbackTransport(marathon),
-                new LoopbackTransport(marathon),
+                new LoopbackTransport(marathon.whileLeading()),
+                new LoopbackTransport(marathon.whileLeading()),
                 new LoopbackTransport(master.handler()));
         ComponentContext node = context(closers, "node", clock, ids, metrics);
         Secrets secrets = Secrets.start(node, log);
         Admission.start(node, log);
         Jobs jobs = jobs(node, log, master);
-        Started services = Services.start(node, log, new LoopbackTransport(marathon), scheduler.endpoints());
+        Started services =
+                Services.start(node, log, new LoopbackTransport(marathon.whileLeading()), scheduler.endpoints());
         HttpHandler autoscale = autoscale(node, log, marathon, scheduler, services);
         Leadership leadership = new Leadership(
                 new Leadership.Self("1", URI.create("http://localhost:7070")),
@@ -178,7 +179,7 @@ record EarlierHome(
     }
 
     private static HttpHandler autoscale(
-            ComponentContext node, ReplicatedLog log, HttpHandler marathon, Scheduler scheduler, Started services) {
+            ComponentContext node, ReplicatedLog log, MarathonApi marathon, Scheduler scheduler, Started services) {
         Sources sources = new Sources(
                 agent -> CompletableFuture.completedFuture(Optional.empty()),
                 scheduler.proxies(),
@@ -187,7 +188,7 @@ record EarlierHome(
         return new AutoscaleApi(new Autoscaler(
                 node,
                 log,
-                new LoopbackTransport(marathon),
+                new LoopbackTransport(marathon.whileLeading()),
                 scheduler.endpoints(),
                 scheduler.api()::isLeading,
                 sources));

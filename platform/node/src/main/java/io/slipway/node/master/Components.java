@@ -164,7 +164,7 @@ public final class Components {
                 base.process().component("packages"),
                 base.log(),
                 new LoopbackTransport(shared.auth().onBehalf(shared.marathon(), "")),
-                new LoopbackTransport(shared.marathon()),
+                new LoopbackTransport(shared.marathon().whileLeading()),
                 new LoopbackTransport(shared.auth().onBehalf(shared.master().handler(), "/mesos")));
         // Not before the log is read: it deletes the files of bundles that it does not know.
         context.opened().thenRun(() -> packages.copyBundlesFrom(context.leader()));
@@ -192,7 +192,7 @@ public final class Components {
         Autoscaler autoscaler = new Autoscaler(
                 base.component("autoscale"),
                 base.log(),
-                new LoopbackTransport(shared.marathon()),
+                new LoopbackTransport(shared.marathon().whileLeading()),
                 scheduler.endpoints(),
                 scheduler.api()::isLeading,
                 new io.slipway.autoscale.measure.Sources(

@@ -5,7 +5,6 @@ import io.slipway.access.AuthConfig;
 import io.slipway.access.secrets.Secrets;
 import io.slipway.admission.Admission;
 import io.slipway.events.EventFile;
-import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpTransport;
 import io.slipway.http.LoopbackTransport;
 import io.slipway.http.paths.Started;
@@ -46,7 +45,7 @@ record SharedComponents(
         Secrets secrets,
         Master master,
         Scheduler scheduler,
-        HttpHandler marathon,
+        MarathonApi marathon,
         Jobs jobs,
         Auth auth,
         Started plans,
@@ -73,7 +72,7 @@ record SharedComponents(
         Started plans = Services.start(
                 new ComponentContext(base.shared().loop(), process.ids(), process.metrics(), base.events()),
                 log,
-                new LoopbackTransport(marathon),
+                new LoopbackTransport(marathon.whileLeading()),
                 scheduler.endpoints());
         ClusterNames names = process.closers()
                 .add(

@@ -125,6 +125,16 @@ public final class MarathonApi implements HttpHandler {
         return answer.exceptionally(MarathonApi::failed).thenApply(response -> finished(response, head));
     }
 
+    /**
+     * The API for other components of this master. They can lead before the scheduler has read the log, and must not
+     * take the apps that it lacks until then for removed.
+     */
+    public HttpHandler whileLeading() {
+        return request -> scheduler.isLeading()
+                ? handle(request)
+                : CompletableFuture.completedStage(Answers.message(503, "This scheduler does not lead now."));
+    }
+
     private CompletableFuture<HttpResponse> dispatch(HttpRequest request) {
         String path = request.path();
         String resource = resource(path);

@@ -19,7 +19,7 @@ abstract class MarathonApiCalls {
     final SimulatedTime time = new SimulatedTime();
     final FakeScheduler scheduler = new FakeScheduler();
     final Metrics metrics = new Metrics();
-    private final MarathonApi api = new MarathonApi(
+    final MarathonApi api = new MarathonApi(
             scheduler,
             new EventHub(time.newLoop("events"), metrics, "e"),
             new ServerInfo("0.1.0", "127.0.0.1:7070", 7070, false, "marathon", "*", 604_800),

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
+import io.slipway.http.LoopbackTransport;
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.DeploymentInfo;
 import io.slipway.marathonapi.PathId;
@@ -130,6 +131,16 @@ class MarathonStatusTest extends MarathonApiCalls {
         scheduler.leading = false;
         assertThat(get("/v2/leader").status()).isEqualTo(404);
         assertThat(get("/v2/leader").text()).isEqualTo("{\"message\":\"There is no leader\"}");
+    }
+
+    @Test
+    void tellsOtherComponentsThatAnAppIsMissingOnlyWhileItLeads() {
+        LoopbackTransport component = new LoopbackTransport(api.whileLeading());
+        assertThat(component.send(HttpRequest.get("/v2/apps/db")).join().status())
+                .isEqualTo(404);
+        scheduler.leading = false;
+        assertThat(component.send(HttpRequest.get("/v2/apps/db")).join().status())
+                .isEqualTo(503);
     }
 
     @Test
