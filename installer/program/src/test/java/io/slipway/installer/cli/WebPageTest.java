@@ -71,7 +71,7 @@ class WebPageTest {
     }
 
     @Test
-    @Needs(Need.SSH)
+    @Needs({Need.SSH, Need.ROOT})
     void runsTheCommandsAndPromptsOnThePage() throws Exception {
         Process keygen = new ProcessBuilder("ssh-keygen", "-q", "-t", "ed25519", "-N", "open sesame", "-f", "key")
                 .directory(folder.toFile())

@@ -286,6 +286,8 @@ class ClassPathFetchTest {
     @Test
     void downloadsAJarAgainThatATaskChanged() throws IOException {
         fetch(fetcher, "mvn:org.example:lib:1.0", null);
+        assertThat(sandbox.resolve("lib/lib-1.0.jar").toFile().setWritable(true))
+                .isTrue();
         Files.write(sandbox.resolve("lib/lib-1.0.jar"), new byte[] {1, 2, 3});
         fetch(fetcher, "mvn:org.example:lib:1.0", null);
         assertThat(sandbox.resolve("lib/lib-1.0.jar")).hasBinaryContent(jarBytes("org.example:lib:1.0"));

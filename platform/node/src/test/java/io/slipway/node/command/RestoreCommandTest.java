@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** {@code slipway restore}, usually run by root, for a service that runs as another user. */
+@Needs(Need.ROOT)
 class RestoreCommandTest {
     @TempDir
     private Path folder;
@@ -31,7 +32,6 @@ class RestoreCommandTest {
     private Path backup;
 
     @BeforeEach
-    @Needs(Need.ROOT)
     void prepare() throws Exception {
         home = folder.resolve("home");
         settings = Files.writeString(

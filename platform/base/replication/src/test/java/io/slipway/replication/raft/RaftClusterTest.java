@@ -69,7 +69,8 @@ class RaftClusterTest {
         String next = cluster.awaitLeader();
 
         stopping.join();
-        assertThat(cluster.handedOver()).as("without waiting for a time-out").containsExactly(leader + " to " + next);
+        // Ratis repeats its request with each acknowledgement until the election has begun.
+        assertThat(cluster.handedOver()).as("without waiting for a time-out").containsOnly(leader + " to " + next);
         assertThat(cluster.component(next).term()).isEqualTo(term + 1);
         underWay.forEach(CompletableFuture::join);
         assertThat(cluster.component(next).lines()).hasSize(51).isEqualTo(old.lines());
