@@ -48,7 +48,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Connections to hosts, with a real SSH server and a real shell. */
-@Needs({Need.SSH, Need.LOOPBACK_ADDRESSES})
+@Needs({Need.SSH, Need.LOOPBACK_ADDRESSES, Need.ROOT}) // other users would be asked for sudo
 class SshHostsTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 

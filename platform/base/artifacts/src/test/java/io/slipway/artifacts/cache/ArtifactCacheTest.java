@@ -56,6 +56,7 @@ class ArtifactCacheTest {
         Path linked = folder.resolve("sandbox/lib/hello");
         cache.place(file, linked, false);
         assertThat(Files.getAttribute(linked, "unix:ino")).isEqualTo(Files.getAttribute(file.path(), "unix:ino"));
+        assertThat(linked.toFile().setWritable(true)).isTrue();
         Files.write(linked, "HELLO".getBytes(StandardCharsets.UTF_8));
         assertThat(cache.find(file.sha256())).isEmpty();
         assertThat(cache.recall("k")).isEmpty();
