@@ -1,10 +1,8 @@
 package io.slipway.admission;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.slipway.json.Json;
-import io.slipway.json.JsonException;
+import io.slipway.json.JsonCodec;
+import io.slipway.json.JsonForms;
+import io.slipway.json.StoredCodec;
 import io.slipway.replication.Core;
 import java.time.Instant;
 import java.util.Collection;
@@ -20,7 +18,19 @@ import java.util.function.Supplier;
  * loop, except {@link #refusal}.
  */
 final class AdmissionState implements Core<AdmissionRecord> {
-    private static final int VERSION = 1;
+    private static final StoredCodec CODEC = new StoredCodec(
+                    new JsonCodec(JsonForms.EPOCH_MILLIS), "the join tokens", "version")
+            .with("token-made", AdmissionRecord.Made.class)
+            .with("token-used", AdmissionRecord.Used.class)
+            .with("token-removed", AdmissionRecord.Removed.class)
+            .with("agent-revoked", AdmissionRecord.Revoked.class)
+            .with("", Snapshot.class);
+
+    private record Snapshot(
+            Instant latest,
+            Collection<JoinToken> tokens,
+            Map<String, String> admitted,
+            Collection<RevokedAgent> revoked) {}
 
     private final TreeMap<String, JoinToken> tokens = new TreeMap<>();
 
@@ -115,62 +125,17 @@ final class AdmissionState implements Core<AdmissionRecord> {
 
     @Override
     public byte[] encode(AdmissionRecord record) {
-        ObjectNode json = Json.object().put("version", VERSION);
-        if (record instanceof AdmissionRecord.Made made) {
-            json.put("type", "token-made").set("token", write(made.token()));
-        } else if (record instanceof AdmissionRecord.Used used) {
-            json.put("type", "token-used")
-                    .put("id", used.id())
-                    .put("name", used.name())
-                    .put("key", used.key())
-                    .put("at", used.at().toEpochMilli());
-        } else if (record instanceof AdmissionRecord.Revoked agent) {
-            json.put("type", "agent-revoked")
-                    .put("name", agent.name())
-                    .put("at", agent.at().toEpochMilli());
-        } else {
-            AdmissionRecord.Removed removed = (AdmissionRecord.Removed) record;
-            json.put("type", "token-removed")
-                    .put("id", removed.id())
-                    .put("at", removed.at().toEpochMilli());
-        }
-        return Json.bytes(json);
+        return CODEC.encode(record);
     }
 
     @Override
     public AdmissionRecord decode(byte[] bytes) {
-        JsonNode json = read(bytes);
-        String id = json.path("id").asText();
-        Instant at = instant(json.path("at"));
-        String type = json.path("type").asText();
-        return switch (type) {
-            case "token-made" -> new AdmissionRecord.Made(readToken(json.path("token")));
-            case "token-used" ->
-                new AdmissionRecord.Used(
-                        id, json.path("name").asText(), json.path("key").asText(), at);
-            case "token-removed" -> new AdmissionRecord.Removed(id, at);
-            case "agent-revoked" ->
-                new AdmissionRecord.Revoked(json.path("name").asText(), at);
-            default ->
-                throw new IllegalStateException("the log has a record about join tokens of type '" + type
-                        + "'; it was written by a later version, start that one");
-        };
+        return CODEC.decode(bytes, AdmissionRecord.class);
     }
 
     @Override
     public byte[] snapshot() {
-        ObjectNode json = Json.object().put("version", VERSION).put("latest", latest.toEpochMilli());
-        ArrayNode all = json.putArray("tokens");
-        tokens.values().forEach(token -> all.add(write(token)));
-        ObjectNode names = json.putObject("admitted");
-        admitted.forEach(names::put);
-        ArrayNode agents = json.putArray("revoked");
-        revoked.values()
-                .forEach(agent -> agents.addObject()
-                        .put("name", agent.name())
-                        .put("key", agent.key())
-                        .put("at", agent.at().toEpochMilli()));
-        return Json.bytes(json);
+        return CODEC.encode(new Snapshot(latest, tokens(), admitted, revoked()));
     }
 
     @Override
@@ -178,60 +143,14 @@ final class AdmissionState implements Core<AdmissionRecord> {
         tokens.clear();
         admitted.clear();
         revoked.clear();
-        JsonNode json = snapshot.length == 0 ? Json.object() : read(snapshot);
-        latest = instant(json.path("latest"));
-        json.path("tokens").forEach(one -> {
-            JoinToken token = readToken(one);
-            tokens.put(token.id(), token);
-        });
-        json.path("admitted")
-                .properties()
-                .forEach(one -> admitted.put(one.getKey(), one.getValue().asText()));
-        json.path("revoked").forEach(one -> {
-            String name = one.path("name").asText();
-            revoked.put(name, new RevokedAgent(name, one.path("key").asText(), instant(one.path("at"))));
-        });
-        publish();
-    }
-
-    private static ObjectNode write(JoinToken token) {
-        ObjectNode json = Json.object()
-                .put("id", token.id())
-                .put("digest", token.digest())
-                .put("made", token.made().toEpochMilli())
-                .put("expires", token.expires().toEpochMilli());
-        token.name().ifPresent(name -> json.put("name", name));
-        token.use()
-                .ifPresent(use -> json.putObject("use")
-                        .put("name", use.name())
-                        .put("key", use.key())
-                        .put("at", use.at().toEpochMilli()));
-        return json;
-    }
-
-    private static JoinToken readToken(JsonNode json) {
-        JsonNode use = json.path("use");
-        return new JoinToken(
-                json.path("id").asText(),
-                json.path("digest").asText(),
-                json.has("name") ? Optional.of(json.path("name").asText()) : Optional.empty(),
-                instant(json.path("made")),
-                instant(json.path("expires")),
-                use.isObject()
-                        ? Optional.of(new JoinToken.Use(
-                                use.path("name").asText(), use.path("key").asText(), instant(use.path("at"))))
-                        : Optional.empty());
-    }
-
-    private static Instant instant(JsonNode millis) {
-        return Instant.ofEpochMilli(millis.asLong(0));
-    }
-
-    private static JsonNode read(byte[] bytes) {
-        try {
-            return Json.parse(bytes);
-        } catch (JsonException e) {
-            throw new IllegalStateException("the log has a record about join tokens that is not JSON", e);
+        latest = Instant.EPOCH;
+        if (snapshot.length > 0) {
+            Snapshot stored = CODEC.decode(snapshot, Snapshot.class);
+            latest = stored.latest();
+            stored.tokens().forEach(token -> tokens.put(token.id(), token));
+            admitted.putAll(stored.admitted());
+            stored.revoked().forEach(agent -> revoked.put(agent.name(), agent));
         }
+        publish();
     }
 }

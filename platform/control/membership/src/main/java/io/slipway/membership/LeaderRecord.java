@@ -1,5 +1,6 @@
 package io.slipway.membership;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.net.URI;
 import java.time.Instant;
 import java.util.Optional;
@@ -11,7 +12,10 @@ import java.util.Optional;
  * @param url its own front door, as the other masters and their clients reach it
  * @param backup when it sent one; empty in its first record
  */
-record LeaderRecord(String id, URI url, Optional<Instant> backup) {
+record LeaderRecord(
+        @JsonProperty("master") String id,
+        @JsonProperty("door") URI url,
+        Optional<Instant> backup) {
     LeaderRecord(String id, URI url) {
         this(id, url, Optional.empty());
     }

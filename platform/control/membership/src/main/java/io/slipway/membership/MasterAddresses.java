@@ -1,9 +1,7 @@
 package io.slipway.membership;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.slipway.json.Json;
-import io.slipway.json.JsonException;
+import io.slipway.json.JsonCodec;
+import io.slipway.json.StoredCodec;
 import io.slipway.replication.Core;
 import java.net.URI;
 import java.time.Instant;
@@ -16,7 +14,11 @@ import org.jspecify.annotations.Nullable;
  * read from any thread.
  */
 final class MasterAddresses implements Core<LeaderRecord> {
-    private static final int VERSION = 1;
+    private static final StoredCodec CODEC = new StoredCodec(JsonCodec.PLAIN, "the masters", "version")
+            .with("leads", LeaderRecord.class)
+            .with("", Snapshot.class);
+
+    private record Snapshot(Optional<String> leader, Optional<Instant> backup, TreeMap<String, URI> doors) {}
 
     private volatile State state = new State(new TreeMap<>(), null, Optional.empty());
 
@@ -47,61 +49,26 @@ final class MasterAddresses implements Core<LeaderRecord> {
 
     @Override
     public byte[] encode(LeaderRecord leader) {
-        ObjectNode json = object().put("type", "leads")
-                .put("master", leader.id())
-                .put("door", leader.url().toString());
-        leader.backup().ifPresent(time -> json.put("backup", time.toString()));
-        return Json.bytes(json);
+        return CODEC.encode(leader);
     }
 
     @Override
     public LeaderRecord decode(byte[] bytes) {
-        JsonNode json = read(bytes);
-        if (!json.path("type").asText().equals("leads")) {
-            throw new IllegalStateException("the log has a record about the masters of type '"
-                    + json.path("type").asText()
-                    + "', expected 'leads'; it was written by a later version, start that one");
-        }
-        return new LeaderRecord(
-                json.path("master").asText(), URI.create(json.path("door").asText()), backupIn(json));
+        return CODEC.decode(bytes, LeaderRecord.class);
     }
 
     @Override
     public byte[] snapshot() {
-        ObjectNode json = object();
-        latest().ifPresent(leader -> json.put("leader", leader.id()));
-        backup().ifPresent(time -> json.put("backup", time.toString()));
-        ObjectNode all = json.putObject("doors");
-        state.urls.forEach((id, url) -> all.put(id, url.toString()));
-        return Json.bytes(json);
+        return CODEC.encode(new Snapshot(latest().map(LeaderRecord::id), backup(), state.urls));
     }
 
     @Override
     public void restore(byte[] snapshot) {
-        TreeMap<String, URI> urls = new TreeMap<>();
-        JsonNode json = snapshot.length == 0 ? object() : read(snapshot);
-        json.path("doors")
-                .properties()
-                .forEach(door ->
-                        urls.put(door.getKey(), URI.create(door.getValue().asText())));
-        String leader = json.path("leader").asText();
-        URI url = urls.get(leader);
-        state = new State(urls, url == null ? null : new LeaderRecord(leader, url), backupIn(json));
-    }
-
-    private static Optional<Instant> backupIn(JsonNode json) {
-        return Optional.ofNullable(json.path("backup").textValue()).map(Instant::parse);
-    }
-
-    private static ObjectNode object() {
-        return Json.object().put("version", VERSION);
-    }
-
-    private static JsonNode read(byte[] bytes) {
-        try {
-            return Json.parse(bytes);
-        } catch (JsonException e) {
-            throw new IllegalStateException("the log has a record about the masters that is not JSON", e);
-        }
+        Snapshot stored = snapshot.length == 0
+                ? new Snapshot(Optional.empty(), Optional.empty(), new TreeMap<>())
+                : CODEC.decode(snapshot, Snapshot.class);
+        String leader = stored.leader().orElse("");
+        URI url = stored.doors().get(leader);
+        state = new State(stored.doors(), url == null ? null : new LeaderRecord(leader, url), stored.backup());
     }
 }

@@ -42,9 +42,9 @@ class MasterAddressesTest {
 
     @Test
     void refusesRecordsOfALaterVersion() {
-        assertThatThrownBy(() -> book.decode("{\"type\":\"new\"}".getBytes(StandardCharsets.UTF_8)))
+        assertThatThrownBy(() -> book.decode("{\"type\":\"new\",\"version\":1}".getBytes(StandardCharsets.UTF_8)))
                 .hasMessageContaining("'new'")
-                .hasMessageContaining("later version");
+                .hasMessageContaining("newer version");
     }
 
     @Test

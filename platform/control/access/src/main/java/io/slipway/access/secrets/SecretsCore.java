@@ -1,5 +1,7 @@
 package io.slipway.access.secrets;
 
+import io.slipway.json.JsonCodec;
+import io.slipway.json.StoredCodec;
 import io.slipway.replication.Core;
 import io.slipway.replication.Decision;
 import java.util.List;
@@ -15,6 +17,13 @@ import java.util.regex.Pattern;
  * <p>Paths have the same form as app ids. A user who can change the apps below a path can use the secrets below it.
  */
 final class SecretsCore implements Core<SecretRecord> {
+    private static final StoredCodec CODEC = new StoredCodec(JsonCodec.PLAIN, "the secrets", "version")
+            .with("put", SecretRecord.Put.class)
+            .with("removed", SecretRecord.Removed.class)
+            .with("", Snapshot.class);
+
+    private record Snapshot(Map<String, String> secrets) {}
+
     /** The maximum length of a value in characters. Longer ones would not fit into the environment of a process. */
     static final int VALUE_MAX = 1 << 19;
 
@@ -114,22 +123,24 @@ final class SecretsCore implements Core<SecretRecord> {
 
     @Override
     public byte[] encode(SecretRecord record) {
-        return SecretsJson.encode(record);
+        return CODEC.encode(record);
     }
 
     @Override
     public SecretRecord decode(byte[] bytes) {
-        return SecretsJson.decode(bytes);
+        return CODEC.decode(bytes, SecretRecord.class);
     }
 
     @Override
     public byte[] snapshot() {
-        return SecretsJson.encodeAll(values);
+        return CODEC.encode(new Snapshot(values));
     }
 
     @Override
     public void restore(byte[] snapshot) {
-        Map<String, String> restored = SecretsJson.decodeAll(snapshot);
+        Map<String, String> restored = snapshot.length == 0
+                ? Map.of()
+                : CODEC.decode(snapshot, Snapshot.class).secrets();
         values.clear();
         values.putAll(restored);
         totalLength = restored.values().stream().mapToLong(String::length).sum();

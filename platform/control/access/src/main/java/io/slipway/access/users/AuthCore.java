@@ -1,7 +1,12 @@
 package io.slipway.access.users;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.access.permissions.Grant;
 import io.slipway.access.permissions.Role;
+import io.slipway.json.JsonCodec;
+import io.slipway.json.JsonForms;
+import io.slipway.json.StoredCodec;
+import io.slipway.marathonapi.PathId;
 import io.slipway.replication.Core;
 import io.slipway.replication.Decision;
 import java.time.Duration;
@@ -20,6 +25,26 @@ import java.util.stream.Stream;
  * which revokes these tokens. API tokens are valid as long as they are stored. The last admin cannot be removed.
  */
 public final class AuthCore implements Core<AuthRecord> {
+    private static final JsonCodec JSON = new JsonCodec(
+            JsonForms.text(PathId.class, PathId::parse),
+            JsonForms.as(
+                    Role.class,
+                    String.class,
+                    Role::word,
+                    word -> Role.of(word)
+                            .orElseThrow(() -> new IllegalArgumentException("unknown role '" + word + "'"))));
+    private static final StoredCodec CODEC = new StoredCodec(JSON, "the users", "version")
+            .with("cluster", AuthRecord.ClusterNamed.class)
+            .with("user", AuthRecord.UserSet.class)
+            .with("user-removed", AuthRecord.UserRemoved.class)
+            .with("token", AuthRecord.TokenIssued.class)
+            .with("token-revoked", AuthRecord.TokenRevoked.class)
+            .with("tokens-revoked", AuthRecord.TokensRevoked.class)
+            .with("key", AuthRecord.KeyAdded.class)
+            .with("", Snapshot.class);
+
+    private record Snapshot(List<ObjectNode> records) {}
+
     /** The maximum number of users and service accounts. */
     public static final int USERS_MAX = 10_000;
 
@@ -229,23 +254,28 @@ public final class AuthCore implements Core<AuthRecord> {
 
     @Override
     public byte[] encode(AuthRecord record) {
-        return AuthJson.encode(record);
+        return CODEC.encode(record);
     }
 
     @Override
     public AuthRecord decode(byte[] bytes) {
-        return AuthJson.decode(bytes);
+        return CODEC.decode(bytes, AuthRecord.class);
     }
 
     @Override
     public byte[] snapshot() {
-        return AuthJson.encodeAll(accounts.records());
+        return CODEC.encode(
+                new Snapshot(accounts.records().stream().map(CODEC::tree).toList()));
     }
 
     @Override
     public void restore(byte[] snapshot) {
         Accounts restored = new Accounts();
-        AuthJson.decodeAll(snapshot).forEach(restored::apply);
+        if (snapshot.length > 0) {
+            CODEC.decode(snapshot, Snapshot.class)
+                    .records()
+                    .forEach(record -> restored.apply(CODEC.decode(record, AuthRecord.class)));
+        }
         accounts = restored;
     }
 }

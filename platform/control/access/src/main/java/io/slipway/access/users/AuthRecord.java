@@ -1,5 +1,6 @@
 package io.slipway.access.users;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.time.Instant;
 
 /** A change of users, tokens or keys, as written to the log. */
@@ -8,13 +9,13 @@ public sealed interface AuthRecord {
     record ClusterNamed(String id) implements AuthRecord {}
 
     /** A user was created or changed. */
-    record UserSet(User user) implements AuthRecord {}
+    record UserSet(@JsonUnwrapped User user) implements AuthRecord {}
 
     /** A user was deleted, with its API tokens. */
     record UserRemoved(String uid) implements AuthRecord {}
 
     /** An API token was created or used. */
-    record TokenIssued(ApiToken token) implements AuthRecord {}
+    record TokenIssued(@JsonUnwrapped ApiToken token) implements AuthRecord {}
 
     /**
      * A token was revoked.
@@ -33,7 +34,7 @@ public sealed interface AuthRecord {
      * @param key with the private key
      * @param forget the ids of old keys to delete
      */
-    record KeyAdded(SigningKey key, java.util.List<String> forget) implements AuthRecord {
+    record KeyAdded(@JsonUnwrapped SigningKey key, java.util.List<String> forget) implements AuthRecord {
         public KeyAdded {
             forget = java.util.List.copyOf(forget);
         }

@@ -1,5 +1,6 @@
 package io.slipway.access.users;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
 
 /**
@@ -9,7 +10,11 @@ import java.time.Instant;
  * @param publicKey X.509, base64
  * @param privateKey PKCS#8, base64; empty if the key only verifies
  */
-public record SigningKey(String id, Instant created, String publicKey, String privateKey) {
+public record SigningKey(
+        String id,
+        Instant created,
+        @JsonProperty("public") String publicKey,
+        @JsonProperty("private") String privateKey) {
     public boolean signs() {
         return !privateKey.isEmpty();
     }

@@ -1,5 +1,6 @@
 package io.slipway.access.users;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.slipway.access.permissions.Grant;
 import io.slipway.access.permissions.Identity;
 import java.time.Instant;
@@ -19,8 +20,8 @@ import java.util.regex.Pattern;
 public record User(
         String uid,
         String description,
-        String passwordHash,
-        String publicKey,
+        @JsonProperty("password") String passwordHash,
+        @JsonProperty("public") String publicKey,
         String stamp,
         Instant created,
         List<Grant> grants) {

@@ -76,14 +76,14 @@ class SecretsCoreTest {
                 "{'type':'put','path':'a','value':'hunter2'} | version 0",
                 "{'type':'put','version':2,'path':'a','value':'hunter2'} | newer",
                 "{'type':'lend','version':1,'path':'a','value':'hunter2'} | 'lend'",
-                "{'type':'put','version':1,'value':'hunter2'} | no text 'path'",
+                "{'type':'put','version':1,'value':'hunter2'} | path: it is missing",
                 "{'type':'put','value':hunter2} | no JSON"
             })
     void aRecordThatCannotBeReadStopsTheMasterAndIsNotShown(String json, String why) {
         byte[] bytes = json.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
 
         assertThatThrownBy(() -> core.decode(bytes))
-                .isInstanceOf(IllegalStateException.class)
+                .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(why)
                 .hasNoCause()
                 .satisfies(error -> assertThat(error.getMessage()).doesNotContain("hunter2"));

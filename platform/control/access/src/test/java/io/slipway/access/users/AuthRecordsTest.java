@@ -51,8 +51,8 @@ class AuthRecordsTest {
             value = {
                 "{'type':'user-removed','uid':'a'} | version 0",
                 "{'type':'user-removed','uid':'a','version':2} | newer",
-                "{'type':'user-removed','version':1} | no text 'uid'",
-                "{'type':'group','version':1} | does not know",
+                "{'type':'user-removed','version':1} | uid: it is missing",
+                "{'type':'group','version':1} | unknown type 'group'",
                 "{'type':'user','version':1,'uid':'a','grants':[{'role':'king','path':'/'}]} | role 'king'",
                 "{ | no JSON"
             })
@@ -60,7 +60,7 @@ class AuthRecordsTest {
         byte[] bytes = json.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
 
         assertThatThrownBy(() -> core.decode(bytes))
-                .isInstanceOf(IllegalStateException.class)
+                .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(why);
     }
 

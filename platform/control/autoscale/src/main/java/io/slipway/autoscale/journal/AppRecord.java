@@ -1,5 +1,7 @@
 package io.slipway.autoscale.journal;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.slipway.autoscale.rule.History;
 import io.slipway.marathonapi.PathId;
 import java.time.Instant;
@@ -11,14 +13,15 @@ import java.util.Optional;
  *
  * @param deployment the last one that the autoscaler has started; empty if there is none, or it is unknown
  */
-public record AppRecord(PathId app, History history, Optional<Intent> intent, String deployment) {
+public record AppRecord(
+        @JsonProperty("id") PathId app, @JsonUnwrapped History history, Optional<Intent> intent, String deployment) {
     /**
      * A change that the scheduler may or may not have made.
      *
      * @param configured when the configuration of the app was last changed
      * @param alone whether nobody else was deploying the app
      */
-    public record Intent(History.Change change, Instant configured, boolean alone) {}
+    public record Intent(@JsonUnwrapped History.Change change, Instant configured, boolean alone) {}
 
     /** For an app without decisions. As a record, it removes what was known. */
     public static AppRecord none(PathId app) {

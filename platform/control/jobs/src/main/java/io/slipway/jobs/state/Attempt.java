@@ -1,5 +1,6 @@
 package io.slipway.jobs.state;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskState;
@@ -20,14 +21,14 @@ import org.jspecify.annotations.Nullable;
  * @param message why it is in this state; may be empty
  */
 public record Attempt(
-        TaskId taskId,
-        AgentId agentId,
+        @JsonProperty("task") TaskId taskId,
+        @JsonProperty("agent") AgentId agentId,
         String host,
-        Instant launchedAt,
-        @Nullable Instant startedAt,
-        @Nullable Instant completedAt,
+        @JsonProperty("launched") Instant launchedAt,
+        @JsonProperty("started") @Nullable Instant startedAt,
+        @JsonProperty("completed") @Nullable Instant completedAt,
         TaskState state,
-        Instant stateSince,
+        @JsonProperty("since") Instant stateSince,
         String message) {
     /** A task that is being launched. */
     public static Attempt launched(TaskId taskId, AgentId agentId, String host, Instant now) {

@@ -1,5 +1,6 @@
 package io.slipway.jobs.state;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
@@ -11,7 +12,12 @@ import io.slipway.jobs.definition.RunTemplate;
 import io.slipway.jobs.schedule.CronExpression.DayFields;
 import io.slipway.jobs.schedule.Schedule;
 import io.slipway.json.Json;
+import io.slipway.json.JsonCodec;
+import io.slipway.json.JsonForms;
+import io.slipway.json.StoredCodec;
+import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.FrameworkId;
+import io.slipway.mesosapi.TaskId;
 import io.slipway.runtime.collections.PersistentMap;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -19,11 +25,9 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,64 +35,33 @@ import org.jspecify.annotations.Nullable;
  * when it was created, and is read without the rules for requests: they may become stricter.
  */
 final class JobsCodec {
-    private static final int VERSION = 1;
+    private static final JsonCodec JSON = new JsonCodec(
+            JsonForms.EPOCH_MILLIS,
+            JsonForms.text(FrameworkId.class, FrameworkId::new),
+            JsonForms.text(AgentId.class, AgentId::new),
+            JsonForms.text(TaskId.class, TaskId::new),
+            JsonForms.tree(Job.class, JobJson::write, JobsCodec::job),
+            JsonForms.tree(Schedule.class, JobJson::write, JobsCodec::schedule));
+    private static final StoredCodec CODEC = new StoredCodec(JSON, "jobs", "v")
+            .with("run-put", JobsRecord.RunPut.class)
+            .with("job-put", JobsRecord.JobPut.class)
+            .with("job-removed", JobsRecord.JobRemoved.class)
+            .with("schedule-put", JobsRecord.SchedulePut.class)
+            .with("schedule-removed", JobsRecord.ScheduleRemoved.class)
+            .with("framework", JobsRecord.FrameworkIdChanged.class)
+            .with("", Head.class);
+
+    /** The first element of a snapshot; each further one is a {@link StoredJob}. */
+    private record Head(@JsonInclude @Nullable FrameworkId frameworkId) {}
 
     private JobsCodec() {}
 
     static byte[] encode(JobsRecord record) {
-        ObjectNode json = Json.object();
-        if (record instanceof JobsRecord.RunPut put) {
-            json.put("type", "run-put").put("v", VERSION).set("run", RunJson.write(put.run()));
-        } else if (record instanceof JobsRecord.JobPut put) {
-            json.put("type", "job-put").put("v", VERSION).set("job", JobJson.write(put.job()));
-        } else if (record instanceof JobsRecord.JobRemoved removed) {
-            json.put("type", "job-removed").put("v", VERSION).put("job", removed.job());
-        } else if (record instanceof JobsRecord.SchedulePut put) {
-            json.put("type", "schedule-put").put("v", VERSION).put("job", put.job());
-            json.set("schedule", JobJson.write(put.schedule()));
-            RunJson.put(json, "lastNominal", put.lastNominal());
-        } else if (record instanceof JobsRecord.ScheduleRemoved removed) {
-            json.put("type", "schedule-removed")
-                    .put("v", VERSION)
-                    .put("job", removed.job())
-                    .put("schedule", removed.schedule());
-        } else {
-            JobsRecord.FrameworkIdChanged changed = (JobsRecord.FrameworkIdChanged) record;
-            json.put("type", "framework").put("v", VERSION).put("id", text(changed.id()));
-        }
-        return Json.bytes(json);
-    }
-
-    private static @Nullable String text(@Nullable FrameworkId id) {
-        return id == null ? null : id.value();
-    }
-
-    private static @Nullable FrameworkId frameworkId(JsonNode json) {
-        return json.isTextual() ? new FrameworkId(json.textValue()) : null;
+        return CODEC.encode(record);
     }
 
     static JobsRecord decode(byte[] bytes) {
-        JsonNode json = Json.parse(bytes);
-        String type = json.path("type").asText();
-        int version = json.path("v").asInt();
-        if (version != VERSION) {
-            throw new IllegalStateException("a record of jobs has version " + version + ", which this version of"
-                    + " Slipway does not know; a newer version wrote it");
-        }
-        String job = json.path("job").asText();
-        return switch (type) {
-            case "run-put" -> new JobsRecord.RunPut(RunJson.read(json.path("run")));
-            case "job-put" -> new JobsRecord.JobPut(job(json.path("job")));
-            case "job-removed" -> new JobsRecord.JobRemoved(job);
-            case "schedule-put" ->
-                new JobsRecord.SchedulePut(job, schedule(json.path("schedule")), RunJson.time(json, "lastNominal"));
-            case "schedule-removed" ->
-                new JobsRecord.ScheduleRemoved(job, json.path("schedule").asText());
-            case "framework" -> new JobsRecord.FrameworkIdChanged(frameworkId(json.path("id")));
-            default ->
-                throw new IllegalStateException(
-                        "a record of jobs has the unknown type '" + type + "'; a newer version of Slipway wrote it");
-        };
+        return CODEC.decode(bytes, JobsRecord.class);
     }
 
     private static Job job(JsonNode json) {
@@ -125,29 +98,15 @@ final class JobsCodec {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (JsonGenerator out = Json.generator(bytes)) {
             out.writeStartArray();
-            out.writeTree(Json.object().put("v", VERSION).put("frameworkId", text(state.frameworkId())));
+            out.writeTree(CODEC.tree(new Head(state.frameworkId())));
             for (JobEntry entry : state.jobs().values()) {
-                out.writeTree(write(entry));
+                out.writeTree(JSON.tree(StoredJob.of(entry)));
             }
             out.writeEndArray();
         } catch (IOException e) {
             throw new UncheckedIOException("writing to memory", e);
         }
         return bytes.toByteArray();
-    }
-
-    private static ObjectNode write(JobEntry entry) {
-        ObjectNode json = Json.object();
-        json.set("job", JobJson.write(entry.job()));
-        json.set("schedules", Json.array(entry.schedules().values(), timetable -> {
-            ObjectNode one = Json.object().set("schedule", JobJson.write(timetable.schedule()));
-            RunJson.put(one, "lastNominal", timetable.lastNominal());
-            return one;
-        }));
-        json.set("runs", Json.array(entry.runs().values(), RunJson::write));
-        json.set("history", RunJson.write(entry.history()));
-        json.set("succeeded", Json.texts(entry.succeeded()));
-        return json;
     }
 
     /** @param bytes empty for the empty state */
@@ -158,37 +117,16 @@ final class JobsCodec {
         try (JsonParser in = Json.parser(bytes)) {
             in.nextToken();
             in.nextToken();
-            JsonNode head = in.readValueAsTree();
-            if (head.path("v").asInt() != VERSION) {
-                throw new IllegalStateException("the snapshot of jobs has version " + head.path("v")
-                        + ", which this version of Slipway does not know; a newer version wrote it");
-            }
+            Head head = CODEC.decode(in.<JsonNode>readValueAsTree(), Head.class);
             Map<String, JobEntry> jobs = new LinkedHashMap<>();
             while (in.nextToken() != JsonToken.END_ARRAY) {
-                JobEntry entry = entry(in.readValueAsTree());
+                JobEntry entry = JSON.read(in.<JsonNode>readValueAsTree(), StoredJob.class)
+                        .entry();
                 jobs.put(entry.job().id(), entry);
             }
-            return new JobsState(frameworkId(head.path("frameworkId")), PersistentMap.copyOf(jobs));
+            return new JobsState(head.frameworkId(), PersistentMap.copyOf(jobs));
         } catch (IOException e) {
             throw new UncheckedIOException("the snapshot of jobs cannot be read", e);
         }
-    }
-
-    private static JobEntry entry(JsonNode json) {
-        Job job = job(json.path("job"));
-        PersistentMap<String, Timetable> schedules = PersistentMap.of();
-        for (JsonNode one : json.path("schedules")) {
-            Schedule schedule = schedule(one.path("schedule"));
-            schedules =
-                    schedules.with(schedule.id(), Timetable.of(job.id(), schedule, RunJson.time(one, "lastNominal")));
-        }
-        PersistentMap<String, Run> runs = PersistentMap.of();
-        for (JsonNode one : json.path("runs")) {
-            Run run = RunJson.read(one);
-            runs = runs.with(run.id(), run);
-        }
-        Set<String> succeeded = new HashSet<>();
-        json.path("succeeded").forEach(parent -> succeeded.add(parent.asText()));
-        return new JobEntry(job, schedules, runs, RunJson.history(json.path("history")), succeeded);
     }
 }

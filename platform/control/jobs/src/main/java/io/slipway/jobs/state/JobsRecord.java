@@ -1,5 +1,6 @@
 package io.slipway.jobs.state;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.slipway.jobs.definition.Job;
 import io.slipway.jobs.schedule.Schedule;
 import io.slipway.mesosapi.FrameworkId;
@@ -9,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** A change of the jobs, as written to the log. */
 public sealed interface JobsRecord {
     /** The id at the master; null if the master removed the framework. */
-    record FrameworkIdChanged(@Nullable FrameworkId id) implements JobsRecord {}
+    record FrameworkIdChanged(@JsonInclude @Nullable FrameworkId id) implements JobsRecord {}
 
     /** A job was created or changed. */
     record JobPut(Job job) implements JobsRecord {}

@@ -1,5 +1,7 @@
 package io.slipway.jobs.state;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,9 +27,9 @@ public record Run(
         String job,
         String id,
         @Nullable Nominal nominal,
-        Instant createdAt,
-        @Nullable Instant readyAt,
-        List<Attempt> attempts,
+        @JsonProperty("created") Instant createdAt,
+        @JsonProperty("ready") @Nullable Instant readyAt,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Attempt> attempts,
         @Nullable String stopping,
         @Nullable End end) {
     /**

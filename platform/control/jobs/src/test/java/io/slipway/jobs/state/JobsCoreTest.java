@@ -95,7 +95,8 @@ class JobsCoreTest {
     @Test
     void refusesRecordsOfLaterVersions() {
         byte[] later = "{\"type\":\"job-moved\",\"v\":1}".getBytes(StandardCharsets.UTF_8);
-        assertThatThrownBy(() -> new JobsCore().decode(later)).hasMessageContaining("'job-moved'; a newer version");
+        assertThatThrownBy(() -> new JobsCore().decode(later))
+                .hasMessageContaining("'job-moved'; start the newer version");
         byte[] other = "{\"type\":\"job-put\",\"v\":2}".getBytes(StandardCharsets.UTF_8);
         assertThatThrownBy(() -> new JobsCore().decode(other)).hasMessageContaining("has version 2");
     }

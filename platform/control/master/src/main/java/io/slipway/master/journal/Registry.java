@@ -1,5 +1,6 @@
 package io.slipway.master.journal;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.slipway.allocator.Quota;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.FrameworkId;
@@ -11,6 +12,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -24,7 +26,6 @@ public final class Registry implements Core<RegistryRecord> {
     /** How many ids of removed agents are kept, so that they cannot be used again. */
     static final int GONE_MAX = 10_000;
 
-    private final RegistryJson json = new RegistryJson();
     private final TreeMap<AgentId, AgentInfo> admitted = new TreeMap<>();
     private final TreeMap<AgentId, Unreachable> unreachable = new TreeMap<>();
     private final TreeMap<AgentId, Deactivation> deactivations = new TreeMap<>();
@@ -42,7 +43,7 @@ public final class Registry implements Core<RegistryRecord> {
      * @param info its latest registration
      * @param since when it was marked as unreachable
      */
-    public record Unreachable(AgentInfo info, Instant since) {}
+    public record Unreachable(@JsonProperty("agent") AgentInfo info, Instant since) {}
 
     /** The agents of the cluster that are not unreachable, with their ids. */
     public SortedMap<AgentId, AgentInfo> admitted() {
@@ -139,12 +140,12 @@ public final class Registry implements Core<RegistryRecord> {
 
     @Override
     public byte[] encode(RegistryRecord record) {
-        return json.encode(record);
+        return RegistryJson.CODEC.encode(record);
     }
 
     @Override
     public RegistryRecord decode(byte[] bytes) {
-        return json.decode(bytes);
+        return RegistryJson.CODEC.decode(bytes, RegistryRecord.class);
     }
 
     @Override
@@ -163,9 +164,9 @@ public final class Registry implements Core<RegistryRecord> {
                 List.copyOf(ended),
                 new TreeMap<>(quotas),
                 new TreeMap<>(weights),
-                maintenance,
+                Optional.of(maintenance).filter(planned -> !planned.equals(Maintenance.NONE)),
                 new TreeMap<>(converted));
-        return () -> json.snapshot(contents);
+        return () -> RegistryJson.CODEC.encode(contents);
     }
 
     @Override
@@ -183,7 +184,7 @@ public final class Registry implements Core<RegistryRecord> {
         if (snapshot.length == 0) {
             return;
         }
-        RegistryJson.Contents contents = json.contents(snapshot);
+        RegistryJson.Contents contents = RegistryJson.CODEC.decode(snapshot, RegistryJson.Contents.class);
         contents.admitted().forEach(info -> admitted.put(id(info), info));
         contents.unreachable().forEach(agent -> unreachable.put(id(agent.info()), agent));
         deactivations.putAll(contents.deactivations());
@@ -193,7 +194,7 @@ public final class Registry implements Core<RegistryRecord> {
         quotas.putAll(contents.quotas());
         weights.putAll(contents.weights());
         converted.putAll(contents.converted());
-        maintenance = contents.maintenance();
+        maintenance = contents.maintenance().orElse(Maintenance.NONE);
     }
 
     private static <T> void bar(Set<T> barred, T id, int most) {

@@ -1,5 +1,6 @@
 package io.slipway.master.journal;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.slipway.allocator.Quota;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.FrameworkId;
@@ -7,7 +8,9 @@ import io.slipway.mesosapi.FrameworkInfo;
 import io.slipway.mesosapi.agent.AgentInfo;
 import io.slipway.resources.Resources;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** A change of the {@link Registry}. */
@@ -17,7 +20,7 @@ public sealed interface RegistryRecord {
      *
      * @param info with its id
      */
-    record AgentAdmitted(AgentInfo info) implements RegistryRecord {}
+    record AgentAdmitted(@JsonProperty("agent") AgentInfo info) implements RegistryRecord {}
 
     /** An agent was marked as unreachable; it may return. */
     record AgentUnreachable(AgentId agentId, Instant since) implements RegistryRecord {}
@@ -27,7 +30,9 @@ public sealed interface RegistryRecord {
      *
      * @param deactivation null if the agent was reactivated
      */
-    record AgentDeactivation(AgentId agentId, @Nullable Deactivation deactivation) implements RegistryRecord {}
+    record AgentDeactivation(
+            AgentId agentId,
+            @JsonProperty("standing") @Nullable Deactivation deactivation) implements RegistryRecord {}
 
     /** An agent was removed permanently. */
     record AgentRemoved(AgentId agentId) implements RegistryRecord {}
@@ -37,7 +42,7 @@ public sealed interface RegistryRecord {
      *
      * @param info with its id
      */
-    record FrameworkAdmitted(FrameworkInfo info) implements RegistryRecord {}
+    record FrameworkAdmitted(@JsonProperty("framework") FrameworkInfo info) implements RegistryRecord {}
 
     /** A framework ended; its id cannot be used again. */
     record FrameworkRemoved(FrameworkId frameworkId) implements RegistryRecord {}
@@ -50,7 +55,7 @@ public sealed interface RegistryRecord {
     record QuotasChanged(Map<String, Quota> quotas) implements RegistryRecord {
         /** Copies the map. */
         public QuotasChanged {
-            quotas = Map.copyOf(quotas);
+            quotas = Collections.unmodifiableMap(new TreeMap<>(quotas));
         }
     }
 
@@ -58,7 +63,7 @@ public sealed interface RegistryRecord {
     record WeightsChanged(Map<String, Double> weights) implements RegistryRecord {
         /** Copies the map. */
         public WeightsChanged {
-            weights = Map.copyOf(weights);
+            weights = Collections.unmodifiableMap(new TreeMap<>(weights));
         }
     }
 
@@ -70,5 +75,6 @@ public sealed interface RegistryRecord {
      *
      * @param converted all its reserved and claimed resources and volumes now
      */
-    record ResourcesConverted(AgentId agentId, Resources converted) implements RegistryRecord {}
+    record ResourcesConverted(
+            AgentId agentId, @JsonProperty("resources") Resources converted) implements RegistryRecord {}
 }

@@ -116,7 +116,7 @@ class RegistryTest {
     @Test
     void rejectsRecordsOfALaterVersion() {
         byte[] later = "{\"type\":\"agent-removed\",\"version\":2}".getBytes(StandardCharsets.UTF_8);
-        assertThatThrownBy(() -> new Registry().decode(later)).hasMessageContaining("start that version");
+        assertThatThrownBy(() -> new Registry().decode(later)).hasMessageContaining("start the newer version");
         byte[] unknown = "{\"type\":\"agent-danced\",\"version\":1}".getBytes(StandardCharsets.UTF_8);
         assertThatThrownBy(() -> new Registry().decode(unknown)).hasMessageContaining("'agent-danced'");
     }

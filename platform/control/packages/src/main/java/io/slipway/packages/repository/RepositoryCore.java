@@ -1,17 +1,15 @@
 package io.slipway.packages.repository;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.cosmosapi.CosmosError;
 import io.slipway.cosmosapi.CosmosException;
 import io.slipway.cosmosapi.Repository;
 import io.slipway.cosmosapi.RepositoryAddRequest;
 import io.slipway.cosmosapi.RepositoryDeleteRequest;
+import io.slipway.json.JsonCodec;
+import io.slipway.json.StoredCodec;
 import io.slipway.replication.Core;
 import io.slipway.replication.Decision;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -23,7 +21,8 @@ final class RepositoryCore implements Core<RepositoryCore.ListChanged> {
     /** The URL that represents the distribution's own repository. */
     static final String OWN_URI = "slipway:universe";
 
-    private static final int VERSION = 1;
+    private static final StoredCodec CODEC =
+            new StoredCodec(JsonCodec.PLAIN, "the package manager", "version").with("repositories", ListChanged.class);
 
     private final Repository own;
 
@@ -137,31 +136,12 @@ final class RepositoryCore implements Core<RepositoryCore.ListChanged> {
 
     @Override
     public byte[] encode(ListChanged record) {
-        ObjectNode json = JsonNodeFactory.instance
-                .objectNode()
-                .put("type", "repositories")
-                .put("version", VERSION);
-        ArrayNode list = json.putArray("repositories");
-        record.repositories.forEach(
-                repository -> list.addObject().put("name", repository.name()).put("uri", repository.uri()));
-        return json.toString().getBytes(StandardCharsets.UTF_8);
+        return CODEC.encode(record);
     }
 
     @Override
     public ListChanged decode(byte[] bytes) {
-        ObjectNode json = PackageJson.object(bytes);
-        if (!json.path("type").asText().equals("repositories")
-                || json.path("version").asInt() > VERSION) {
-            throw new IllegalArgumentException("a record of the package manager has type '"
-                    + json.path("type").asText() + "' and version " + json.path("version")
-                    + "; this version of the software reads 'repositories' up to " + VERSION
-                    + ". A newer version wrote it: use that one.");
-        }
-        List<Repository> list = new ArrayList<>();
-        for (JsonNode item : json.path("repositories")) {
-            list.add(new Repository(item.path("name").asText(), item.path("uri").asText()));
-        }
-        return new ListChanged(list);
+        return CODEC.decode(bytes, ListChanged.class);
     }
 
     @Override

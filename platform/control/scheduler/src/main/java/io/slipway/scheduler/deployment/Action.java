@@ -1,5 +1,6 @@
 package io.slipway.scheduler.deployment;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.slipway.marathonapi.DeploymentInfo.ActionType;
 import io.slipway.marathonapi.PathId;
 
@@ -9,4 +10,4 @@ import io.slipway.marathonapi.PathId;
  * @param type what to do
  * @param app the app
  */
-public record Action(ActionType type, PathId app) {}
+public record Action(@JsonProperty("action") ActionType type, PathId app) {}

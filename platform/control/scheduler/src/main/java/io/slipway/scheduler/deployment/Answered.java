@@ -1,5 +1,6 @@
 package io.slipway.scheduler.deployment;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.slipway.marathonapi.PathId;
 import java.time.Instant;
 import java.util.Set;
@@ -15,7 +16,7 @@ import java.util.TreeSet;
  * @param version the version of the apps and groups that it changed
  * @param created the apps or the group that it created
  */
-public record Answered(Request request, String deployment, Instant version, SortedSet<PathId> created) {
+public record Answered(@JsonUnwrapped Request request, String deployment, Instant version, SortedSet<PathId> created) {
     /** Copies the set. */
     public Answered {
         created = java.util.Collections.unmodifiableSortedSet(new TreeSet<>(created));

@@ -1,5 +1,6 @@
 package io.slipway.scheduler.deployment;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.slipway.marathonapi.DeploymentInfo;
 import io.slipway.marathonapi.GroupChanges;
 import io.slipway.marathonapi.PathId;
@@ -61,7 +62,10 @@ public record Deployment(
      * @param dependenciesBefore its previous dependencies
      */
     public record GroupChange(
-            PathId id, boolean existedBefore, boolean existsAfter, SortedSet<PathId> dependenciesBefore) {
+            PathId id,
+            @JsonProperty("before") boolean existedBefore,
+            @JsonProperty("after") boolean existsAfter,
+            @JsonProperty("dependencies") SortedSet<PathId> dependenciesBefore) {
         /** Copies the set. */
         public GroupChange {
             dependenciesBefore = java.util.Collections.unmodifiableSortedSet(new TreeSet<>(dependenciesBefore));

@@ -1,5 +1,6 @@
 package io.slipway.scheduler.instance;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.slipway.marathonapi.PathId;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.TaskId;
@@ -25,13 +26,13 @@ import org.jspecify.annotations.Nullable;
  */
 public record Failure(
         PathId app,
-        TaskId taskId,
+        @JsonProperty("task") TaskId taskId,
         TaskState state,
         TaskStatus.Source source,
         TaskStatus.@Nullable Reason reason,
         String message,
         @Nullable Integer exitCode,
-        @Nullable AgentId agentId,
+        @JsonProperty("agent") @Nullable AgentId agentId,
         String host,
         Instant version,
         Instant timestamp) {

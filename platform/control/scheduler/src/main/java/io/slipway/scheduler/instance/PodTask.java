@@ -1,5 +1,6 @@
 package io.slipway.scheduler.instance;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.slipway.mesosapi.ContainerId;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.TaskStatus;
@@ -30,7 +31,7 @@ public record PodTask(
         String message,
         TaskStatus.@Nullable Reason reason,
         @Nullable Integer exitCode,
-        @Nullable ContainerId containerId) {
+        @JsonProperty("container") @Nullable ContainerId containerId) {
     /** Creates a task that is about to be launched. */
     public static PodTask staging(String name, boolean checked, Instant now) {
         return new PodTask(name, checked, TaskState.TASK_STAGING, now, null, null, "", null, null, null);

@@ -1,5 +1,6 @@
 package io.slipway.scheduler.instance;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.slipway.marathonapi.PathId;
 import io.slipway.mesosapi.AgentId;
 import java.util.List;
@@ -19,11 +20,11 @@ import org.jspecify.annotations.Nullable;
  * @param disk the root of the further disk that it is on; null for the agent's own
  */
 public record VolumeLocation(
-        String persistenceId,
+        @JsonProperty("id") String persistenceId,
         PathId app,
         int index,
-        String containerPath,
-        AgentId agentId,
+        @JsonProperty("path") String containerPath,
+        @JsonProperty("agent") AgentId agentId,
         String hostname,
         List<Integer> ports,
         boolean doomed,

@@ -1,5 +1,6 @@
 package io.slipway.scheduler.journal;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.ReleasePolicy;
 import io.slipway.marathonapi.RunSpec;
@@ -124,7 +125,7 @@ public sealed interface Entry {
     record VolumePut(VolumeLocation volume) implements Entry {}
 
     /** A volume was destroyed or lost. */
-    record VolumeRemoved(String persistenceId) implements Entry {}
+    record VolumeRemoved(@JsonProperty("id") String persistenceId) implements Entry {}
 
     /**
      * A release has started. An earlier record contains its deployment, and thereby its changes.

@@ -6,22 +6,31 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.json.Json;
+import io.slipway.json.JsonCodec;
+import io.slipway.json.JsonForms;
+import io.slipway.json.StoredCodec;
+import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.PodDefinition;
+import io.slipway.marathonapi.ReleasePolicy;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.RunSpecJson;
+import io.slipway.mesosapi.AgentId;
+import io.slipway.mesosapi.ContainerId;
 import io.slipway.mesosapi.FrameworkId;
-import io.slipway.scheduler.deployment.Answered;
+import io.slipway.mesosapi.TaskId;
+import io.slipway.scheduler.deployment.Action;
 import io.slipway.scheduler.deployment.Deployment;
+import io.slipway.scheduler.deployment.Step;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.instance.InstanceId;
 import io.slipway.scheduler.instance.Run;
+import io.slipway.scheduler.release.Release;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Collection;
 import java.util.List;
-import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
+import java.util.Map;
 
 /**
  * Encodes records as JSON objects with {@code type} and {@code v}, the version of the format. Unknown fields are
@@ -39,6 +48,39 @@ public final class EntryCodec {
 
     private static final String INSTANCES = "instances";
     private static final String STATUS_CHANGES = "told";
+
+    static final JsonCodec JSON = new JsonCodec(
+            JsonForms.EPOCH_MILLIS,
+            JsonForms.text(PathId.class, PathId::absolute),
+            JsonForms.text(InstanceId.class, InstanceId::new),
+            JsonForms.text(TaskId.class, TaskId::new),
+            JsonForms.text(AgentId.class, AgentId::new),
+            JsonForms.text(FrameworkId.class, FrameworkId::new),
+            JsonForms.text(ContainerId.class, ContainerId::new),
+            JsonForms.tree(RunSpec.class, RunSpecJson::stored, RunSpecJson::read),
+            JsonForms.tree(ReleasePolicy.class, ReleasePolicy::write, ReleasePolicy::read),
+            JsonForms.as(
+                    Step.class,
+                    Action[].class,
+                    step -> step.actions().toArray(Action[]::new),
+                    all -> new Step(List.of(all))),
+            JsonForms.listed(RunSpec.class, "id"),
+            JsonForms.listed(Release.AppChange.class, "id"));
+
+    static final StoredCodec CODEC = new StoredCodec(JSON, "the scheduler", "v", WITH_PAUSES, Map.of())
+            .with("instance-removed", Entry.InstanceRemoved.class)
+            .with("tree", Entry.TreeChanged.class)
+            .with("deployed", Entry.DeploymentStarted.class)
+            .with("deployment-moved", Entry.DeploymentStepChanged.class)
+            .with("deployment", Entry.DeploymentPut.class)
+            .with("deployment-removed", Entry.DeploymentRemoved.class)
+            .with("failure", Entry.TaskFailed.class)
+            .with("volume", Entry.VolumePut.class)
+            .with("volume-removed", Entry.VolumeRemoved.class)
+            .with("release-began", Entry.ReleaseStarted.class)
+            .with("release-moved", Entry.ReleaseStatusChanged.class)
+            .with("release", Entry.ReleasePut.class)
+            .with("framework", Entry.FrameworkIdChanged.class);
 
     private EntryCodec() {}
 
@@ -88,58 +130,14 @@ public final class EntryCodec {
     }
 
     private static ObjectNode tree(Entry entry) {
-        if (entry instanceof Entry.InstanceRemoved removed) {
-            return typed("instance-removed").put("id", removed.id().value());
+        ObjectNode json = CODEC.tree(entry);
+        if (entry instanceof Entry.DeploymentStarted started) {
+            json.withObjectProperty("change").put("type", "tree").put("v", version(hasPods(started.change())));
+            return json.put("v", version(hasPods(started.deployment()) || hasPods(started.change())));
         }
-        if (entry instanceof Entry.TreeChanged change) {
-            return tree(change);
-        }
-        if (entry instanceof Entry.DeploymentStarted deployed) {
-            ObjectNode json = typed("deployed", hasPods(deployed.deployment()) || hasPods(deployed.change()));
-            json.set("change", tree(deployed.change()));
-            json.set("deployment", DeploymentJson.write(deployed.deployment()));
-            if (deployed.answered() != null) {
-                json.set("answered", DeploymentJson.write(deployed.answered()));
-            }
-            return json;
-        }
-        if (entry instanceof Entry.DeploymentStepChanged moved) {
-            return typed("deployment-moved").put("id", moved.id()).put("step", moved.step());
-        }
-        if (entry instanceof Entry.DeploymentPut put) {
-            ObjectNode json = typed("deployment", hasPods(put.deployment()));
-            json.set("deployment", DeploymentJson.write(put.deployment()));
-            if (put.answered() != null) {
-                json.set("answered", DeploymentJson.write(put.answered()));
-            }
-            return json;
-        }
-        if (entry instanceof Entry.DeploymentRemoved removed) {
-            return typed("deployment-removed").put("id", removed.id());
-        }
-        if (entry instanceof Entry.TaskFailed noted) {
-            return typed("failure").set("failure", InstanceJson.failure(noted.failure()));
-        }
-        if (entry instanceof Entry.VolumePut put) {
-            return typed("volume").set("volume", InstanceJson.volume(put.volume()));
-        }
-        if (entry instanceof Entry.VolumeRemoved removed) {
-            return typed("volume-removed").put("id", removed.persistenceId());
-        }
-        if (entry instanceof Entry.ReleaseStarted started) {
-            return typed("release-began").setAll(ReleaseJson.write(started));
-        }
-        if (entry instanceof Entry.ReleaseStatusChanged moved) {
-            return typed("release-moved").put("id", moved.id()).set("status", ReleaseJson.write(moved.status()));
-        }
-        if (entry instanceof Entry.ReleasePut put) {
-            return typed("release").set("release", ReleaseJson.write(put.release()));
-        }
-        if (entry instanceof Entry.FrameworkIdChanged known) {
-            ObjectNode json = typed("framework");
-            return known.id() == null ? json : json.put("id", known.id().value());
-        }
-        throw new IllegalArgumentException("journal: no form for " + entry.getClass());
+        boolean pods = (entry instanceof Entry.TreeChanged change && hasPods(change))
+                || (entry instanceof Entry.DeploymentPut put && hasPods(put.deployment()));
+        return json.put("v", version(pods));
     }
 
     /** @param in a parser at the start of an object; afterwards it is at the end of that object */
@@ -151,7 +149,7 @@ public final class EntryCodec {
             in.nextToken();
             String type = json.path("type").asText();
             if (name.equals("rows") && (type.equals(INSTANCES) || type.equals(STATUS_CHANGES))) {
-                checkVersion(json);
+                CODEC.checkVersion(json.path("v").asInt());
                 ofRows = type.equals(STATUS_CHANGES)
                         ? new Entry.InstancesReported(InstanceRows.readStatusChanges(json, in))
                         : new Entry.InstancesPut(InstanceRows.read(json, in));
@@ -159,20 +157,7 @@ public final class EntryCodec {
                 json.set(name, in.<JsonNode>readValueAsTree());
             }
         }
-        checkVersion(json);
         return ofRows == null ? entry(json) : ofRows;
-    }
-
-    private static void checkVersion(JsonNode json) {
-        checkVersion(json.path("v").asInt(), "a record");
-    }
-
-    static void checkVersion(int version, String what) {
-        if (version < VERSION || version > WITH_PAUSES) {
-            throw new IllegalArgumentException("journal: " + what + " of form " + version
-                    + ", this version supports forms up to " + WITH_PAUSES
-                    + "; use the program that wrote it, or a newer one");
-        }
     }
 
     static boolean mayHavePods(JsonNode json) {
@@ -209,82 +194,9 @@ public final class EntryCodec {
     }
 
     private static Entry entry(JsonNode json) {
-        String type = json.path("type").asText();
-        return switch (type) {
-            case "instance" -> new Entry.InstancesPut(List.of(InstanceJson.instance(json.path("instance"))));
-            case "instance-removed" -> new Entry.InstanceRemoved(new InstanceId(Fields.text(json, "id")));
-            case "tree" -> tree(json);
-            case "deployed" ->
-                new Entry.DeploymentStarted(
-                        tree(json.path("change")), DeploymentJson.read(json.path("deployment")), answered(json));
-            case "deployment-moved" ->
-                new Entry.DeploymentStepChanged(
-                        Fields.text(json, "id"), json.path("step").asInt());
-            case "deployment" -> new Entry.DeploymentPut(DeploymentJson.read(json.path("deployment")), answered(json));
-            case "deployment-removed" -> new Entry.DeploymentRemoved(Fields.text(json, "id"));
-            case "failure" -> new Entry.TaskFailed(InstanceJson.failure(json.path("failure")));
-            case "volume" -> new Entry.VolumePut(InstanceJson.volume(json.path("volume")));
-            case "volume-removed" -> new Entry.VolumeRemoved(Fields.text(json, "id"));
-            case "release-began" -> ReleaseJson.readStarted(json);
-            case "release-moved" ->
-                new Entry.ReleaseStatusChanged(Fields.text(json, "id"), ReleaseJson.readStatus(json.path("status")));
-            case "release" -> new Entry.ReleasePut(ReleaseJson.read(json.path("release")));
-            case "framework" ->
-                new Entry.FrameworkIdChanged(
-                        json.has("id") ? new FrameworkId(json.get("id").asText()) : null);
-            default -> throw new IllegalArgumentException("journal: a record of unknown type '" + type + "'");
-        };
-    }
-
-    private static @Nullable Answered answered(JsonNode json) {
-        return json.has("answered") ? DeploymentJson.readAnswered(json.get("answered")) : null;
-    }
-
-    private static ObjectNode typed(String type) {
-        return typed(type, false);
-    }
-
-    private static ObjectNode typed(String type, boolean pods) {
-        return Json.object().put("type", type).put("v", version(pods));
-    }
-
-    private static ObjectNode tree(Entry.TreeChanged change) {
-        ObjectNode json = typed("tree", hasPods(change));
-        Fields.putTime(json, "version", change.version());
-        json.set("apps", Json.array(change.apps(), RunSpecJson::stored));
-        json.set("removedApps", Json.texts(change.removedApps()));
-        json.set("groups", Json.array(change.groups(), EntryCodec::frame));
-        json.set("removedGroups", Json.texts(change.removedGroups()));
-        return json;
-    }
-
-    private static Entry.TreeChanged tree(JsonNode json) {
-        return new Entry.TreeChanged(
-                Fields.time(json, "version"),
-                Fields.list(json.path("apps"), RunSpecJson::read),
-                Fields.list(json.path("removedApps"), Fields::path),
-                Fields.list(json.path("groups"), EntryCodec::frame),
-                Fields.list(json.path("removedGroups"), Fields::path));
-    }
-
-    private static ObjectNode frame(Entry.GroupFrame frame) {
-        ObjectNode json = Json.object();
-        json.put("id", frame.id().toString());
-        json.set("dependencies", Json.texts(frame.dependencies()));
-        Fields.putTime(json, "version", frame.version());
-        if (frame.enforceRole() != null) {
-            json.put("enforceRole", frame.enforceRole());
-        }
-        return json;
-    }
-
-    private static Entry.GroupFrame frame(JsonNode json) {
-        return new Entry.GroupFrame(
-                Fields.path(json, "id"),
-                new TreeSet<>(Fields.list(json.path("dependencies"), Fields::path)),
-                Fields.time(json, "version"),
-                json.has("enforceRole")
-                        ? Boolean.valueOf(json.get("enforceRole").asBoolean())
-                        : null);
+        CODEC.checkVersion(json.path("v").asInt());
+        return json.path("type").asText().equals("instance")
+                ? new Entry.InstancesPut(List.of(InstanceJson.instance(json.path("instance"))))
+                : CODEC.decode(json, Entry.class);
     }
 }

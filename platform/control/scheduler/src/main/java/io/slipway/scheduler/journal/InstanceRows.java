@@ -56,9 +56,9 @@ final class InstanceRows {
 
         static Place read(JsonNode json) {
             return new Place(
-                    new AgentId(Fields.text(json, "agent")),
-                    Fields.text(json, "hostname"),
-                    Fields.text(json, "role"),
+                    new AgentId(json.required("agent").asText()),
+                    json.required("hostname").asText(),
+                    json.required("role").asText(),
                     MesosJson.attributes(json.path("attributes")));
         }
     }
@@ -134,7 +134,7 @@ final class InstanceRows {
         if (!run.tasks().isEmpty() || !run.checks().isEmpty()) {
             out.writeStartArray();
             for (PodTask task : run.tasks()) {
-                out.writeTree(InstanceJson.podTask(task));
+                out.writeTree(EntryCodec.JSON.tree(task));
             }
             out.writeEndArray();
         }
@@ -213,8 +213,11 @@ final class InstanceRows {
         Reading(JsonNode head, JsonParser in) {
             this.pods = EntryCodec.mayHavePods(head);
             this.row = new RowReader(head, in);
-            this.places = Fields.list(head.path("places"), Place::read);
-            this.resources = Fields.list(head.path("resources"), MesosJson::resources);
+            this.places = head.path("places").valueStream().map(Place::read).toList();
+            this.resources = head.path("resources")
+                    .valueStream()
+                    .map(MesosJson::resources)
+                    .toList();
         }
 
         List<Instance> instances() throws IOException {

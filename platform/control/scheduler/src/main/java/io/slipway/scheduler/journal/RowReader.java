@@ -43,7 +43,10 @@ final class RowReader {
      */
     RowReader(JsonNode head, JsonParser in) {
         this.in = in;
-        this.apps = Fields.list(head.path("apps"), Fields::path);
+        this.apps = head.path("apps")
+                .valueStream()
+                .map(app -> PathId.absolute(app.asText()))
+                .toList();
         this.prefixes = apps.stream().map(InstanceId::prefix).toList();
         this.base = head.path("base").asLong();
     }

@@ -2,6 +2,7 @@ package io.slipway.scheduler.journal;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.slipway.marathonapi.PathId;
 import io.slipway.mesosapi.CheckResults;
 import io.slipway.mesosapi.ContainerId;
@@ -55,7 +56,7 @@ final class RowWriter {
     /** The fields before the rows, which all kinds of rows share. */
     void head(Numbers<PathId> apps) throws IOException {
         out.writeNumberField("base", base);
-        apps.write(out, "apps", app -> Fields.text(app.toString()));
+        apps.write(out, "apps", app -> TextNode.valueOf(app.toString()));
     }
 
     void id(PathId app, InstanceId instance) throws IOException {

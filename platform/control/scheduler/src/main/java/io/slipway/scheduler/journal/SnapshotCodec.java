@@ -65,7 +65,7 @@ public final class SnapshotCodec {
             out.writeEndArray();
             out.writeArrayFieldStart("answered");
             for (Answered answered : state.answered()) {
-                out.writeTree(DeploymentJson.write(answered));
+                out.writeTree(EntryCodec.JSON.tree(answered));
             }
             out.writeEndArray();
             write(out, "rest", state.rest());
@@ -145,7 +145,7 @@ public final class SnapshotCodec {
                 case "answered" -> {
                     check();
                     while (in.nextToken() != JsonToken.END_ARRAY) {
-                        answered.add(DeploymentJson.readAnswered(in.<JsonNode>readValueAsTree()));
+                        answered.add(EntryCodec.JSON.read(in.<JsonNode>readValueAsTree(), Answered.class));
                     }
                 }
                 case "rest" -> each(rest::add);
@@ -161,7 +161,7 @@ public final class SnapshotCodec {
         }
 
         private void check() {
-            EntryCodec.checkVersion(version, "a snapshot");
+            EntryCodec.CODEC.checkVersion(version);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.slipway.scheduler.release;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.ReleasePolicy;
 import io.slipway.marathonapi.RunSpec;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param plan the request, and the data for a rollback
  * @param status its current status
  */
-public record Release(String id, Plan plan, ReleaseStatus status) {
+public record Release(String id, @JsonUnwrapped Plan plan, ReleaseStatus status) {
     /**
      * The part of a release that does not change while it is active.
      *

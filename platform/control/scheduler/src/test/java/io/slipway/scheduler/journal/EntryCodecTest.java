@@ -232,11 +232,11 @@ class EntryCodecTest {
 
     @Test
     void rejectsUnknownRecords() {
-        assertThatThrownBy(() -> decode("{\"type\":\"instance\",\"v\":4}")).hasMessageContaining("form 4");
+        assertThatThrownBy(() -> decode("{\"type\":\"instance\",\"v\":4}")).hasMessageContaining("version 4");
         assertThatThrownBy(() -> decode("{\"type\":\"what\",\"v\":1}")).hasMessageContaining("unknown type 'what'");
         assertThatThrownBy(() -> decode("no json")).hasMessageContaining("damaged");
         assertThatThrownBy(() -> decode("{\"type\":\"deployment-removed\",\"v\":1}"))
-                .hasMessageContaining("field 'id' is missing");
+                .hasMessageContaining("id: it is missing");
     }
 
     private static Entry decode(String json) {

@@ -52,7 +52,7 @@ class SnapshotCodecTest {
 
     @Test
     void rejectsInvalidSnapshots() {
-        refused("{\"type\":\"scheduler\",\"v\":4,\"rest\":[{}]}", "a snapshot of form 4");
+        refused("{\"type\":\"scheduler\",\"v\":4,\"rest\":[{}]}", "version 4");
         refused("{\"type\":\"scheduler\",\"v\":1}", "has no 'base'");
         refused("[]", "not a JSON object");
         refused("{\"v\":1,\"rest\":[{\"type\":", "not valid JSON");

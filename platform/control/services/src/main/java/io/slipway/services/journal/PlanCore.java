@@ -1,13 +1,13 @@
 package io.slipway.services.journal;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.slipway.json.Json;
+import io.slipway.json.JsonCodec;
+import io.slipway.json.JsonForms;
+import io.slipway.json.StoredCodec;
 import io.slipway.replication.Core;
 import io.slipway.services.plan.PlanRun;
 import io.slipway.services.plan.Planner;
 import io.slipway.services.plan.StepRun;
+import io.slipway.services.plan.Strategy;
 import io.slipway.services.plan.Work;
 import java.util.Collection;
 import java.util.Collections;
@@ -27,7 +27,18 @@ public final class PlanCore implements Core<PlanRun> {
     /** How many runs are kept that have ended. */
     static final int ENDED_MAX = 1_000;
 
-    private static final int VERSION = 1;
+    private static final JsonCodec JSON = new JsonCodec(JsonForms.as(
+            Strategy.class,
+            String.class,
+            Strategy::text,
+            text -> Strategy.of(text).orElse(Strategy.SERIAL)));
+    private static final StoredCodec CODEC = new StoredCodec(JSON, "service plans", "v")
+            .with("plan", Change.class)
+            .with("plans", Snapshot.class);
+
+    private record Change(PlanRun run) {}
+
+    private record Snapshot(List<PlanRun> runs) {}
 
     private final Map<Key, PlanRun> runs = new LinkedHashMap<>();
 
@@ -90,25 +101,12 @@ public final class PlanCore implements Core<PlanRun> {
 
     @Override
     public byte[] encode(PlanRun record) {
-        ObjectNode json = Json.object().put("type", "plan").put("v", VERSION);
-        json.set("run", PlanCodec.write(record));
-        return Json.bytes(json);
+        return CODEC.encode(new Change(record));
     }
 
     @Override
     public PlanRun decode(byte[] bytes) {
-        return PlanCodec.read(read(bytes, "plan").path("run"));
-    }
-
-    private static JsonNode read(byte[] bytes, String type) {
-        JsonNode json = Json.parse(bytes);
-        if (!json.path("type").asText().equals(type) || json.path("v").asInt() > VERSION) {
-            throw new IllegalArgumentException("a record of service plans has type '"
-                    + json.path("type").asText() + "' and version " + json.path("v")
-                    + "; this version of the software reads '" + type + "' up to " + VERSION
-                    + ". A newer version wrote it: use that one.");
-        }
-        return json;
+        return CODEC.decode(bytes, Change.class).run();
     }
 
     @Override
@@ -118,20 +116,15 @@ public final class PlanCore implements Core<PlanRun> {
 
     @Override
     public Supplier<byte[]> frozen() {
-        List<PlanRun> all = List.copyOf(runs.values());
-        return () -> {
-            ObjectNode json = Json.object().put("type", "plans").put("v", VERSION);
-            ArrayNode list = json.putArray("runs");
-            all.forEach(run -> list.add(PlanCodec.write(run)));
-            return Json.bytes(json);
-        };
+        Snapshot all = new Snapshot(List.copyOf(runs.values()));
+        return () -> CODEC.encode(all);
     }
 
     @Override
     public void restore(byte[] snapshot) {
         runs.clear();
         if (snapshot.length > 0) {
-            read(snapshot, "plans").path("runs").forEach(json -> apply(PlanCodec.read(json)));
+            CODEC.decode(snapshot, Snapshot.class).runs().forEach(this::apply);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.slipway.services.plan;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public record StepRun(
         String id,
         String name,
-        Work work,
+        @JsonUnwrapped Work work,
         int instance,
         State state,
         int attempt,
