@@ -1,4 +1,4 @@
-// Follows a file of a task, and splits its text into lines and colours.
+// Follows a file of a task, and splits its text into lines.
 import { ApiError } from './api.js';
 
 const PIECE = 65536;
@@ -46,22 +46,4 @@ export class Tail {
     this.unfinished = lines.at(-1).length > LINE_MAX ? '' : lines.pop();
     return skipped ? ['[earlier output is in the download]', ...lines.slice(lines.length > 1 ? 1 : 0)] : lines;
   }
-}
-
-/** The parts of a line, each with its `text` and `style`. Escape sequences other than colours are dropped. */
-export function colours(line) {
-  const parts = [];
-  let [colour, bold] = ['', ''];
-  const shown = line.replace(/\r+$/, '').split('\r').at(-1);
-  for (const [, codes, command, text] of shown.matchAll(/\x1b\[([\d;?]*)([A-Za-z])|([^\x1b]+)/g)) {
-    if (text) parts.push({ text, style: `${colour} ${bold}`.trim() });
-    const simple = command === 'm' ? codes.replace(/\b[34]8;(5;\d+|2;\d+;\d+;\d+)/g, '99').split(';') : [];
-    for (const code of simple.map(Number)) {
-      if (code === 0 || code === 39) colour = '';
-      if (code === 0 || code === 22) bold = '';
-      if (code === 1) bold = 'bold';
-      if ((code >= 30 && code <= 37) || (code >= 90 && code <= 97)) colour = `c${code % 10}`;
-    }
-  }
-  return parts;
 }

@@ -3,7 +3,8 @@ import { html } from 'htm/preact';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { now } from '../core/api.js';
 import { timeOfDay } from '../core/format.js';
-import { colours, Tail } from '../core/tail.js';
+import { colours } from '../core/colours.js';
+import { Tail } from '../core/tail.js';
 import { Problem } from './basics.js';
 import { filePath } from './files.js';
 
