@@ -135,107 +135,27 @@ public record TaskInfo(
 
     /** A copy with another role. */
     public TaskInfo withRole(String other) {
-        return new TaskInfo(
-                name,
-                taskId,
-                agentId,
-                resources,
-                command,
-                volumes,
-                healthCheck,
-                killPolicy,
-                discovery,
-                labels,
-                other,
-                container,
-                group,
-                options,
-                executor,
-                data);
+        return copy(resources, command, other, container, group, options);
     }
 
     /** A copy with other resources. */
     public TaskInfo withResources(Resources other) {
-        return new TaskInfo(
-                name,
-                taskId,
-                agentId,
-                other,
-                command,
-                volumes,
-                healthCheck,
-                killPolicy,
-                discovery,
-                labels,
-                role,
-                container,
-                group,
-                options,
-                executor,
-                data);
+        return copy(other, command, role, container, group, options);
     }
 
     /** A copy with another command. */
     public TaskInfo withCommand(CommandInfo other) {
-        return new TaskInfo(
-                name,
-                taskId,
-                agentId,
-                resources,
-                other,
-                volumes,
-                healthCheck,
-                killPolicy,
-                discovery,
-                labels,
-                role,
-                container,
-                group,
-                options,
-                executor,
-                data);
+        return copy(resources, other, role, container, group, options);
     }
 
     /** A copy with another container. */
     public TaskInfo in(@Nullable ContainerInfo other) {
-        return new TaskInfo(
-                name,
-                taskId,
-                agentId,
-                resources,
-                command,
-                volumes,
-                healthCheck,
-                killPolicy,
-                discovery,
-                labels,
-                role,
-                other,
-                group,
-                options,
-                executor,
-                data);
+        return copy(resources, command, role, other, group, options);
     }
 
     /** A copy with other options. */
     public TaskInfo with(TaskOptions other) {
-        return new TaskInfo(
-                name,
-                taskId,
-                agentId,
-                resources,
-                command,
-                volumes,
-                healthCheck,
-                killPolicy,
-                discovery,
-                labels,
-                role,
-                container,
-                group,
-                other,
-                executor,
-                data);
+        return copy(resources, command, role, container, group, other);
     }
 
     /** A copy that an executor gets. */
@@ -271,6 +191,16 @@ public record TaskInfo(
 
     /** A copy as part of a group. */
     public TaskInfo of(@Nullable TaskGroup other) {
+        return copy(resources, command, role, container, other, options);
+    }
+
+    private TaskInfo copy(
+            Resources resources,
+            CommandInfo command,
+            String role,
+            @Nullable ContainerInfo container,
+            @Nullable TaskGroup group,
+            TaskOptions options) {
         return new TaskInfo(
                 name,
                 taskId,
@@ -284,7 +214,7 @@ public record TaskInfo(
                 labels,
                 role,
                 container,
-                other,
+                group,
                 options,
                 executor,
                 data);

@@ -142,40 +142,12 @@ public record TaskStatus(
 
     /** A copy with another state. */
     public TaskStatus withState(TaskState other) {
-        return new TaskStatus(
-                taskId,
-                other,
-                source,
-                reason,
-                message,
-                agentId,
-                timestamp,
-                uuid,
-                healthy,
-                check,
-                exitCode,
-                containerId,
-                checks,
-                attached);
+        return copy(other, reason, message, agentId, uuid, containerId);
     }
 
     /** A copy with another uuid for acknowledgement. */
     public TaskStatus withUuid(@Nullable UUID other) {
-        return new TaskStatus(
-                taskId,
-                state,
-                source,
-                reason,
-                message,
-                agentId,
-                timestamp,
-                other,
-                healthy,
-                check,
-                exitCode,
-                containerId,
-                checks,
-                attached);
+        return copy(state, reason, message, agentId, other, containerId);
     }
 
     /** An update with only a state and its source. */
@@ -185,21 +157,7 @@ public record TaskStatus(
 
     /** A copy with a reason and a message. */
     public TaskStatus because(@Nullable Reason why, String words) {
-        return new TaskStatus(
-                taskId,
-                state,
-                source,
-                why,
-                words,
-                agentId,
-                timestamp,
-                uuid,
-                healthy,
-                check,
-                exitCode,
-                containerId,
-                checks,
-                attached);
+        return copy(state, why, words, agentId, uuid, containerId);
     }
 
     /** A copy with other results and additions. */
@@ -223,20 +181,28 @@ public record TaskStatus(
 
     /** A copy with the container. */
     public TaskStatus in(ContainerId container) {
-        return new TaskStatus(
-                taskId, state, source, reason, message, agentId, timestamp, uuid, healthy, check, exitCode, container,
-                checks, attached);
+        return copy(state, reason, message, agentId, uuid, container);
     }
 
     /** A copy with the agent. */
     public TaskStatus on(@Nullable AgentId agent) {
+        return copy(state, reason, message, agent, uuid, containerId);
+    }
+
+    private TaskStatus copy(
+            TaskState state,
+            @Nullable Reason reason,
+            String message,
+            @Nullable AgentId agentId,
+            @Nullable UUID uuid,
+            @Nullable ContainerId containerId) {
         return new TaskStatus(
                 taskId,
                 state,
                 source,
                 reason,
                 message,
-                agent,
+                agentId,
                 timestamp,
                 uuid,
                 healthy,
