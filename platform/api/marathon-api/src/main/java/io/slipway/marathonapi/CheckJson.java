@@ -1,7 +1,7 @@
 package io.slipway.marathonapi;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.json.JsonCodec;
 import org.jspecify.annotations.Nullable;
 
 /** Writes health checks, readiness checks and checks. */
@@ -34,32 +34,15 @@ final class CheckJson {
     }
 
     static ObjectNode readinessCheck(ReadinessCheck check) {
-        ObjectNode json = AppJson.object();
-        json.put("name", check.name())
-                .put("protocol", check.protocol())
-                .put("path", check.path())
-                .put("portName", check.portName())
-                .put("intervalSeconds", check.intervalSeconds())
-                .put("timeoutSeconds", check.timeoutSeconds());
-        ArrayNode codes = json.putArray("httpStatusCodesForReady");
-        check.httpStatusCodesForReady().forEach(codes::add);
-        return json.put("preserveLastResponse", check.preserveLastResponse());
+        return JsonCodec.PLAIN.tree(check);
     }
 
     static ObjectNode check(AppCheck check) {
         ObjectNode json = AppJson.object();
         if (check.probe() instanceof AppCheck.Http http) {
-            ObjectNode node = json.putObject("http");
-            putNumber(node, "portIndex", http.portIndex());
-            putNumber(node, "port", http.port());
-            AppJson.put(node, "path", http.path());
-            node.put("scheme", http.scheme());
-            AppJson.put(node, "endpoint", http.endpoint());
+            json.set("http", JsonCodec.PLAIN.tree(http));
         } else if (check.probe() instanceof AppCheck.Tcp tcp) {
-            ObjectNode node = json.putObject("tcp");
-            putNumber(node, "portIndex", tcp.portIndex());
-            putNumber(node, "port", tcp.port());
-            AppJson.put(node, "endpoint", tcp.endpoint());
+            json.set("tcp", JsonCodec.PLAIN.tree(tcp));
         } else {
             json.putObject("exec").putObject("command").put("shell", ((AppCheck.Exec) check.probe()).command());
         }

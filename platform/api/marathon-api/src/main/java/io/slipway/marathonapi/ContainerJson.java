@@ -2,6 +2,7 @@ package io.slipway.marathonapi;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.json.JsonCodec;
 
 /** Writes the {@code container} of an app. */
 final class ContainerJson {
@@ -21,7 +22,7 @@ final class ContainerJson {
             json.set(
                     "portMappings",
                     AppJson.array(container.portMappings().stream()
-                            .map(ContainerJson::portMapping)
+                            .map(JsonCodec.PLAIN::tree)
                             .toList()));
         }
         if (container.linuxInfo() != null) {
@@ -45,21 +46,6 @@ final class ContainerJson {
         if (docker.pullSecret() != null) {
             json.putObject("pullConfig").put("secret", docker.pullSecret());
         }
-        return json;
-    }
-
-    private static JsonNode portMapping(PortMapping mapping) {
-        ObjectNode json = AppJson.object();
-        json.put("containerPort", mapping.containerPort());
-        if (mapping.hostPort() != null) {
-            json.put("hostPort", mapping.hostPort());
-        }
-        json.put("servicePort", mapping.servicePort()).put("protocol", mapping.protocol());
-        AppJson.put(json, "name", mapping.name());
-        if (!mapping.labels().isEmpty()) {
-            json.set("labels", AppJson.map(mapping.labels()));
-        }
-        AppJson.putTexts(json, "networkNames", mapping.networkNames());
         return json;
     }
 

@@ -1,5 +1,7 @@
 package io.slipway.marathonapi;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.slipway.resources.Resources;
 import java.util.List;
 import java.util.Map;
@@ -84,9 +86,9 @@ public record PodContainer(
             String name,
             @Nullable Integer containerPort,
             @Nullable Integer hostPort,
-            List<String> protocols,
-            Map<String, String> labels,
-            List<String> networkNames) {
+            @JsonProperty("protocol") List<String> protocols,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> labels,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> networkNames) {
         /** Copies the collections. */
         public Endpoint {
             networkNames = List.copyOf(networkNames);

@@ -3,6 +3,7 @@ package io.slipway.marathonapi;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.json.JsonCodec;
 import io.slipway.marathonapi.PodContainer.Command;
 import io.slipway.marathonapi.PodContainer.HealthCheck;
 import io.slipway.marathonapi.PodDefinition.PodVolume;
@@ -132,7 +133,7 @@ public final class PodJson {
         AppJson.putArray(
                 json,
                 "endpoints",
-                container.endpoints().stream().map(PodJson::endpoint).toList());
+                container.endpoints().stream().map(JsonCodec.PLAIN::tree).toList());
         PodContainer.Image image = container.image();
         if (image != null) {
             json.putObject("image").put("kind", "DOCKER").put("id", image.id()).put("forcePull", image.forcePull());
@@ -186,22 +187,6 @@ public final class PodJson {
         ObjectNode json = AppJson.object();
         AppJson.put(json, "shell", command.shell());
         AppJson.putTexts(json, "argv", command.argv());
-        return json;
-    }
-
-    private static ObjectNode endpoint(PodContainer.Endpoint endpoint) {
-        ObjectNode json = AppJson.object().put("name", endpoint.name());
-        if (endpoint.containerPort() != null) {
-            json.put("containerPort", endpoint.containerPort());
-        }
-        if (endpoint.hostPort() != null) {
-            json.put("hostPort", endpoint.hostPort());
-        }
-        json.set("protocol", AppJson.texts(endpoint.protocols()));
-        AppJson.putTexts(json, "networkNames", endpoint.networkNames());
-        if (!endpoint.labels().isEmpty()) {
-            json.set("labels", AppJson.map(endpoint.labels()));
-        }
         return json;
     }
 

@@ -1,5 +1,6 @@
 package io.slipway.marathonapi;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -21,8 +22,8 @@ public record PortMapping(
         int servicePort,
         String protocol,
         @Nullable String name,
-        Map<String, String> labels,
-        List<String> networkNames) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> labels,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> networkNames) {
     /** Copies the collections. */
     public PortMapping {
         labels = Copies.of(labels);
