@@ -44,40 +44,6 @@ final class AppRules {
         return rules.violations;
     }
 
-    /** The rules for changes of an existing app. */
-    static List<Violation> checkChange(AppDefinition before, AppDefinition after) {
-        List<Violation> violations = new ArrayList<>();
-        if (!before.isResident()) {
-            return violations;
-        }
-        if (!before.persistentVolumes().equals(after.persistentVolumes())) {
-            violations.add(new Violation(
-                    "/",
-                    "Services with persistent volumes configured may not change their volumes. Remove the service "
-                            + "and create it again to change them."));
-        }
-        boolean same = before.cpus() == after.cpus()
-                && before.mem() == after.mem()
-                && before.disk() == after.disk()
-                && before.gpus() == after.gpus()
-                && before.requirePorts() == after.requirePorts()
-                && sameHostPorts(before, after);
-        if (!same) {
-            violations.add(new Violation(
-                    "/",
-                    "Services with persistent volumes configured may not change resource requirements. Keep cpus, "
-                            + "mem, disk, gpus, requirePorts and host ports as they are."));
-        }
-        return violations;
-    }
-
-    private static boolean sameHostPorts(AppDefinition before, AppDefinition after) {
-        return before.portRequests().stream()
-                .map(PortRequest::hostPort)
-                .toList()
-                .equals(after.portRequests().stream().map(PortRequest::hostPort).toList());
-    }
-
     private void add(String path, String message) {
         violations.add(new Violation(path, message));
     }

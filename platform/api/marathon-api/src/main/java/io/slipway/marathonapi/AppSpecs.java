@@ -36,7 +36,7 @@ public final class AppSpecs {
         List<Violation> violations = new ArrayList<>(findings.broken());
         violations.addAll(AppRules.check(app));
         if (current != null) {
-            violations.addAll(AppRules.checkChange(current, app));
+            violations.addAll(VolumeRules.checkChange("/", current, app));
         }
         if (!violations.isEmpty()) {
             throw ValidationFailure.notValid(violations);

@@ -48,11 +48,9 @@ public final class PodSpecs {
 
     /** @throws ValidationFailure if the instances of a pod with persistent volumes would no longer fit their data */
     public static void checkChange(PodDefinition before, PodDefinition after) {
-        if (!before.persistentVolumes().isEmpty() && !before.persistentVolumes().equals(after.persistentVolumes())) {
-            throw ValidationFailure.notValid(
-                    "/volumes",
-                    "Services with persistent volumes configured may not change their volumes. Remove the service and"
-                            + " create it again to change them.");
+        List<ValidationFailure.Violation> violations = VolumeRules.checkChange("/volumes", before, after);
+        if (!violations.isEmpty()) {
+            throw ValidationFailure.notValid(violations);
         }
     }
 }

@@ -137,4 +137,22 @@ final class VolumeRules {
             }
         }
     }
+
+    /** Only the sizes of persistent volumes can change, because their data stays where it is. */
+    static List<Violation> checkChange(String path, RunSpec before, RunSpec after) {
+        return !before.isResident() || withoutSizes(before).equals(withoutSizes(after))
+                ? List.of()
+                : List.of(new Violation(
+                        path,
+                        "Services with persistent volumes configured may not change their volumes, except for"
+                                + " their size. Remove the service without wiping it, and create it again: volumes with"
+                                + " the same path keep their data."));
+    }
+
+    private static List<Volume.Persistent> withoutSizes(RunSpec app) {
+        return app.persistentVolumes().stream()
+                .map(volume -> new Volume.Persistent(
+                        volume.containerPath(), volume.type(), 0, null, volume.profileName(), volume.constraints()))
+                .toList();
+    }
 }

@@ -259,14 +259,10 @@ class AppSpecsTest {
     }
 
     @Test
-    void refusesChangesThatPersistentVolumesDoNotAllow() {
+    void anAppWithPersistentVolumesCanChangeItsResources() {
         AppDefinition before = create("{" + BASE + ",'container':{'type':'MESOS','volumes':[{'containerPath':'data',"
                 + "'mode':'RW','persistent':{'size':10}}]}}");
-        assertThat(violations(() -> update(before, "{'mem':256}")))
-                .singleElement()
-                .satisfies(v -> assertThat(v.message())
-                        .startsWith(
-                                "Services with persistent volumes configured may not change resource requirements."));
+        assertThat(update(before, "{'mem':256}").mem()).isEqualTo(256);
         assertThat(update(before, "{'instances':3}").instances()).isEqualTo(3);
     }
 

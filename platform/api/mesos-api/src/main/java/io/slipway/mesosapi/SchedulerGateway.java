@@ -34,6 +34,11 @@ public interface SchedulerGateway {
         return Optional.empty();
     }
 
+    /** What tasks could get in addition. At most one second old. Empty if the master does not support it. */
+    default Optional<Headroom> headroom() {
+        return Optional.empty();
+    }
+
     /** Receives the events of a subscription. */
     interface Listener {
         /** The next event. */

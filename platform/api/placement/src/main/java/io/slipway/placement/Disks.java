@@ -18,11 +18,13 @@ import org.jspecify.annotations.Nullable;
  * Finds disk for the persistent volumes of one instance in one offer.
  *
  * @param chosen see {@link Match.Fit#disks}; incomplete if there is a problem
+ * @param growth the disk to add to volumes that are smaller than their definition
  * @param problem null if all were found
  * @see <a href="https://mesosphere.github.io/marathon/docs/persistent-volumes.html">Marathon: persistent volumes</a>
  */
-record Disks(List<Resource> chosen, @Nullable Problem problem) {
-    static final Disks NONE = new Disks(List.of(), null);
+record Disks(
+        List<Resource> chosen, Resources growth, @Nullable Problem problem) {
+    static final Disks NONE = new Disks(List.of(), Resources.EMPTY, null);
 
     /** @param words completes a sentence about the agent */
     record Problem(RejectReason rule, long wantedMb, double offeredMb, String words) {}
@@ -31,6 +33,7 @@ record Disks(List<Resource> chosen, @Nullable Problem problem) {
     static Disks choose(
             List<Volume.Persistent> volumes, @Nullable DataLocation data, Resources available, Set<String> claimed) {
         List<Resource> chosen = new ArrayList<>();
+        Resources growth = Resources.EMPTY;
         Resources left = available.filter(resource -> resource.name().equals(Resources.DISK));
         for (Volume.Persistent volume : volumes) {
             DataLocation.Existing known = data == null ? null : data.volumes().get(volume.containerPath());
@@ -45,12 +48,44 @@ record Disks(List<Resource> chosen, @Nullable Problem problem) {
                             disk.traits().isIndivisible() ? disk : disk.with(Value.Scalar.of((double) volume.size())))
                     .orElse(null);
             if (found == null) {
-                return new Disks(chosen, problem(volume, known, exists, candidates));
+                return new Disks(chosen, growth, problem(volume, known, exists, candidates));
             }
             chosen.add(found);
             left = left.minus(Resources.of(found));
+            long missing = volume.size() * 1000 - found.milli();
+            Resources more = addition(found, missing, left);
+            if (more.milli(Resources.DISK) < missing) {
+                return new Disks(chosen, growth, cannotGrow(volume, found.milli() + more.milli(Resources.DISK)));
+            }
+            growth = growth.plus(more);
+            left = left.minus(more);
         }
-        return new Disks(chosen, null);
+        return new Disks(chosen, growth, null);
+    }
+
+    /** Up to {@code milli} of the disk that a volume is on, reserved in the same way. */
+    private static Resources addition(Resource volume, long milli, Resources left) {
+        Traits kind = volume.traits().withVolume(null).withClaim(null);
+        Resources more = Resources.EMPTY;
+        for (Resource disk : left) {
+            long part = Math.min(disk.milli(), milli - more.milli(Resources.DISK));
+            if (part > 0
+                    && disk.role().equals(volume.role())
+                    && disk.traits().withClaim(null).equals(kind)) {
+                more = more.plus(Resources.of(disk.with(new Value.Scalar(part))));
+            }
+        }
+        return more;
+    }
+
+    private static Problem cannotGrow(Volume.Persistent volume, long possibleMilli) {
+        Value.Scalar possible = new Value.Scalar(possibleMilli);
+        return new Problem(
+                RejectReason.InsufficientDisk,
+                volume.size(),
+                possible.amount(),
+                "has at most " + possible + " MiB for volume '" + volume.containerPath() + "' on its disk, not "
+                        + volume.size());
     }
 
     /** The smallest mount disk leaves larger ones for others; of other disks the emptiest is best. */

@@ -74,6 +74,7 @@ final class Matcher {
             this.disks = Disks.choose(requirements.volumes(), dataLocation, available, offer.claimedVolumes());
             this.usable = available
                     .minus(Resources.of(disks.chosen()))
+                    .minus(disks.growth())
                     .filter(one -> one.traits().disk() == null && one.traits().volume() == null);
             this.wantedScalars = requirements.scalarsWithout(volume -> true);
         } else {
@@ -89,9 +90,7 @@ final class Matcher {
     /** Whether it is part of the instance's own claim, or neither claimed nor a volume. */
     private static boolean isAvailable(Resource resource, @Nullable DataLocation data) {
         Traits.Claim claim = resource.traits().claim();
-        return claim == null
-                ? resource.traits().volume() == null
-                : data != null && claim.name().equals(data.claim());
+        return claim == null ? resource.traits().volume() == null : data != null && claim.isNamed(data.claim());
     }
 
     /** Returns the resources to use, or all violated rules. */
@@ -300,7 +299,9 @@ final class Matcher {
         Integer wanted = request.hostPort();
         boolean had = dataLocation != null
                 && index < dataLocation.ports().size()
-                && dataLocation.ports().get(index) > 0;
+                && dataLocation.ports().get(index) > 0
+                && requirements.ports().stream()
+                        .noneMatch(other -> dataLocation().ports().get(index).equals(other.hostPort()));
         return wanted != null && wanted == 0 && had
                 ? Integer.valueOf(dataLocation().ports().get(index))
                 : wanted;
@@ -365,6 +366,7 @@ final class Matcher {
             return requirements.scalars();
         }
         List<Resource> taken = new ArrayList<>(disks.chosen());
+        taken.addAll(disks.growth().entries());
         List<Resource> sorted = new ArrayList<>(usable.entries());
         sorted.sort(TAKEN_FIRST);
         for (Scalar scalar : SCALARS) {

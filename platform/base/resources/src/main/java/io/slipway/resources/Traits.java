@@ -82,7 +82,18 @@ public record Traits(
      * @param role the role to which it is offered, and for whose quota it counts
      * @param name what the framework keeps it for
      */
-    public record Claim(String framework, String role, String name) {}
+    public record Claim(String framework, String role, String name) {
+
+        /** The name without its last word. Slipway 0.1.0 ended the names of claims with the sizes of their volumes. */
+        public String stem() {
+            return name.substring(0, Math.max(0, name.lastIndexOf(' ')));
+        }
+
+        /** Whether this is its name or its {@link #stem}. */
+        public boolean isNamed(String wanted) {
+            return name.equals(wanted) || stem().equals(wanted);
+        }
+    }
 
     /**
      * A persistent volume. Only its id counts for equality, because each task may give it another path.

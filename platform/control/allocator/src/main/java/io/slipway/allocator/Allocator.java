@@ -92,6 +92,15 @@ public final class Allocator {
         return quotas.charged(role);
     }
 
+    /**
+     * How much more quotas allow a role, in thousandths by the name of each resource that they restrict.
+     *
+     * @param offered by role: resources that are only offered, and count as free
+     */
+    public Map<String, Long> allowance(String role, Map<String, Resources> offered) {
+        return quotas.allowance(role, offered);
+    }
+
     /** Why quotas allow a role no further offers, as messages; empty if they do. */
     public List<String> quotaReasons(String role) {
         return quotas.isClosed(role) ? List.of(quotas.why(role)) : List.of();

@@ -170,11 +170,13 @@ final class Quotas {
         if (own == null && kept.isEmpty()) {
             return free;
         }
-        if (isTooLittle(limit(own, Resources.CPUS), limit(own, Resources.MEM))) {
+        // A task that returns to its claim can use any amount in addition.
+        boolean returning = free.filter(Quotas::isClaimed).milli(Resources.MEM) > 0;
+        if (!returning && isTooLittle(limit(own, Resources.CPUS), limit(own, Resources.MEM))) {
             restricted.add(role);
             return free.filter(Quotas::isClaimed);
         }
-        boolean closed = isTooLittle(open(own, Resources.CPUS), open(own, Resources.MEM));
+        boolean closed = !returning && isTooLittle(open(own, Resources.CPUS), open(own, Resources.MEM));
         // Resources reserved for the role are used first; unreserved ones fill the rest of its limit.
         List<Resource> some = new ArrayList<>();
         boolean cut = false;
@@ -248,6 +250,28 @@ final class Quotas {
         }
         long ofOthers = ofAll - (own == null ? 0 : own.unmet(name));
         return Math.max(0, free.getOrDefault(name, 0L) - ofOthers);
+    }
+
+    /** See {@link Allocator#allowance}. */
+    Map<String, Long> allowance(String role, Map<String, Resources> offered) {
+        Entry own = byRole.get(Quota.owner(role));
+        Map<String, Long> allowed = new HashMap<>();
+        for (String name : kept.keySet()) {
+            long back = offered.values().stream()
+                    .mapToLong(some -> some.filter(Resource::isOpen).milli(name))
+                    .sum();
+            allowed.put(name, open(own, name) + back);
+        }
+        if (own != null) {
+            for (String name : own.quota.limits().keySet()) {
+                long back = offered.entrySet().stream()
+                        .filter(some -> Quota.owner(some.getKey()).equals(own.role))
+                        .mapToLong(some -> some.getValue().milli(name))
+                        .sum();
+                allowed.merge(name, Math.max(0, own.left(name) + back), Math::min);
+            }
+        }
+        return Map.copyOf(allowed);
     }
 
     /** Whether a role has more than its limit, offers included. */

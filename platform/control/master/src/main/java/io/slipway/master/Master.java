@@ -19,6 +19,7 @@ import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Conversion;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.FrameworkInfo;
+import io.slipway.mesosapi.Headroom;
 import io.slipway.mesosapi.SchedulerGateway;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.agent.AgentGateway;
@@ -92,6 +93,7 @@ public final class Master implements MasterAccess, AutoCloseable {
     private volatile String failure = "";
     private volatile Map<FrameworkId, Map<String, String>> waitReasons = Map.of();
     private volatile Optional<Map<AgentId, String>> agentsNotOffered = Optional.empty();
+    private volatile Headroom headroom = Headroom.NONE;
 
     private Master(
             MasterConfig config,
@@ -396,6 +398,7 @@ public final class Master implements MasterAccess, AutoCloseable {
             present.measure(gauges);
             waitReasons = present.waitReasons(moment);
             agentsNotOffered = Optional.of(present.agentsNotOffered());
+            headroom = present.headroom();
         });
     }
 
@@ -403,6 +406,7 @@ public final class Master implements MasterAccess, AutoCloseable {
         core = null;
         leads = false;
         gauges.clear();
+        headroom = Headroom.NONE;
         waitReasons = Map.of();
         agentsNotOffered = Optional.empty();
         if (ticks != null) {
@@ -464,6 +468,11 @@ public final class Master implements MasterAccess, AutoCloseable {
         @Override
         public Optional<Map<AgentId, String>> agentsNotOffered() {
             return agentsNotOffered;
+        }
+
+        @Override
+        public Optional<Headroom> headroom() {
+            return Optional.of(headroom);
         }
     }
 }

@@ -15,6 +15,7 @@ import io.slipway.mesosapi.Call;
 import io.slipway.mesosapi.Conversion;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.FrameworkInfo;
+import io.slipway.mesosapi.Headroom;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.agent.AgentInfo;
 import io.slipway.mesosapi.agent.FromAgent;
@@ -197,6 +198,10 @@ final class MasterCore {
             }
         }
         return Map.copyOf(reasons);
+    }
+
+    Headroom headroom() {
+        return offering.reservations().headroom();
     }
 
     /** Updates the gauges. */

@@ -11,6 +11,7 @@ import io.slipway.mesosapi.Call;
 import io.slipway.mesosapi.Conversion;
 import io.slipway.mesosapi.Event;
 import io.slipway.mesosapi.FrameworkId;
+import io.slipway.mesosapi.Headroom;
 import io.slipway.mesosapi.agent.FromAgent;
 import io.slipway.mesosapi.agent.ToAgent;
 import io.slipway.resources.Resource;
@@ -169,6 +170,34 @@ final class Reservations {
         return unused;
     }
 
+    /** What tasks with claims could grow into. Offered resources count as free. */
+    Headroom headroom() {
+        Map<AgentId, Resources> agents = new HashMap<>();
+        Set<String> roles = new HashSet<>();
+        for (Agent agent : state.agents.registered()) {
+            Resources claimed =
+                    state.converted(agent.id()).filter(one -> one.traits().claim() != null);
+            claimed.forEach(one ->
+                    roles.add(Objects.requireNonNull(one.traits().claim()).role()));
+            agents.put(
+                    agent.id(),
+                    claimed.plus(unclaimed(state.allocator.free(agent.id().value()))));
+        }
+        Map<String, Resources> offered = new HashMap<>();
+        for (OpenOffer open : state.offers.all()) {
+            Resources resources = unclaimed(open.offer().resources());
+            agents.merge(open.offer().agentId(), resources, Resources::plus);
+            offered.merge(open.offer().role(), resources.filter(one -> one.milli() > 0), Resources::plus);
+        }
+        Map<String, Map<String, Long>> quotas = new HashMap<>();
+        roles.forEach(role -> quotas.put(role, state.allocator.allowance(role, offered)));
+        return new Headroom(agents, quotas);
+    }
+
+    private static Resources unclaimed(Resources resources) {
+        return resources.filter(one -> one.traits().claim() == null);
+    }
+
     private void apply(Agent agent, Conversion conversion, Exchange exchange) {
         apply(agent, exchange);
         if (conversion.type() != Conversion.Type.DESTROY) {
@@ -257,6 +286,7 @@ final class Reservations {
         }
         Traits.Volume volume = resource.traits().volume();
         return !kept.names().contains(claim.name())
+                && !kept.names().contains(claim.stem())
                 && (volume == null || !kept.volumes().contains(volume.id()));
     }
 }

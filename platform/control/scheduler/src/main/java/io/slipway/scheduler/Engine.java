@@ -24,6 +24,7 @@ import io.slipway.runtime.metrics.Metrics;
 import io.slipway.scheduler.analysis.ReleaseObserver;
 import io.slipway.scheduler.decision.DecisionBuilder;
 import io.slipway.scheduler.decision.Effect;
+import io.slipway.scheduler.inplace.InPlaceChanges;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.journal.Entry;
 import io.slipway.scheduler.launch.LaunchPlan;
@@ -72,6 +73,7 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
     /** The master sends no event when an agent is reactivated. */
     private static final Duration DRAIN_CHECK_INTERVAL = Duration.ofSeconds(1);
 
+    private static final Duration IN_PLACE_CHECK_INTERVAL = Duration.ofSeconds(1);
     private static final Duration RELEASE_CHECK_INTERVAL = Duration.ofMillis(500);
 
     /** After this time, task reconciliation with a new master is complete. */
@@ -106,6 +108,7 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
     private final ReconcileLoop reconcileLoop;
     private final SnapshotPublisher published;
     private final Proxies proxies;
+    private final InPlaceChanges inPlace;
     private final ReleaseObserver observer;
     private final ReleaseLoop releaseLoop;
     private Instant subscribedAt = Instant.EPOCH;
@@ -129,7 +132,9 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
         this.publishing = new Throttle(loop, this::publish);
         this.events = new HeldEvents(listeners, publishing::soon);
         this.proxies = new Proxies(loop.clock()::nanoTime);
-        this.published = new SnapshotPublisher(SchedulerSnapshot.of(core, Map.of(), Map.of(), gateway, loop.clock()));
+        this.inPlace = new InPlaceChanges(core, gateway, config.defaultAcceptedRoles());
+        this.published =
+                new SnapshotPublisher(SchedulerSnapshot.of(core, Map.of(), Map.of(), Map.of(), gateway, loop.clock()));
         this.masterConnection = new MasterConnection(loop, gateway, ids, this);
         this.taskKiller = new TaskKiller(loop, core, proxies, masterConnection::call, events, context.events());
         this.masterResync =
@@ -148,6 +153,7 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
         this.shell = new Shell<>(loop, log, "scheduler", core, effects::run, this);
         EventLoop.Timer unusedKills = loop.every(KILL_RETRY_INTERVAL, this::repeatKills);
         EventLoop.Timer unusedDrains = loop.every(DRAIN_CHECK_INTERVAL, this::checkDrains);
+        EventLoop.Timer unusedInPlace = loop.every(IN_PLACE_CHECK_INTERVAL, this::checkInPlaceChanges);
         EventLoop.Timer unusedReleases = loop.every(RELEASE_CHECK_INTERVAL, releases::soon);
         EventLoop.Timer unusedRefresh = loop.every(FOLLOWER_REFRESH_INTERVAL, this::refreshOnFollower);
         SchedulerMeters.register(metrics, published::snapshot);
@@ -228,7 +234,7 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
     }
 
     private <T> CompletableFuture<T> decide(Function<DecisionBuilder, Decision<Entry, Effect, T>> decider) {
-        return shell.submitNow((state, now) -> decider.apply(new DecisionBuilder(state, now)));
+        return shell.submitNow((state, now) -> decider.apply(new DecisionBuilder(state, inPlace, now)));
     }
 
     /**
@@ -346,7 +352,7 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
     }
 
     private void updateSnapshot() {
-        updateSnapshot(SchedulerSnapshot.of(core, Map.of(), Map.of(), gateway, loop.clock()));
+        updateSnapshot(SchedulerSnapshot.of(core, Map.of(), Map.of(), inPlace.obstacles(), gateway, loop.clock()));
     }
 
     private void updateSnapshot(SchedulerSnapshot next) {
@@ -404,6 +410,15 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
             cancelMoves(offered::contains); // drained agents are not offered
             offerProcessor.add(offers);
             offers.clear();
+        }
+    }
+
+    /** No event tells that an obstacle has gone. */
+    private void checkInPlaceChanges() {
+        List<RunSpec> apps = leading ? inPlace.changing() : List.of();
+        if (!apps.isEmpty()) {
+            reconcileLoop.run(apps.stream().map(RunSpec::id).collect(Collectors.toSet()));
+            publishing.soon();
         }
     }
 
@@ -588,7 +603,12 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
         return decide(builder -> new Decision<>(
                 List.of(),
                 List.of(new Effect.PublishSnapshot(SchedulerSnapshot.of(
-                        core, launchQueue.stats(), launchQueue.delayTimes(), gateway, loop.clock()))),
+                        core,
+                        launchQueue.stats(),
+                        launchQueue.delayTimes(),
+                        inPlace.obstacles(),
+                        gateway,
+                        loop.clock()))),
                 Boolean.TRUE));
     }
 }

@@ -4,6 +4,7 @@ import io.slipway.mesosapi.Call;
 import io.slipway.mesosapi.Event;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.FrameworkInfo;
+import io.slipway.mesosapi.Headroom;
 import io.slipway.mesosapi.SchedulerGateway;
 import io.slipway.mesosapi.agent.AgentGateway;
 import io.slipway.mesosapi.agent.FromAgent;
@@ -12,6 +13,7 @@ import io.slipway.runtime.testing.SimulatedTime;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -175,8 +177,18 @@ public final class Network {
 
     /** The direct connection of a framework in the process of {@code master}. */
     SchedulerGateway direct(MasterEndpoint master) {
-        return (framework, suppressed, listener) ->
-                master.frameworks().subscribe(framework, suppressed, new Recorder(listener));
+        return new SchedulerGateway() {
+            @Override
+            public Subscription subscribe(
+                    FrameworkInfo framework, Set<String> suppressed, SchedulerGateway.Listener listener) {
+                return master.frameworks().subscribe(framework, suppressed, new Recorder(listener));
+            }
+
+            @Override
+            public Optional<Headroom> headroom() {
+                return master.isUp() ? master.frameworks().headroom() : Optional.of(Headroom.NONE);
+            }
+        };
     }
 
     private AgentGateway.Listener masterEnd(

@@ -129,14 +129,14 @@ class VolumesSystemTest {
                 + container.formatted("one", "data") + "," + container.formatted("two", "other") + "]}";
         send("POST", "/v2/pods", pod);
         awaitLines("path", "log", 2);
-        send("PUT", "/v2/pods/pair?force=true", pod.replace("0.1", "0.2"));
+        send("PUT", "/v2/pods/pair?force=true", pod.replace("0.1", "0.2").replace("20", "40"));
         awaitLines("path", "log", 4);
         assertThat(slipway.send(
                                 "PUT",
                                 "/v2/pods/pair?force=true",
-                                pod.replace("20", "30").replace('\'', '"'))
+                                pod.replace("20", "10").replace('\'', '"'))
                         .body())
-                .contains("may not change their volumes");
+                .contains("cannot shrink from");
 
         assertThat(slipway.cli("pod", "remove", "pair", "--wipe", "--force", "--wait")
                         .out())

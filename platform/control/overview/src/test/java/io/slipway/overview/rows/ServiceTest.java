@@ -98,6 +98,7 @@ class ServiceTest {
                 List.of(),
                 Map.of(),
                 Map.of(),
+                Map.of(),
                 null,
                 unused,
                 new SimulatedTime());

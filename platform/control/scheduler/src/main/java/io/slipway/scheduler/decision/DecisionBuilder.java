@@ -5,6 +5,7 @@ import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Call;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.replication.Decision;
+import io.slipway.scheduler.inplace.InPlaceChanges;
 import io.slipway.scheduler.instance.Condition;
 import io.slipway.scheduler.instance.Goal;
 import io.slipway.scheduler.instance.Instance;
@@ -34,12 +35,14 @@ public final class DecisionBuilder {
 
     private final SchedulerCore core;
     private final Instant now;
+    private final InPlaceChanges inPlace;
     private final List<Entry> records = new ArrayList<>();
     private final List<Effect> effects = new ArrayList<>();
     private int weight;
 
     /** Starts an empty decision on the state of {@code core} at {@code now}. */
-    public DecisionBuilder(SchedulerCore core, Instant now) {
+    public DecisionBuilder(SchedulerCore core, InPlaceChanges inPlace, Instant now) {
+        this.inPlace = inPlace;
         this.core = core;
         this.now = now;
     }
@@ -47,6 +50,11 @@ public final class DecisionBuilder {
     /** The state that is decided on. */
     public SchedulerCore core() {
         return core;
+    }
+
+    /** What instances with persistent volumes can get on their agents. */
+    public InPlaceChanges inPlace() {
+        return inPlace;
     }
 
     /** The time of the decision. */

@@ -3,6 +3,7 @@ package io.slipway.scheduler.instance;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.mesosapi.Call;
+import io.slipway.placement.DataLocation;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -23,14 +24,11 @@ public final class Claims {
     private Claims() {}
 
     /**
-     * The name of the claim of the instance with these volumes. It changes with all that a claim cannot be changed in,
+     * The name of the claim of the instance with these volumes. It changes with the role, which is fixed for a claim,
      * so that the old one ends and a new one is made for the same data.
      */
     public static String name(RunSpec app, Collection<String> volumeIds) {
-        return Collections.min(volumeIds) + " " + app.role() + " "
-                + app.persistentVolumes().stream()
-                        .map(volume -> String.valueOf(volume.size()))
-                        .collect(Collectors.joining("+"));
+        return Collections.min(volumeIds) + " " + app.role();
     }
 
     /**
@@ -66,5 +64,19 @@ public final class Claims {
             });
         });
         return new Call.KeepClaims(names, idle);
+    }
+
+    /** Where the instance with this index has its data, given all volumes of its app; empty if it has none yet. */
+    public static Optional<DataLocation> location(RunSpec app, int index, List<VolumeLocation> ofApp) {
+        List<VolumeLocation> volumes =
+                ofApp.stream().filter(volume -> volume.index() == index).toList();
+        Map<String, DataLocation.Existing> existing = new HashMap<>();
+        volumes.forEach(volume ->
+                existing.put(volume.containerPath(), new DataLocation.Existing(volume.persistenceId(), volume.disk())));
+        List<String> ids = volumes.stream().map(VolumeLocation::persistenceId).toList();
+        return volumes.stream()
+                .findFirst()
+                .map(first ->
+                        new DataLocation(first.agentId(), first.hostname(), first.ports(), name(app, ids), existing));
     }
 }

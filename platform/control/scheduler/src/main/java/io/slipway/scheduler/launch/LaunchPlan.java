@@ -282,20 +282,9 @@ public final class LaunchPlan {
     }
 
     private @Nullable DataLocation dataLocation(RunSpec app, Instance instance) {
-        if (!app.isResident()) {
-            return null;
-        }
-        List<VolumeLocation> volumes = volumes(instance);
-        if (volumes.isEmpty()) {
-            return null;
-        }
-        Map<String, DataLocation.Existing> existing = new HashMap<>();
-        volumes.forEach(volume ->
-                existing.put(volume.containerPath(), new DataLocation.Existing(volume.persistenceId(), volume.disk())));
-        VolumeLocation first = volumes.get(0);
-        String claim = Claims.name(
-                app, volumes.stream().map(VolumeLocation::persistenceId).toList());
-        return new DataLocation(first.agentId(), first.hostname(), first.ports(), claim, existing);
+        return app.isResident()
+                ? Claims.location(app, instance.index(), core.volumes(app.id())).orElse(null)
+                : null;
     }
 
     /** Host ports that instances with persistent volumes need again on their agents. */

@@ -8,16 +8,18 @@ import io.slipway.placement.Match;
 import io.slipway.resources.Resource;
 import io.slipway.resources.Resources;
 import io.slipway.resources.Traits;
+import io.slipway.resources.Value;
 import io.slipway.scheduler.instance.Claims;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.instance.VolumeLocation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the launch of an instance with persistent volumes reserves and creates.
+ * What the launch of an instance with persistent volumes reserves, creates and resizes.
  *
  * @param conversions the operations before the launch
  * @param resources what the instance has after them
@@ -33,7 +35,10 @@ record Residence(List<Conversion> conversions, Resources resources, List<Persist
                 app,
                 Stream.concat(ids.stream(), known.stream().map(VolumeLocation::persistenceId))
                         .toList());
-        Traits.Claim claim = new Traits.Claim(offer.frameworkId().value(), offer.role(), name);
+        Traits.Claim claim = Stream.concat(fit.disks().stream(), fit.resources().entries().stream())
+                .flatMap(resource -> Stream.ofNullable(resource.traits().claim()))
+                .findFirst()
+                .orElseGet(() -> new Traits.Claim(offer.frameworkId().value(), offer.role(), name));
         Resources unclaimed =
                 fit.resources().filter(resource -> resource.traits().claim() == null);
         Resources more = unclaimed.map(resource -> claimed(resource, claim));
@@ -62,7 +67,37 @@ record Residence(List<Conversion> conversions, Resources resources, List<Persist
                         new Conversion(Conversion.Type.CREATE, created))
                 .filter(conversion -> !conversion.resources().isEmpty())
                 .toList();
-        return new Residence(conversions, all, volumes);
+        Residence residence = new Residence(conversions, all, volumes);
+        for (int i = 0; i < ids.size(); i++) {
+            residence = residence.resized(i, app.persistentVolumes().get(i).size());
+        }
+        return residence;
+    }
+
+    /** Gives a volume the size of its definition. The resources have the disk to add. */
+    private Residence resized(int index, long sizeMb) {
+        PersistentVolume volume = volumes.get(index);
+        Resource present = Objects.requireNonNull(volume.in(resources));
+        Resource disk = present.with(present.traits().withVolume(null));
+        long change = sizeMb * 1000 - present.milli();
+        if (change == 0 || disk.traits().isIndivisible()) {
+            return this;
+        }
+        Resources difference = Resources.of(disk.with(new Value.Scalar(Math.abs(change))));
+        Resources after = resources
+                .minus(Resources.of(present))
+                .plus(Resources.of(present.with(new Value.Scalar(sizeMb * 1000))));
+        List<Conversion> steps = new ArrayList<>(conversions);
+        if (change > 0) {
+            steps.add(new Conversion(Conversion.Type.GROW_VOLUME, Resources.of(present), difference, null));
+            after = after.without(difference);
+        } else {
+            steps.add(new Conversion(Conversion.Type.SHRINK_VOLUME, Resources.of(present), difference, null));
+            steps.add(new Conversion(Conversion.Type.UNRESERVE, difference));
+        }
+        List<PersistentVolume> sized = new ArrayList<>(volumes);
+        sized.set(index, new PersistentVolume(volume.persistenceId(), volume.containerPath(), sizeMb));
+        return new Residence(steps, after, sized);
     }
 
     /** Of an instance without persistent volumes. */

@@ -420,6 +420,7 @@ public final class Operations {
     private Decision<Entry, Effect, SchedulerApi.Deployment> deploy(Group target, Options options, ChangeScope scope) {
         Proposal proposal = Proposal.complete(core.trees().index(), target, version);
         options.review().check(core.root(), proposal.root());
+        builder.inPlace().check(proposal.changes());
         Planner.Order order = new Planner.Order(ids.uuid().toString(), version, scope.killed(), scope.wipe());
         Deployment plan = plan(proposal, order);
         List<String> remarks = Remarks.on(scope.named(), proposal.index(), REMARKS_MAX);

@@ -392,10 +392,8 @@ public final class DeploymentReconciler {
         int surplus = old.size() + fresh.size() + returning.size() - app.instances();
         boolean byPlan = ServiceLabels.isUpdatedByPlan(app);
         if (byPlan) {
-            List<Instance> all =
-                    Stream.of(old, fresh, returning).flatMap(List::stream).toList();
-            KillOrder.choose(app, all, sentenced, Set.of(), surplus)
-                    .forEach(instance -> dismiss(app, instance, "the app was scaled down"));
+            scaleDown(
+                    app, Stream.of(old, fresh, returning).flatMap(List::stream).toList(), sentenced);
         } else if (app.isResident()) {
             surplus -= dismissIdle(app, fresh, returning, surplus);
         }
@@ -415,16 +413,22 @@ public final class DeploymentReconciler {
         if (byPlan) {
             return;
         }
+        boolean down = leaving > 0 || fresh.size() > freshServing.size();
         for (Instance instance : KillOrder.choose(app, old, sentenced, serving, rules.stop())) {
             String reason = instance.isMoving() ? "its agent is being drained" : "a newer version replaces it";
             if (app.isResident() && surplus-- <= 0) {
-                restart(instance, reason);
+                down |= restart(app, instance, down && serving.contains(instance.id()), reason);
             } else {
                 dismiss(app, instance, reason);
             }
         }
         KillOrder.choose(app, fresh, sentenced, freshServing, fresh.size() - app.instances())
                 .forEach(instance -> dismiss(app, instance, "the app has more instances than configured"));
+    }
+
+    private void scaleDown(RunSpec app, List<Instance> all, Set<InstanceId> sentenced) {
+        KillOrder.choose(app, all, sentenced, Set.of(), all.size() - app.instances())
+                .forEach(instance -> dismiss(app, instance, "the app was scaled down"));
     }
 
     /** Stops surplus instances that wait or are about to. Returns how many. */
@@ -439,11 +443,19 @@ public final class DeploymentReconciler {
         return idle.size();
     }
 
-    /** Kills the task and launches the next one, with the same index and data. */
-    private void restart(Instance instance, String reason) {
-        if (!builder.isFull()) {
-            builder.restart(instance, reason);
+    /**
+     * Kills the task and launches the next one, with the same index and data. Returns false if it has to wait.
+     *
+     * @param needed whether it serves while another instance is down; instances are resized one at a time
+     */
+    private boolean restart(RunSpec app, Instance instance, boolean needed, String reason) {
+        if (builder.isFull()
+                || (needed && builder.inPlace().resizes(app, instance))
+                || builder.inPlace().obstacle(app, instance).isPresent()) {
+            return false;
         }
+        builder.restart(instance, reason);
+        return true;
     }
 
     private boolean isComplete(RunSpec app, boolean allCurrent) {

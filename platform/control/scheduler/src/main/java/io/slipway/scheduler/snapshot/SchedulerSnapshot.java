@@ -35,6 +35,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +49,7 @@ import org.jspecify.annotations.Nullable;
  * @param active the active deployments
  * @param stats the offer statistics of waiting apps
  * @param delays until when launches of these apps are delayed
+ * @param obstacles why instances with persistent volumes must not stop for their new version yet
  * @param master returns why offers are withheld, on request
  * @param clock the current time, for durations in views
  */
@@ -60,6 +63,7 @@ public record SchedulerSnapshot(
         List<Release> releases,
         Map<PathId, OfferStats> stats,
         Map<PathId, Instant> delays,
+        Map<InstanceId, String> obstacles,
         @Nullable FrameworkId framework,
         SchedulerGateway master,
         Clock clock)
@@ -70,6 +74,7 @@ public record SchedulerSnapshot(
             SchedulerCore core,
             Map<PathId, OfferStats> stats,
             Map<PathId, Instant> delays,
+            Map<InstanceId, String> obstacles,
             SchedulerGateway master,
             Clock clock) {
         return new SchedulerSnapshot(
@@ -82,6 +87,7 @@ public record SchedulerSnapshot(
                 core.releases().all(),
                 Map.copyOf(stats),
                 Map.copyOf(delays),
+                Map.copyOf(obstacles),
                 core.frameworkId(),
                 master,
                 clock);
@@ -179,6 +185,11 @@ public record SchedulerSnapshot(
             }
         }
         reasons.addAll(WaitReasons.deployment(deployment, instances, waiting));
+        for (PathId app : obstacles.isEmpty() ? Set.<PathId>of() : deployment.affected()) {
+            instances.getOrDefault(app, List.of()).stream()
+                    .flatMap(instance -> Stream.ofNullable(obstacles.get(instance.id())))
+                    .forEach(why -> reasons.add(app + ": " + why));
+        }
         return reasons;
     }
 

@@ -50,6 +50,7 @@ class EndpointViewsTest {
                 List.of(),
                 Map.of(),
                 Map.of(),
+                Map.of(),
                 new FrameworkId("f"),
                 (framework, suppressed, listener) -> {
                     throw new IllegalStateException("nobody subscribes here");

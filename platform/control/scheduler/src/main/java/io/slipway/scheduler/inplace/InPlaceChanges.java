@@ -1,0 +1,179 @@
+package io.slipway.scheduler.inplace;
+
+import io.slipway.marathonapi.GroupChanges;
+import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.PortRequest;
+import io.slipway.marathonapi.RunSpec;
+import io.slipway.marathonapi.ValidationFailure;
+import io.slipway.marathonapi.Volume;
+import io.slipway.mesosapi.Headroom;
+import io.slipway.mesosapi.SchedulerGateway;
+import io.slipway.placement.Growth;
+import io.slipway.placement.Requirements;
+import io.slipway.resources.Resources;
+import io.slipway.scheduler.health.Serving;
+import io.slipway.scheduler.instance.Claims;
+import io.slipway.scheduler.instance.Condition;
+import io.slipway.scheduler.instance.Instance;
+import io.slipway.scheduler.instance.InstanceId;
+import io.slipway.scheduler.instance.Run;
+import io.slipway.scheduler.state.SchedulerCore;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * An instance with persistent volumes has to stop before its next version starts, on the same agent. This class keeps
+ * it from stopping for a version that cannot start there. On the owner's loop.
+ */
+public final class InPlaceChanges {
+
+    private final SchedulerCore core;
+    private final SchedulerGateway master;
+    private final Set<String> defaultRoles;
+
+    /** @param defaultRoles the resource roles accepted by apps that list none */
+    public InPlaceChanges(SchedulerCore core, SchedulerGateway master, Set<String> defaultRoles) {
+        this.core = core;
+        this.master = master;
+        this.defaultRoles = defaultRoles;
+    }
+
+    /** @throws ValidationFailure if a volume would shrink, or an instance would not fit on its agent */
+    public void check(GroupChanges changes) {
+        Map<PathId, RunSpec> resized = new TreeMap<>();
+        for (GroupChanges.OfApp change : changes.apps()) {
+            RunSpec before = change.before();
+            RunSpec after = change.after();
+            if (before != null
+                    && after != null
+                    && before.isResident()
+                    && !needs(before).equals(needs(after))) {
+                refuseShrinking(before, after);
+                resized.put(change.id(), after);
+            }
+        }
+        if (resized.isEmpty()) {
+            return;
+        }
+        Growth growth = new Growth(master.headroom().orElse(Headroom.NONE));
+        for (RunSpec earlier : changing()) { // what they still need is spoken for
+            if (!resized.containsKey(earlier.id())) {
+                core.instances(earlier.id()).forEach(instance -> shortage(growth, earlier, instance));
+            }
+        }
+        resized.values().forEach(app -> refuseShortage(growth, app));
+    }
+
+    private static List<Object> needs(RunSpec app) {
+        return List.of(
+                app.resources(),
+                app.persistentVolumes(),
+                app.portRequests().stream().map(PortRequest::hostPort).toList());
+    }
+
+    /** A change that is not complete can be taken back. */
+    private void refuseShrinking(RunSpec before, RunSpec after) {
+        RunSpec settled = core.deploymentOf(before.id())
+                .map(deployment -> deployment.before().get(before.id()))
+                .orElse(before);
+        for (Volume.Persistent volume : after.persistentVolumes()) {
+            long least = Stream.of(before, settled)
+                    .flatMap(app -> app.persistentVolumes().stream())
+                    .filter(other -> other.containerPath().equals(volume.containerPath()))
+                    .mapToLong(Volume.Persistent::size)
+                    .min()
+                    .orElse(0);
+            if (volume.size() < least && !core.volumes(after.id()).isEmpty()) {
+                throw ValidationFailure.notValid(
+                        "/",
+                        "Volume '" + volume.containerPath() + "' of " + after.id() + " cannot shrink from " + least
+                                + " to " + volume.size()
+                                + " MiB, because its data may not fit. Keep the size, or remove"
+                                + " the service without wiping it and create it again.");
+            }
+        }
+    }
+
+    private void refuseShortage(Growth growth, RunSpec app) {
+        List<Instance> staying = core.instances(app.id()).stream()
+                .filter(instance -> instance.goal().stays())
+                .limit(app.instances())
+                .toList();
+        for (Instance instance : staying) {
+            Optional<String> shortage = shortage(growth, app, instance);
+            if (shortage.isPresent()) {
+                throw ValidationFailure.notValid(
+                        "/",
+                        "Instance " + instance.index() + " of " + app.id() + " would not fit where its data is: "
+                                + shortage.get() + ". Nothing was changed; free resources there, or request less.");
+            }
+        }
+    }
+
+    private Optional<String> shortage(Growth growth, RunSpec app, Instance instance) {
+        Resources used =
+                instance.run() == null ? Resources.EMPTY : instance.placed().resources();
+        return Claims.location(app, instance.index(), core.volumes(app.id()))
+                .flatMap(data -> growth.add(Requirements.of(app, defaultRoles), data, used));
+    }
+
+    /** The apps and pods with persistent volumes that deployments change. */
+    public List<RunSpec> changing() {
+        return core.deployments().stream()
+                .flatMap(deployment -> deployment.after().values().stream())
+                .filter(RunSpec::isResident)
+                .toList();
+    }
+
+    /** Whether {@code app} needs other resources than the version that the instance runs. */
+    public boolean resizes(RunSpec app, Instance instance) {
+        return core.trees().versions(app.id()).stream()
+                .noneMatch(own ->
+                        own.version().equals(instance.version()) && needs(own).equals(needs(app)));
+    }
+
+    /** Whether the instance works, and will be restarted for {@code app}. A broken one has nothing to lose. */
+    private static boolean isAtStake(RunSpec app, Instance instance) {
+        return instance.condition() == Condition.RUNNING
+                && !instance.isToBeKilled()
+                && !Serving.isUnhealthy(instance)
+                && !instance.configVersion().equals(app.versionInfo().lastConfigChangeAt());
+    }
+
+    /** Why an instance must not stop for {@code app} yet. Others may have taken resources since the request. */
+    public Optional<String> obstacle(RunSpec app, Instance instance) {
+        if (!isAtStake(app, instance)) {
+            return Optional.empty();
+        }
+        Run run = instance.placed();
+        return master.headroom()
+                .filter(any -> resizes(app, instance))
+                .flatMap(headroom -> headroom.agents().containsKey(run.agentId())
+                        ? shortage(afterRestarted(headroom, app), app, instance)
+                        : Optional.of("agent " + run.hostname() + " has not reported its resources yet"))
+                .map(why -> "instance " + instance.index() + " keeps running until its new version can start: " + why);
+    }
+
+    /** The headroom may be from before the launch of the instance that was restarted last. */
+    private Growth afterRestarted(Headroom headroom, RunSpec app) {
+        Growth growth = new Growth(headroom);
+        core.instances(app.id()).stream()
+                .filter(other -> !resizes(app, other))
+                .forEach(other -> shortage(growth, app, other));
+        return growth;
+    }
+
+    /** The {@link #obstacle} of each instance that has one. */
+    public Map<InstanceId, String> obstacles() {
+        Map<InstanceId, String> all = new HashMap<>();
+        for (RunSpec app : changing()) {
+            core.instances(app.id()).forEach(one -> obstacle(app, one).ifPresent(why -> all.put(one.id(), why)));
+        }
+        return all;
+    }
+}
