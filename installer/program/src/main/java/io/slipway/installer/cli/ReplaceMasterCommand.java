@@ -14,8 +14,8 @@ import io.slipway.installer.rollout.MasterHistory;
 import io.slipway.installer.rollout.MasterReplacement;
 import io.slipway.installer.rollout.NodeRemoval;
 import io.slipway.installer.rollout.Rollout;
-import io.slipway.installer.state.AtomicFile;
 import io.slipway.installer.state.StateFolder;
+import io.slipway.runtime.files.WholeFile;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -89,7 +89,7 @@ final class ReplaceMasterCommand extends HostsCommand {
                     throw new CommandException(before.path()
                             + " was changed in the meantime, and nothing was done; run the command again");
                 }
-                AtomicFile.write(before.path(), changed);
+                WholeFile.writeText(before.path(), changed);
                 terminal().note("masters in " + before.path() + ": replaced " + old + " with " + fresh);
             }
             replace(session, replacement, leaving);

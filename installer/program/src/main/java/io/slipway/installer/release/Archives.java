@@ -2,11 +2,11 @@ package io.slipway.installer.release;
 
 import io.slipway.installer.plan.BundledJava;
 import io.slipway.installer.plan.ReleaseId;
+import io.slipway.runtime.files.WholeFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Collection;
 import java.util.List;
@@ -94,10 +94,7 @@ public final class Archives {
         }
         try {
             if (!Files.isReadable(copy) || !of(copy).id().equals(given.id())) {
-                Path fresh = copy.resolveSibling(copy.getFileName() + ".part");
-                Files.copy(file, fresh, StandardCopyOption.REPLACE_EXISTING);
-                Files.setPosixFilePermissions(fresh, PosixFilePermissions.fromString("rw-------"));
-                Files.move(fresh, copy, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+                WholeFile.replace(copy, WholeFile.PRIVATE, out -> Files.copy(file, out));
             }
             return saveInfo(new ReleaseArchive(copy, given.id()));
         } catch (IOException e) {

@@ -2,6 +2,7 @@ package io.slipway.installer.release;
 
 import io.slipway.installer.plan.BundledJava;
 import io.slipway.installer.plan.ReleaseId;
+import io.slipway.runtime.files.WholeFile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,7 +10,6 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
@@ -97,16 +97,13 @@ public record ReleaseArchive(Path file, ReleaseId id) {
     }
 
     private static void packInto(Path folder, Path target) {
-        Path fresh = target.resolveSibling(target.getFileName() + ".part");
         try {
             makeStore(target.getParent() == null ? Path.of(".") : target.getParent());
-            Files.deleteIfExists(fresh);
-            Files.createFile(fresh, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-            try (OutputStream file = Files.newOutputStream(fresh);
-                    OutputStream packed = new Quick(file)) {
-                run(List.of("tar", "-cf", "-", "--exclude=./cds", "-C", folder.toString(), "."), packed);
-            }
-            Files.move(fresh, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            WholeFile.replace(target, WholeFile.PRIVATE, file -> {
+                try (OutputStream packed = new Quick(file)) {
+                    run(List.of("tar", "-cf", "-", "--exclude=./cds", "-C", folder.toString(), "."), packed);
+                }
+            });
         } catch (IOException e) {
             throw new ReleaseException("cannot pack the distribution into " + target + ": " + e);
         }

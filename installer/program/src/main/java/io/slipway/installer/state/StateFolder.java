@@ -1,5 +1,6 @@
 package io.slipway.installer.state;
 
+import io.slipway.runtime.files.WholeFile;
 import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.time.Clock;
 import java.io.IOException;
@@ -9,7 +10,6 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
@@ -117,13 +117,8 @@ public final class StateFolder implements AutoCloseable {
 
     /** Writes a file completely or not at all. Only the owner can read it. */
     public void write(String name, String content) {
-        Path file = folder.resolve(name);
-        Path fresh = folder.resolve(name + ".new");
         try {
-            Files.deleteIfExists(fresh);
-            Files.createFile(fresh, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-            Files.writeString(fresh, content, StandardCharsets.UTF_8);
-            Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            WholeFile.replacePrivate(folder.resolve(name), content);
         } catch (IOException e) {
             throw failure(e);
         }

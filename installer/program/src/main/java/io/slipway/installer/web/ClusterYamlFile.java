@@ -1,7 +1,7 @@
 package io.slipway.installer.web;
 
 import io.slipway.installer.inventory.ClusterYamlTemplate;
-import io.slipway.installer.state.AtomicFile;
+import io.slipway.runtime.files.WholeFile;
 import io.slipway.runtime.text.TextReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -63,7 +63,7 @@ final class ClusterYamlFile {
         if (fixed.isPresent() || !read().version().equals(version)) {
             return false;
         }
-        AtomicFile.write(file, text);
+        WholeFile.writeText(file, text);
         return true;
     }
 

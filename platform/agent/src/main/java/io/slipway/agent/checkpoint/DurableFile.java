@@ -2,18 +2,14 @@ package io.slipway.agent.checkpoint;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.json.Json;
+import io.slipway.runtime.files.WholeFile;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.zip.CRC32C;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Writes JSON values to disk atomically: after a crash a file has the old value or the new one. The first line has a
@@ -28,20 +24,10 @@ final class DurableFile {
     static void write(Path file, JsonNode value) throws IOException {
         byte[] body = Json.bytes(value);
         byte[] head = head(body).getBytes(StandardCharsets.US_ASCII);
-        Path fresh = file.resolveSibling(file.getFileName() + ".new");
-        try (FileChannel channel = FileChannel.open(
-                fresh, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
-            ByteBuffer bytes = ByteBuffer.allocate(head.length + body.length)
-                    .put(head)
-                    .put(body)
-                    .flip();
-            while (bytes.hasRemaining()) {
-                channel.write(bytes);
-            }
-            channel.force(false);
-        }
-        Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        syncFolder(file.getParent());
+        WholeFile.replace(file, null, out -> {
+            out.write(head);
+            out.write(body);
+        });
     }
 
     /**
@@ -79,14 +65,5 @@ final class DurableFile {
         CRC32C crc = new CRC32C();
         crc.update(body);
         return String.format("%s %08x %d%n", MAGIC, crc.getValue(), body.length);
-    }
-
-    /** A rename is durable when its folder is. */
-    private static void syncFolder(@Nullable Path folder) throws IOException {
-        if (folder != null) {
-            try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
-                channel.force(true);
-            }
-        }
     }
 }

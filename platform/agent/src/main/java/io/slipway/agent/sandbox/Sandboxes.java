@@ -4,11 +4,11 @@ import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.ContainerId;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.TaskId;
+import io.slipway.runtime.files.WholeFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -81,14 +81,7 @@ public record Sandboxes(Path work) {
         } else {
             closeToOthers(sandbox);
         }
-        Path fresh = sandbox.resolveSibling(LATEST + ".new");
-        Files.deleteIfExists(fresh);
-        Files.createSymbolicLink(fresh, sandbox.getFileName());
-        Files.move(
-                fresh,
-                sandbox.resolveSibling(LATEST),
-                StandardCopyOption.ATOMIC_MOVE,
-                StandardCopyOption.REPLACE_EXISTING);
+        WholeFile.link(sandbox.resolveSibling(LATEST), sandbox.getFileName());
     }
 
     /**

@@ -9,6 +9,7 @@ import io.slipway.mesosapi.PersistentVolume;
 import io.slipway.resources.Resource;
 import io.slipway.resources.Resources;
 import io.slipway.resources.Traits;
+import io.slipway.runtime.files.WholeFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -163,7 +164,7 @@ public record Volumes(Path work, List<String> disks) {
             Sandboxes.closeToOthers(folder);
         }
         if (!madeFor.equals(agent.value())) {
-            Files.writeString(owner, agent.value() + "\n");
+            WholeFile.replace(owner, agent.value() + "\n");
         }
         return folder;
     }

@@ -20,7 +20,6 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -280,18 +279,7 @@ final class ClassPaths {
     }
 
     private <T> T retrying(Supplier<T> action) {
-        Duration wait = limits.backoff();
-        for (int attempt = 1; ; attempt++) {
-            try {
-                return action.get();
-            } catch (ArtifactException e) {
-                if (e.code() != Code.UNREACHABLE || attempt >= limits.attempts()) {
-                    throw e;
-                }
-                LOG.info("{}; attempt {} follows in {} ms", e.getMessage(), attempt + 1, wait.toMillis());
-                job.cancellation().pause(wait);
-                wait = wait.multipliedBy(2);
-            }
-        }
+        return limits.retry(job.cancellation())
+                .call(action::get, e -> e instanceof ArtifactException failure && failure.code() == Code.UNREACHABLE);
     }
 }

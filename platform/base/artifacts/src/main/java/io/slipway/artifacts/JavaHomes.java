@@ -8,12 +8,11 @@ import io.slipway.artifacts.transfer.ArtifactException;
 import io.slipway.artifacts.transfer.ArtifactException.Code;
 import io.slipway.artifacts.transfer.Cancellation;
 import io.slipway.runtime.files.FileTree;
+import io.slipway.runtime.files.WholeFile;
 import io.slipway.runtime.jdk.JavaBuild;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -57,22 +56,10 @@ record JavaHomes(ArtifactCache cache) {
                                 Code.BAD_ARCHIVE,
                                 name + " is not a Java runtime: expected a folder with bin/java in it"));
             }
-            flush(top);
             FileTree.delete(folder);
-            Files.move(top, folder, StandardCopyOption.ATOMIC_MOVE);
+            WholeFile.commit(top, folder);
         } finally {
             FileTree.delete(partial);
-        }
-    }
-
-    /** Otherwise a power failure could leave a runtime with empty files. */
-    private static void flush(Path folder) throws IOException {
-        try (Stream<Path> paths = Files.walk(folder)) {
-            for (Path path : paths.filter(each -> !Files.isSymbolicLink(each)).toList()) {
-                try (FileChannel channel = FileChannel.open(path)) {
-                    channel.force(true);
-                }
-            }
         }
     }
 

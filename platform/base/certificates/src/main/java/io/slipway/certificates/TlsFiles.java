@@ -1,17 +1,13 @@
 package io.slipway.certificates;
 
+import io.slipway.runtime.files.WholeFile;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.Set;
 
 /**
  * The files of a {@code tls-folder}, or some of them.
@@ -68,10 +64,10 @@ public record TlsFiles(List<Entry> files) {
         try {
             makeFolder(folder);
             for (Entry file : files) {
-                write(folder.resolve(file.name), file);
-            }
-            try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
-                channel.force(true);
+                WholeFile.replace(
+                        folder.resolve(file.name),
+                        file.secret ? WholeFile.PRIVATE : "rw-r--r--",
+                        out -> out.write(file.bytes()));
             }
         } catch (IOException e) {
             throw new CertificateException("cannot write certificates to " + folder + ": " + e, e);
@@ -90,22 +86,5 @@ public record TlsFiles(List<Entry> files) {
                 throw e;
             }
         }
-    }
-
-    private static void write(Path file, Entry entry) throws IOException {
-        Path fresh = file.resolveSibling(entry.name + ".new");
-        Files.deleteIfExists(fresh);
-        var mode = PosixFilePermissions.fromString(entry.secret ? "rw-------" : "rw-r--r--");
-        try (FileChannel channel = FileChannel.open(
-                fresh,
-                Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                PosixFilePermissions.asFileAttribute(mode))) {
-            ByteBuffer bytes = ByteBuffer.wrap(entry.bytes());
-            while (bytes.hasRemaining()) {
-                channel.write(bytes);
-            }
-            channel.force(true);
-        }
-        Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.json.Json;
 import io.slipway.json.JsonException;
 import io.slipway.runtime.events.EventLog;
+import io.slipway.runtime.files.FileTree;
 import io.slipway.runtime.metrics.Meter;
 import io.slipway.runtime.metrics.Metrics;
 import io.slipway.runtime.time.Clock;
@@ -14,7 +15,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -148,7 +148,7 @@ public final class EventFile implements EventLog, AutoCloseable {
                     .forEach(found::add);
         } else {
             for (int number = FILES - 1; number >= 0 && found.size() < limit; number--) {
-                scan(numbered(number), event -> {
+                scan(FileTree.rotated(file, number), event -> {
                     if (isAfter(event, since) && wanted.test(event)) {
                         found.add(event);
                     }
@@ -169,7 +169,7 @@ public final class EventFile implements EventLog, AutoCloseable {
         }
         found.clear();
         for (int number = FILES - 1; number >= 0; number--) {
-            scan(numbered(number), event -> {
+            scan(FileTree.rotated(file, number), event -> {
                 if (wanted.test(event)) {
                     push(found, event, limit);
                 }
@@ -198,7 +198,7 @@ public final class EventFile implements EventLog, AutoCloseable {
         try {
             byte[] line = (event + "\n").getBytes(StandardCharsets.UTF_8);
             if (Files.exists(file) && Files.size(file) + line.length > bytesMax) {
-                roll();
+                FileTree.rotate(file, FILES - 1);
             }
             if (!permissions.isEmpty() && !Files.exists(file)) {
                 Files.createFile(file, PosixFilePermissions.asFileAttribute(permissions));
@@ -211,19 +211,6 @@ public final class EventFile implements EventLog, AutoCloseable {
         }
     }
 
-    private void roll() throws IOException {
-        for (int number = FILES - 1; number > 0; number--) {
-            Path from = numbered(number - 1);
-            if (Files.exists(from)) {
-                Files.move(from, numbered(number), StandardCopyOption.REPLACE_EXISTING);
-            }
-        }
-    }
-
-    private Path numbered(int number) {
-        return number == 0 ? file : file.resolveSibling(file.getFileName() + "." + number);
-    }
-
     private void recover() {
         try {
             Files.createDirectories(file.toAbsolutePath().getParent());
@@ -232,7 +219,7 @@ public final class EventFile implements EventLog, AutoCloseable {
             LOG.warn("the event log {} cannot be opened: {}", file, e.toString());
         }
         for (int number = 1; number >= 0; number--) {
-            scan(numbered(number), event -> {
+            scan(FileTree.rotated(file, number), event -> {
                 lastId = Math.max(lastId, event.path("id").asLong());
                 push(recent, event, RECENT_MAX);
                 return true;

@@ -1,6 +1,7 @@
 package io.slipway.http;
 
 import io.slipway.http.tls.TlsContexts;
+import io.slipway.runtime.web.WebClient;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -77,10 +78,7 @@ public final class NetworkTransport implements HttpTransport {
         String text = base.toString();
         this.base = text.endsWith("/") ? text.substring(0, text.length() - 1) : text;
         this.answerTimeout = answerTimeout;
-        HttpClient.Builder builder = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .followRedirects(HttpClient.Redirect.NEVER)
-                .connectTimeout(connectTimeout);
+        HttpClient.Builder builder = WebClient.plain().connectTimeout(connectTimeout);
         if (base.getScheme().equals("https")) {
             builder.sslParameters(TlsContexts.parameters());
             tls.ifPresent(builder::sslContext);

@@ -16,6 +16,7 @@ import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.Need;
 import io.slipway.json.Json;
 import io.slipway.mesoswire.Refusal;
+import io.slipway.runtime.files.WholeFile;
 import io.slipway.runtime.loop.Blocking;
 import io.slipway.runtime.time.Clock;
 import java.io.IOException;
@@ -167,7 +168,7 @@ public final class DiagnosticsApi implements HttpHandler {
             Files.deleteIfExists(part);
             ClusterArchive.write(transport, part, "Collected by the leading master at " + clock.now() + ".\n");
             synchronized (this) {
-                Files.move(part, folder.resolve(id + ZIP));
+                WholeFile.commit(part, folder.resolve(id + ZIP));
                 unfinished = null;
             }
         } catch (IOException | RuntimeException e) {

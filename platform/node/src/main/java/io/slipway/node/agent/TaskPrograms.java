@@ -3,10 +3,10 @@ package io.slipway.node.agent;
 import io.slipway.node.process.Distribution;
 import io.slipway.node.process.Home;
 import io.slipway.node.process.NodeException;
+import io.slipway.runtime.files.WholeFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -35,10 +35,7 @@ final class TaskPrograms {
             if (Files.isSymbolicLink(program) && Files.readSymbolicLink(program).equals(distribution.launcher())) {
                 return variables(folder, environment);
             }
-            Path part = folder.resolve("slipway.part");
-            Files.deleteIfExists(part);
-            Files.createSymbolicLink(part, distribution.launcher());
-            Files.move(part, program, StandardCopyOption.ATOMIC_MOVE);
+            WholeFile.link(program, distribution.launcher());
         } catch (IOException e) {
             throw new NodeException(
                     "cannot create the folder with programs for tasks, " + folder + ": " + Home.describe(e), e);

@@ -9,10 +9,10 @@ import io.slipway.replication.LogException;
 import io.slipway.replication.raft.RaftLog;
 import io.slipway.runtime.config.ConfigException;
 import io.slipway.runtime.config.Source;
+import io.slipway.runtime.files.WholeFile;
 import io.slipway.settings.Role;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -104,7 +104,7 @@ final class RestoreCommand implements Callable<Integer> {
         try (Home home = Home.open(folder)) {
             MembershipSettings alone = members.restored();
             long index = RaftLog.restore(file, alone.log(home.resolve("log")));
-            Files.writeString(home.resolve(MembershipSettings.RESTORED), "from " + file + ", entry " + index + "\n");
+            WholeFile.replace(home.resolve(MembershipSettings.RESTORED), "from " + file + ", entry " + index + "\n");
             success = true;
             out.println("Restored everything up to entry " + index + " into " + folder
                     + ownership.user().map(user -> ", which belongs to " + user).orElse("") + ".");

@@ -1,15 +1,14 @@
 package io.slipway.node.process;
 
+import io.slipway.runtime.files.WholeFile;
 import io.slipway.runtime.time.Clock;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -147,10 +146,7 @@ public final class Home implements AutoCloseable {
     void announce(String url, Clock clock) throws IOException {
         String json = "{\"pid\":" + ProcessHandle.current().pid() + ",\"url\":\"" + url + "\",\"startedAt\":\""
                 + clock.now() + "\"}\n";
-        Path part = folder.resolve("up.json.part");
-        Files.writeString(part, json, StandardCharsets.UTF_8);
-        Files.move(
-                part, folder.resolve("up.json"), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        WholeFile.replace(folder.resolve("up.json"), json);
     }
 
     /** A path in this folder. */

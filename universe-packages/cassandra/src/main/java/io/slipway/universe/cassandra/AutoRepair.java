@@ -1,6 +1,7 @@
 package io.slipway.universe.cassandra;
 
 import io.slipway.runtime.config.ConfigException;
+import io.slipway.runtime.files.WholeFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,6 +55,6 @@ final class AutoRepair {
     }
 
     static void save(Path data, boolean on) throws IOException {
-        Files.writeString(data.resolve(NAME), on + "\n");
+        WholeFile.replace(data.resolve(NAME), on + "\n");
     }
 }

@@ -1,5 +1,6 @@
 package io.slipway.universe.cassandra;
 
+import io.slipway.runtime.files.WholeFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,11 +25,11 @@ final class DataMarkers {
     private DataMarkers() {}
 
     static void joined(Path data, String hostId) throws IOException {
-        Files.writeString(data.resolve(JOINED), hostId);
+        WholeFile.replace(data.resolve(JOINED), hostId);
     }
 
     static void left(Path data) throws IOException {
-        Files.writeString(data.resolve(LEFT), "");
+        WholeFile.replace(data.resolve(LEFT), "");
     }
 
     static boolean hasLeft(Path data) {

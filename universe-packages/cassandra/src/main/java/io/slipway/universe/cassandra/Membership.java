@@ -1,6 +1,7 @@
 package io.slipway.universe.cassandra;
 
 import io.slipway.client.ClientException;
+import io.slipway.runtime.files.WholeFile;
 import io.slipway.universe.discovery.AppState;
 import io.slipway.universe.discovery.Discovery;
 import io.slipway.universe.discovery.DiscoveryException;
@@ -275,6 +276,6 @@ final class Membership {
     }
 
     private void save(List<String> peers) throws IOException {
-        Files.writeString(peersFile, String.join("\n", peers) + "\n");
+        WholeFile.replace(peersFile, String.join("\n", peers) + "\n");
     }
 }

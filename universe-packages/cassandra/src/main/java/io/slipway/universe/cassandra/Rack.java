@@ -1,5 +1,6 @@
 package io.slipway.universe.cassandra;
 
+import io.slipway.runtime.files.WholeFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +21,7 @@ final class Rack {
             return Files.readString(file).strip();
         }
         String rack = node.rack().isEmpty() ? node.host().replaceAll("[^A-Za-z0-9_-]", "_") : node.rack();
-        Files.writeString(file, rack + "\n");
+        WholeFile.replace(file, rack + "\n");
         return rack;
     }
 }

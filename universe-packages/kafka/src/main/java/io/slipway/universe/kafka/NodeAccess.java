@@ -1,6 +1,7 @@
 package io.slipway.universe.kafka;
 
 import io.slipway.client.json.Json;
+import io.slipway.runtime.files.WholeFile;
 import io.slipway.runtime.time.Clock;
 import io.slipway.universe.discovery.operation.NodeOperation;
 import io.slipway.universe.discovery.operation.OnceServing;
@@ -118,7 +119,7 @@ final class NodeAccess {
         }
         if (Files.notExists(file)) {
             Files.createDirectories(file.toAbsolutePath().getParent());
-            Files.writeString(file, fingerprint.get());
+            WholeFile.replace(file, fingerprint.get());
         } else if (!Files.readString(file).strip().equals(fingerprint.get())) {
             throw new IllegalStateException("the secret of the option security.admin-password has changed since this"
                     + " node was created, and the nodes use it to log in to each other. Restore its value;"

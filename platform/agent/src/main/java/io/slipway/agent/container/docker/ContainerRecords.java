@@ -5,11 +5,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.agent.container.ContainerExit;
 import io.slipway.json.Json;
 import io.slipway.json.JsonException;
+import io.slipway.runtime.files.WholeFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 
 /**
@@ -76,8 +76,7 @@ record ContainerRecords(Path folder) {
     }
 
     private void write(String name, JsonNode json) throws IOException {
-        Path fresh = Files.write(folder.resolve(name + ".new"), Json.bytes(json));
-        Files.move(fresh, folder.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+        WholeFile.replace(folder.resolve(name), Json.bytes(json));
     }
 
     /** A damaged file counts as missing: then the engine is asked. */

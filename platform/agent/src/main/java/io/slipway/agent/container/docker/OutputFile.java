@@ -1,11 +1,11 @@
 package io.slipway.agent.container.docker;
 
+import io.slipway.runtime.files.FileTree;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
 /**
@@ -23,7 +23,7 @@ record OutputFile(Path file, long maxBytes, int rotated) {
             if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
                 Files.deleteIfExists(file);
             } else if (Files.size(file) >= maxBytes) {
-                rotate();
+                FileTree.rotate(file, rotated);
             }
             try (OutputStream out = Files.newOutputStream(
                     file, StandardOpenOption.CREATE, StandardOpenOption.APPEND, LinkOption.NOFOLLOW_LINKS)) {
@@ -32,19 +32,5 @@ record OutputFile(Path file, long maxBytes, int rotated) {
                 done += length;
             }
         } while (done < bytes.length);
-    }
-
-    private void rotate() throws IOException {
-        for (int number = rotated; number > 0; number--) {
-            Path newer = number == 1 ? file : numbered(number - 1);
-            if (Files.exists(newer, LinkOption.NOFOLLOW_LINKS)) {
-                Files.move(newer, numbered(number), StandardCopyOption.REPLACE_EXISTING);
-            }
-        }
-        Files.deleteIfExists(file);
-    }
-
-    private Path numbered(int number) {
-        return file.resolveSibling(file.getFileName() + "." + number);
     }
 }

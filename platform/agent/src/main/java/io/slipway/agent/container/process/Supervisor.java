@@ -1,11 +1,10 @@
 package io.slipway.agent.container.process;
 
+import io.slipway.runtime.files.WholeFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -28,10 +27,7 @@ record Supervisor(Path program, @Nullable Path setsid, List<String> prefix) {
         byte[] text = text();
         // An agent must be able to restart on a full disk.
         if (!Files.isExecutable(program) || !Arrays.equals(text, Files.readAllBytes(program))) {
-            Path fresh = folder.resolve(NAME + ".new");
-            Files.write(fresh, text);
-            Files.setPosixFilePermissions(fresh, PosixFilePermissions.fromString("rwxr-xr-x"));
-            Files.move(fresh, program, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            WholeFile.replace(program, "rwxr-xr-x", out -> out.write(text));
         }
         return new Supervisor(program, Programs.find("setsid").orElse(null), defaultSignals());
     }

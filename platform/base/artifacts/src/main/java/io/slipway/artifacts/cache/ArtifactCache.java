@@ -4,16 +4,14 @@ import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.slipway.artifacts.transfer.ArtifactException;
 import io.slipway.artifacts.transfer.Cancellation;
+import io.slipway.runtime.files.WholeFile;
 import io.slipway.runtime.time.Clock;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributeView;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -273,10 +271,8 @@ public final class ArtifactCache {
     /** Records the content for {@code key}. Only for the holder of the key's lock. */
     public void remember(String key, CacheEntry entry) {
         Path path = indexPath(key);
-        Path fresh = path.resolveSibling(path.getFileName() + ".new");
         try {
-            Files.write(fresh, JSON.writeValueAsBytes(entry));
-            Files.move(fresh, path, StandardCopyOption.ATOMIC_MOVE);
+            WholeFile.replace(path, JSON.writeValueAsBytes(entry));
         } catch (IOException e) {
             throw ArtifactException.local("write", path, e);
         }
@@ -312,17 +308,11 @@ public final class ArtifactCache {
     }
 
     private StoredFile moveIn(Path file, String sha256) throws IOException {
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            channel.force(true);
-        }
         Path path = path(sha256);
         Files.createDirectories(path.getParent());
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("r--r--r--"));
         Files.setLastModifiedTime(file, MARK);
-        Files.move(file, path, StandardCopyOption.ATOMIC_MOVE);
-        try (FileChannel folder = FileChannel.open(path.getParent(), StandardOpenOption.READ)) {
-            folder.force(true);
-        }
+        WholeFile.commit(file, path);
         return new StoredFile(sha256, Files.size(path), path);
     }
 

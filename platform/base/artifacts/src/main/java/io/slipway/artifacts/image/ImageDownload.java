@@ -41,7 +41,7 @@ public final class ImageDownload {
     public ImageDownload(
             Order order, ArtifactCache cache, Downloads downloads, TransferMeter meter, Cancellation cancellation) {
         this.order = order;
-        this.repository = new Repository(order.image(), order.login(), downloads);
+        this.repository = new Repository(order.image(), order.login(), downloads, cancellation);
         this.cache = cache;
         this.downloads = downloads;
         this.meter = meter;

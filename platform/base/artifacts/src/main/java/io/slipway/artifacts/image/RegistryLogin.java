@@ -2,6 +2,7 @@ package io.slipway.artifacts.image;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.slipway.runtime.web.WebClient;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -72,7 +73,7 @@ public record RegistryLogin(String user, String password, String identityToken) 
 
     /** The value of the header {@code Authorization}. */
     String basic() {
-        return "Basic " + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8));
+        return WebClient.basic(user + ":" + password);
     }
 
     @Override

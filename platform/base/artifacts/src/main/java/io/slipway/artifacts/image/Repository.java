@@ -7,15 +7,19 @@ import io.slipway.artifacts.transfer.ArtifactException;
 import io.slipway.artifacts.transfer.ArtifactException.Code;
 import io.slipway.artifacts.transfer.Cancellation;
 import io.slipway.artifacts.web.Downloads;
+import io.slipway.runtime.web.WebClient;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
 import java.net.URLEncoder;
+import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Repository {
     static final JsonMapper JSON = new JsonMapper();
+    private static final int BYTES_MAX = 16 << 20;
+    private static final int TOKEN_SECONDS = 60;
     private static final Pattern PARAMETER = Pattern.compile("(\\w+)=\"([^\"]*)\"");
     private static final Pattern LOOPBACK = Pattern.compile("(localhost|127(\\.[0-9]+){3}|\\[::1])(:[0-9]+)?");
     private static final String MANIFESTS = String.join(
@@ -39,19 +45,29 @@ final class Repository {
     private final ImageName image;
     private final @Nullable RegistryLogin login;
     private final Downloads downloads;
+    private final Cancellation cancellation;
     private String scheme = "https";
     private String challenge = "";
+    private String token = "";
+    private long tokenEndNanos;
 
-    Repository(ImageName image, @Nullable RegistryLogin login, Downloads downloads) {
+    Repository(ImageName image, @Nullable RegistryLogin login, Downloads downloads, Cancellation cancellation) {
         this.image = image;
         this.login = login;
         this.downloads = downloads;
+        this.cancellation = cancellation;
     }
+
+    @SuppressWarnings("ArrayRecordComponent")
+    private record Answer(URI uri, int statusCode, HttpHeaders headers, byte[] body) {}
 
     /** @param version a tag or a digest, which is then checked */
     JsonNode manifest(String version) {
-        HttpResponse<byte[]> response = getManifest(version);
-        if (response.statusCode() == 401 && challenge.isEmpty()) {
+        Answer response = getManifest(version);
+        // Only the registry itself may say where its login is sent, not a server that it redirects to.
+        if (response.statusCode() == 401
+                && challenge.isEmpty()
+                && response.uri().getAuthority().equals(uri("").getAuthority())) {
             challenge = response.headers().firstValue("WWW-Authenticate").orElse("");
             response = getManifest(version);
         }
@@ -63,21 +79,24 @@ final class Repository {
     }
 
     /** Like engines, it only does without TLS for a registry on this machine. */
-    private HttpResponse<byte[]> getManifest(String version) {
-        HttpRequest.Builder request =
-                HttpRequest.newBuilder(uri("manifests/" + version)).header("Accept", MANIFESTS);
-        authorization().forEach(request::header);
-        try {
-            return send(request);
-        } catch (ArtifactException e) {
-            if (e.code() != Code.UNREACHABLE
-                    || scheme.equals("http")
-                    || !LOOPBACK.matcher(image.registry()).matches()) {
-                throw e;
+    private Answer getManifest(String version) {
+        if (scheme.equals("https") && LOOPBACK.matcher(image.registry()).matches()) {
+            try {
+                return getManifest(uri("manifests/" + version), false);
+            } catch (ArtifactException e) {
+                if (e.code() != Code.UNREACHABLE) {
+                    throw e;
+                }
+                scheme = "http";
             }
-            scheme = "http";
-            return getManifest(version);
         }
+        return getManifest(uri("manifests/" + version), true);
+    }
+
+    private Answer getManifest(URI uri, boolean retries) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(uri).header("Accept", MANIFESTS);
+        authorization().forEach(request::header);
+        return send(request, retries);
     }
 
     URI uri(String path) {
@@ -90,6 +109,17 @@ final class Repository {
         if (!challenge.toLowerCase(Locale.ROOT).startsWith("bearer")) {
             return login == null || challenge.isEmpty() ? Map.of() : Map.of("Authorization", login.basic());
         }
+        if (token.isEmpty() || downloads.clock().nanoTime() - tokenEndNanos >= 0) {
+            JsonNode answer = json(send(tokenRequest(), true));
+            token = answer.path("token").asText(answer.path("access_token").asText());
+            // Half of its life is left for the retries of a download.
+            tokenEndNanos = downloads.clock().nanoTime()
+                    + TimeUnit.SECONDS.toNanos(answer.path("expires_in").asInt(TOKEN_SECONDS)) / 2;
+        }
+        return Map.of("Authorization", "Bearer " + token);
+    }
+
+    private HttpRequest.Builder tokenRequest() {
         Map<String, String> parameters = new HashMap<>();
         for (Matcher found = PARAMETER.matcher(challenge); found.find(); ) {
             parameters.put(found.group(1), found.group(2));
@@ -98,32 +128,36 @@ final class Repository {
         if (!realm.matches("(https|" + scheme + ")://[\\w.:\\[\\]-]+[\\w./?=&%~:-]*")) {
             throw failure(Code.REFUSED, "the registry asks for a login at the unsafe address '" + realm + "'");
         }
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(realm + (realm.contains("?") ? "&" : "?")
-                + "service=" + URLEncoder.encode(parameters.getOrDefault("service", ""), StandardCharsets.UTF_8)
-                + "&scope=repository:" + image.repository() + ":pull"));
-        if (login != null) {
-            request.header("Authorization", login.basic());
+        String query = "service=" + URLEncoder.encode(parameters.getOrDefault("service", ""), StandardCharsets.UTF_8)
+                + "&scope=repository:" + image.repository() + ":pull";
+        if (login != null && !login.identityToken().isEmpty()) {
+            return HttpRequest.newBuilder(URI.create(realm))
+                    .header("Content-Type", "application/x-www-form-urlencoded")
+                    .POST(HttpRequest.BodyPublishers.ofString(
+                            query + "&grant_type=refresh_token&client_id=slipway&refresh_token="
+                                    + URLEncoder.encode(login.identityToken(), StandardCharsets.UTF_8)));
         }
-        JsonNode answer = json(send(request));
-        return Map.of(
-                "Authorization",
-                "Bearer "
-                        + answer.path("token")
-                                .asText(answer.path("access_token").asText()));
+        HttpRequest.Builder request =
+                HttpRequest.newBuilder(URI.create(realm + (realm.contains("?") ? "&" : "?") + query));
+        return login == null ? request : request.header("Authorization", login.basic());
     }
 
-    private HttpResponse<byte[]> send(HttpRequest.Builder request) {
+    private Answer send(HttpRequest.Builder request, boolean retries) {
         try {
-            return downloads.ask(request);
+            HttpResponse<InputStream> response = downloads.ask(request.build(), retries, cancellation);
+            try (InputStream body = response.body()) {
+                return new Answer(
+                        response.uri(), response.statusCode(), response.headers(), body.readNBytes(BYTES_MAX));
+            }
+        } catch (WebClient.RedirectException e) {
+            throw failure(Code.REFUSED, "the registry answers with " + e.getMessage());
         } catch (IOException e) {
+            cancellation.check();
             throw failure(Code.UNREACHABLE, image.registry() + " does not answer (" + e + ")");
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw Cancellation.stopped();
         }
     }
 
-    private JsonNode json(HttpResponse<byte[]> response) {
+    private JsonNode json(Answer response) {
         JsonNode json;
         try {
             json = JSON.readTree(response.body());

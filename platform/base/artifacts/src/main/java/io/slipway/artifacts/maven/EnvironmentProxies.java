@@ -1,7 +1,7 @@
 package io.slipway.artifacts.maven;
 
-import io.slipway.artifacts.web.Proxies;
-import io.slipway.artifacts.web.ProxyAddress;
+import io.slipway.runtime.web.Proxies;
+import io.slipway.runtime.web.ProxyAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import io.slipway.artifacts.transfer.ArtifactException;
 import io.slipway.artifacts.transfer.ArtifactException.Code;
 import io.slipway.artifacts.transfer.Cancellation;
 import io.slipway.artifacts.transfer.TransferMeter;
-import io.slipway.artifacts.web.Proxies;
+import io.slipway.runtime.web.Proxies;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.ArrayList;

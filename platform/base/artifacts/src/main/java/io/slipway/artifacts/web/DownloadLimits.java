@@ -1,5 +1,7 @@
 package io.slipway.artifacts.web;
 
+import io.slipway.artifacts.transfer.Cancellation;
+import io.slipway.runtime.time.Retry;
 import java.time.Duration;
 
 /**
@@ -20,5 +22,10 @@ public record DownloadLimits(Duration connect, Duration stall, int attempts, Dur
         if (attempts < 1) {
             throw new IllegalArgumentException("attempts " + attempts + ", expected at least 1");
         }
+    }
+
+    /** The attempts and pauses, which a cancellation ends. */
+    public Retry retry(Cancellation cancellation) {
+        return Retry.doubling(backoff, Duration.ofMinutes(2)).attempts(attempts).pausing(cancellation::pause);
     }
 }

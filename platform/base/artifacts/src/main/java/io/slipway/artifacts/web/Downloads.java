@@ -5,15 +5,16 @@ import io.slipway.artifacts.transfer.ArtifactException.Code;
 import io.slipway.artifacts.transfer.Cancellation;
 import io.slipway.artifacts.transfer.TransferMeter;
 import io.slipway.runtime.time.Clock;
+import io.slipway.runtime.time.Retry;
+import io.slipway.runtime.web.Proxies;
+import io.slipway.runtime.web.WebClient;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,29 +27,27 @@ import org.slf4j.LoggerFactory;
 public final class Downloads {
     private static final Logger LOG = LoggerFactory.getLogger(Downloads.class);
 
-    private final HttpClient client;
+    private final WebClient client;
     private final DownloadLimits limits;
     private final Clock clock;
-    private final Proxies proxies;
     private final Parts parts;
 
     /** @param proxies selects the proxy for an address */
     public Downloads(DownloadLimits limits, Proxies proxies, Clock clock) {
-        this.proxies = proxies;
         this.limits = limits;
-        this.parts = new Parts(proxies, limits);
+        this.parts = new Parts(limits);
         this.clock = clock;
-        this.client = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .followRedirects(HttpClient.Redirect.NEVER)
-                .connectTimeout(limits.connect())
-                .proxy(proxies)
-                .build();
+        this.client = new WebClient(proxies, limits.connect(), limits.stall());
     }
 
-    /** Downloads files in parts, with the same proxies and time-outs. */
+    /** Downloads files in parts from the masters. */
     public Parts parts() {
         return parts;
+    }
+
+    /** The clock of the time-outs. */
+    public Clock clock() {
+        return clock;
     }
 
     /**
@@ -59,7 +58,7 @@ public final class Downloads {
      * @param unless the version that the caller already has; NONE to download in any case
      * @param hashKnown whether the caller verifies the content, so that it can be resumed without a validator
      * @param token only sent to that host, as {@code Authorization: token=}; null if none is needed
-     * @param headers only sent to that host
+     * @param headers credentials among them are only sent to that host
      */
     public record Request(
             URI uri,
@@ -75,7 +74,7 @@ public final class Downloads {
 
         @Override
         public String toString() {
-            return shown(uri);
+            return WebClient.shown(uri);
         }
     }
 
@@ -93,53 +92,39 @@ public final class Downloads {
      * @throws ArtifactException NOT_FOUND, REFUSED, UNREACHABLE, DISK_FULL, LOCAL_IO, BAD_URI, CANCELLED
      */
     public Outcome get(Request request, TransferMeter meter, Cancellation cancellation) {
-        Duration wait = limits.backoff();
-        for (int attempt = 1; ; attempt++) {
+        Retry.Attempts attempts = limits.retry(cancellation).start();
+        while (true) {
             try {
-                return new Attempt(client, proxies, limits, clock, request, meter, cancellation).run();
+                return new Attempt(request, meter).run(client, clock, cancellation);
             } catch (TemporaryFailure e) {
-                if (attempt == limits.attempts()) {
-                    throw unreachable(request.uri(), attempt, e);
+                cancellation.check();
+                if (attempts.hasNext()) {
+                    LOG.info("{}: {}; attempt {} follows", request, e.getMessage(), attempts.count() + 1);
                 }
-                Duration pause = e.notBefore().compareTo(wait) > 0 ? e.notBefore() : wait;
-                LOG.info(
-                        "{}: {}; attempt {} follows in {} ms",
-                        shown(request.uri()),
-                        e.getMessage(),
-                        attempt + 1,
-                        pause.toMillis());
-                cancellation.pause(pause);
-                wait = wait.multipliedBy(2);
+                if (!attempts.again(e.notBefore)) {
+                    throw unreachable(request.uri(), attempts.count(), e);
+                }
             }
         }
     }
 
-    /** Sends one request whose response is small, with the same proxies and time-outs. Blocks. */
-    public HttpResponse<byte[]> ask(HttpRequest.Builder request) throws IOException, InterruptedException {
-        logInAtProxy(proxies, request.build().uri(), request);
-        return client.send(request.timeout(limits.stall()).build(), HttpResponse.BodyHandlers.ofByteArray());
+    /**
+     * Sends a request whose response is not saved. Blocks; the caller closes the body.
+     *
+     * @param retries false for a single attempt
+     */
+    public HttpResponse<InputStream> ask(HttpRequest request, boolean retries, Cancellation cancellation)
+            throws IOException {
+        return client.send(request, retries ? limits.retry(cancellation) : Retry.NEVER, cancellation::check);
     }
 
-    static void logInAtProxy(Proxies proxies, URI uri, HttpRequest.Builder request) {
-        proxies.ofVariables(uri).filter(proxy -> !proxy.user().isEmpty()).ifPresent(proxy -> {
-            byte[] user = (proxy.user() + ":" + proxy.password()).getBytes(StandardCharsets.UTF_8);
-            request.header("Proxy-Authorization", "Basic " + Base64.getEncoder().encodeToString(user));
-        });
-    }
-
-    private static ArtifactException unreachable(URI uri, int attempts, TemporaryFailure last) {
+    private static ArtifactException unreachable(URI uri, long attempts, TemporaryFailure last) {
         return new ArtifactException(
                 Code.UNREACHABLE,
-                "cannot download " + shown(uri) + ": " + last.getMessage() + " (" + attempts
+                "cannot download " + WebClient.shown(uri) + ": " + last.getMessage() + " (" + attempts
                         + (attempts == 1 ? " attempt" : " attempts")
                         + "); check the address, the network and the proxy settings",
                 last);
-    }
-
-    /** The address without its password. */
-    static String shown(URI uri) {
-        String user = uri.getRawUserInfo();
-        return user == null ? uri.toString() : uri.toString().replace(user + "@", "***@");
     }
 
     /** A temporary failure, after which the download is retried. */
@@ -148,18 +133,17 @@ public final class Downloads {
 
         private final Duration notBefore;
 
-        TemporaryFailure(String message, @Nullable Throwable cause) {
-            this(message, cause, Duration.ZERO);
+        TemporaryFailure(IOException cause) {
+            super(
+                    cause.getClass().getSimpleName() + (cause.getMessage() == null ? "" : ": " + cause.getMessage()),
+                    cause);
+            this.notBefore = Duration.ZERO;
         }
 
         /** @param notBefore how long the server asks to wait */
-        TemporaryFailure(String message, @Nullable Throwable cause, Duration notBefore) {
-            super(message, cause);
+        TemporaryFailure(String message, Duration notBefore) {
+            super(message);
             this.notBefore = notBefore;
-        }
-
-        Duration notBefore() {
-            return notBefore;
         }
     }
 }

@@ -4,6 +4,8 @@ import io.slipway.artifacts.transfer.ArtifactException;
 import io.slipway.artifacts.transfer.ArtifactException.Code;
 import io.slipway.artifacts.transfer.Cancellation;
 import io.slipway.artifacts.transfer.TransferMeter;
+import io.slipway.runtime.time.Retry;
+import io.slipway.runtime.web.WebClient;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -26,7 +28,7 @@ public final class Parts {
     public static final int BYTES = 1 << 20;
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
-    private static final Duration FIRST_WAIT = Duration.ofMillis(200);
+    private static final Retry RETRY = Retry.doubling(Duration.ofMillis(400), Duration.ofMillis(6400));
     private static final int FAILURES_MAX = 4;
 
     /** When many agents start at the same time, the masters answer some of them later. */
@@ -39,12 +41,8 @@ public final class Parts {
 
     private final HttpClient client;
 
-    Parts(Proxies proxies, DownloadLimits limits) {
-        this.client = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(limits.connect())
-                .proxy(proxies)
-                .build();
+    Parts(DownloadLimits limits) {
+        this.client = WebClient.plain().connectTimeout(limits.connect()).build();
     }
 
     /**
@@ -59,7 +57,8 @@ public final class Parts {
         try {
             long done = Files.exists(target) ? Files.size(target) : 0;
             meter.bytes(done);
-            int failures = 0;
+            Retry retry = RETRY.pausing(cancellation::pause);
+            Retry.Attempts attempts = retry.start();
             while (true) {
                 cancellation.check();
                 HttpResponse<byte[]> response = part(file, token, done);
@@ -69,7 +68,7 @@ public final class Parts {
                     Files.write(target, body, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
                     done += body.length;
                     meter.bytes(body.length);
-                    failures = 0;
+                    attempts = retry.start();
                     if (body.length == 0 || done >= total(response)) {
                         return true;
                     }
@@ -80,14 +79,13 @@ public final class Parts {
                 } else if (ABSENT.contains(status)) {
                     meter.bytes(-done);
                     return false;
-                } else if (++failures >= (BUSY.contains(status) ? FAILURES_BUSY_MAX : FAILURES_MAX)) {
+                } else if (attempts.count() >= (BUSY.contains(status) ? FAILURES_BUSY_MAX : FAILURES_MAX)
+                        || !attempts.again()) {
                     meter.bytes(-done);
                     throw new ArtifactException(
                             Code.UNREACHABLE,
                             "the masters did not send " + file + ": "
                                     + (status == 0 ? "no connection" : "status " + status));
-                } else {
-                    cancellation.pause(FIRST_WAIT.multipliedBy(1L << Math.min(5, failures)));
                 }
             }
         } catch (IOException e) {

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -38,6 +39,8 @@ class ImageTest {
     private final Map<String, String> files = new ConcurrentHashMap<>();
     private HttpServer server;
     private String registry;
+    private final AtomicInteger tokens = new AtomicInteger();
+    private final AtomicInteger overloads = new AtomicInteger();
 
     @BeforeEach
     void serve() throws IOException {
@@ -69,7 +72,16 @@ class ImageTest {
         String path = exchange.getRequestURI().getPath();
         String name = path.substring(path.lastIndexOf('/') + 1);
         String authorization = String.valueOf(exchange.getRequestHeaders().getFirst("Authorization"));
-        if (path.equals("/token")) {
+        if (overloads.getAndDecrement() > 0) {
+            send(exchange, 503, "busy");
+        } else if (name.equals("moved")) {
+            exchange.getResponseHeaders().add("Location", "1");
+            send(exchange, 307, "elsewhere");
+        } else if (exchange.getRequestMethod().equals("POST")) {
+            String form = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+            send(exchange, form.endsWith("&refresh_token=a%2Bb") ? 200 : 401, "{\"access_token\":\"good\"}");
+        } else if (path.equals("/token")) {
+            tokens.incrementAndGet();
             boolean known = authorization.equals(ALICE.basic())
                     && exchange.getRequestURI().getQuery().equals("service=hub&scope=repository:team/web:pull");
             send(exchange, 200, known ? "{\"token\":\"good\"}" : "{\"token\":\"anonymous\"}");
@@ -109,6 +121,20 @@ class ImageTest {
         byte[] manifest = ImageArchive.firstFile(Files.newInputStream(archive.path()), 1000);
         assertThat(new String(manifest, StandardCharsets.UTF_8))
                 .contains("\"RepoTags\":[\"" + registry + "/team/web:1\"]", Sha256.of("a layer") + ".tar");
+    }
+
+    @Test
+    void followsRedirectsAndRetriesForManifestsWithOneToken() {
+        overloads.set(1);
+        assertThat(download("c", ":moved", "linux/arm64", ALICE).path()).isNotEmptyFile();
+        assertThat(tokens).hasValue(1);
+    }
+
+    @Test
+    void logsInWithAnIdentityToken() {
+        assertThat(download("c", ":1", "linux/arm64", new RegistryLogin("", "", "a+b"))
+                        .path())
+                .isNotEmptyFile();
     }
 
     @Test

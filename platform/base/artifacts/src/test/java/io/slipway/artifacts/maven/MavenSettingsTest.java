@@ -8,7 +8,7 @@ import io.slipway.artifacts.testing.ScriptedServer;
 import io.slipway.artifacts.transfer.ArtifactException;
 import io.slipway.artifacts.transfer.Cancellation;
 import io.slipway.artifacts.transfer.TransferMeter;
-import io.slipway.artifacts.web.Proxies;
+import io.slipway.runtime.web.Proxies;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

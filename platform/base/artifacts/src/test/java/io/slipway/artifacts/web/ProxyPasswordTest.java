@@ -6,6 +6,7 @@ import io.slipway.artifacts.testing.ScriptedServer;
 import io.slipway.artifacts.transfer.Cancellation;
 import io.slipway.artifacts.transfer.TransferMeter;
 import io.slipway.runtime.time.Clock;
+import io.slipway.runtime.web.Proxies;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -3,20 +3,16 @@ package io.slipway.replication.raft;
 import io.slipway.replication.FormatLevel;
 import io.slipway.replication.LogException;
 import io.slipway.runtime.files.FileTree;
+import io.slipway.runtime.files.WholeFile;
 import io.slipway.runtime.id.Ids;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFileAttributeView;
@@ -59,7 +55,6 @@ final class LogFolder implements AutoCloseable {
     private static final String FOUNDERS = "founders";
     private static final int ID_BYTES = 16;
     private static final String SNAPSHOT = "snapshot-";
-    private static final String UNFINISHED = ".tmp";
     private static final String FLUSHED = "flushed";
     private static final String OUTGOING = "outgoing";
     private static final String INCOMING = "incoming";
@@ -97,9 +92,9 @@ final class LogFolder implements AutoCloseable {
                 refuseOthers(config);
                 boolean fresh = prepare(folder);
                 keepToItsOwner(folder);
-                write(folder.resolve(CLUSTER), identity(config).getBytes(StandardCharsets.UTF_8));
+                WholeFile.replace(folder.resolve(CLUSTER), identity(config));
                 if (!Files.exists(folder.resolve(ID))) {
-                    write(folder.resolve(ID), Ids.secure().hex(ID_BYTES).getBytes(StandardCharsets.UTF_8));
+                    WholeFile.replace(folder.resolve(ID), Ids.secure().hex(ID_BYTES));
                 }
                 clearExchange(folder);
                 return new LogFolder(folder, channel, lock, FlushMark.open(folder.resolve(FLUSHED)), fresh);
@@ -144,7 +139,7 @@ final class LogFolder implements AutoCloseable {
             names = files.map(file -> file.getFileName().toString()).sorted().toList();
         }
         List<String> foreign = names.stream()
-                .filter(name -> !name.equals("lock") && !name.endsWith(UNFINISHED))
+                .filter(name -> !name.equals("lock") && !isUnfinished(name))
                 .toList();
         if (!foreign.isEmpty() && !names.contains("format")) {
             throw new LogException(
@@ -216,7 +211,7 @@ final class LogFolder implements AutoCloseable {
     private static boolean prepare(Path folder) throws IOException {
         Path file = folder.resolve("format");
         if (!Files.exists(file)) {
-            write(file, NEW.getBytes(StandardCharsets.UTF_8));
+            WholeFile.replace(file, NEW);
             return true;
         }
         String format = Files.readString(file).strip();
@@ -273,7 +268,7 @@ final class LogFolder implements AutoCloseable {
             StringBuilder lines = new StringBuilder();
             new TreeMap<>(founders).forEach((member, id) -> lines.append(member + " " + id + "\n"));
             if (!founders.isEmpty()) {
-                write(folder.resolve(FOUNDERS), lines.toString().getBytes(StandardCharsets.UTF_8));
+                WholeFile.replace(folder.resolve(FOUNDERS), lines.toString());
             }
             writeFormat();
         }
@@ -293,7 +288,7 @@ final class LogFolder implements AutoCloseable {
     }
 
     private void writeFormat() throws IOException {
-        write(folder.resolve("format"), (FORMAT + level).getBytes(StandardCharsets.UTF_8));
+        WholeFile.replace(folder.resolve("format"), FORMAT + level);
     }
 
     /** The folder from which Ratis sends snapshots. */
@@ -365,7 +360,7 @@ final class LogFolder implements AutoCloseable {
         try (Stream<Path> files = Files.list(folder)) {
             leftovers = files.filter(file -> file.getFileName().toString().startsWith(OUTGOING)
                             || file.getFileName().toString().startsWith(INCOMING)
-                            || file.getFileName().toString().endsWith(UNFINISHED))
+                            || isUnfinished(file.getFileName().toString()))
                     .toList();
         }
         for (Path leftover : leftovers) {
@@ -411,7 +406,7 @@ final class LogFolder implements AutoCloseable {
      */
     long writeSnapshot(Snapshot snapshot) throws IOException {
         Path file = folder.resolve(SNAPSHOT + snapshot.base().index());
-        long bytes = write(file, snapshot::write);
+        long bytes = WholeFile.replace(file, null, snapshot::write);
         List<Path> older;
         try (Stream<Path> files = Files.list(folder)) {
             older = files.filter(LogFolder::isSnapshot)
@@ -432,37 +427,9 @@ final class LogFolder implements AutoCloseable {
         return Long.parseLong(file.getFileName().toString().substring(SNAPSHOT.length()));
     }
 
-    static void write(Path file, byte[] bytes) throws IOException {
-        write(file, out -> out.write(bytes));
-    }
-
-    private interface Content {
-        void writeTo(OutputStream out) throws IOException;
-    }
-
-    /** @return the size of the file in bytes */
-    private static long write(Path file, Content content) throws IOException {
-        long size;
-        Path unfinished = file.resolveSibling(file.getFileName() + UNFINISHED);
-        try (FileChannel channel = FileChannel.open(
-                unfinished,
-                StandardOpenOption.CREATE,
-                StandardOpenOption.WRITE,
-                StandardOpenOption.TRUNCATE_EXISTING)) {
-            OutputStream out = new BufferedOutputStream(Channels.newOutputStream(channel));
-            content.writeTo(out);
-            out.flush();
-            channel.force(true);
-            size = channel.size();
-        } catch (IOException e) {
-            Files.deleteIfExists(unfinished); // frees space if the disk is full
-            throw e;
-        }
-        Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
-        try (FileChannel parent = FileChannel.open(file.resolveSibling("."), StandardOpenOption.READ)) {
-            parent.force(true);
-        }
-        return size;
+    /** Release 0.1.0 used the ending {@code .tmp}. */
+    private static boolean isUnfinished(String name) {
+        return name.endsWith(WholeFile.UNFINISHED) || name.endsWith(".tmp");
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.slipway.replication.raft;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.slipway.runtime.files.WholeFile;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
@@ -48,7 +49,7 @@ final class VoteFile {
                         "{} has no term, which happens after the disk was full; continuing in term {}",
                         file,
                         written.toEpochMilli());
-                LogFolder.write(file, (TERM + "=" + written.toEpochMilli() + "\nvotedFor=\n").getBytes(UTF_8));
+                WholeFile.replace(file, TERM + "=" + written.toEpochMilli() + "\nvotedFor=\n");
             }
         }
     }

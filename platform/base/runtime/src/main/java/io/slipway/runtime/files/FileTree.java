@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -27,5 +28,21 @@ public final class FileTree {
         for (Path file : deepestFirst(root)) {
             Files.deleteIfExists(file);
         }
+    }
+
+    /** Rotates a log: {@code file} becomes {@code file.1} and so on, up to {@code kept}. Older content is deleted. */
+    public static void rotate(Path file, int kept) throws IOException {
+        for (int number = kept; number > 0; number--) {
+            Path newer = rotated(file, number - 1);
+            if (Files.exists(newer, LinkOption.NOFOLLOW_LINKS)) {
+                Files.move(newer, rotated(file, number), StandardCopyOption.REPLACE_EXISTING);
+            }
+        }
+        Files.deleteIfExists(file);
+    }
+
+    /** The name of a log after {@code number} rotations. */
+    public static Path rotated(Path file, int number) {
+        return number == 0 ? file : file.resolveSibling(file.getFileName() + "." + number);
     }
 }

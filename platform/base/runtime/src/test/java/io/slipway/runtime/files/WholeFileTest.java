@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,5 +64,30 @@ class WholeFileTest {
         assertThatThrownBy(() -> WholeFile.write(folder, text("x"))).hasMessageContaining("it is a folder");
         assertThatThrownBy(() -> WholeFile.write(folder.resolve("no/a"), text("x")))
                 .hasMessage("there is no folder " + folder.resolve("no") + "; create it first");
+    }
+
+    @Test
+    void keepsTheModeOfAUsersFileAlsoWhileWriting() throws IOException {
+        Path file = folder.resolve("a");
+        WholeFile.replacePrivate(file, "old");
+        var mode = PosixFilePermissions.fromString("rw-------");
+        WholeFile.write(file, out -> {
+            assertThat(Files.getPosixFilePermissions(folder.resolve("a.part"))).isEqualTo(mode);
+            out.write('n');
+            out.close();
+        });
+        assertThat(file).hasContent("n");
+        assertThat(Files.getPosixFilePermissions(file)).isEqualTo(mode);
+    }
+
+    @Test
+    void replaceFollowsNoLinks() throws IOException {
+        Path other = Files.writeString(folder.resolve("other"), "kept");
+        WholeFile.link(folder.resolve("a"), other);
+        WholeFile.link(folder.resolve("a.part"), other);
+        WholeFile.replace(folder.resolve("a"), "new");
+        assertThat(other).hasContent("kept");
+        assertThat(folder.resolve("a")).hasContent("new");
+        assertFiles("a", "other");
     }
 }

@@ -5,13 +5,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.cosmosapi.CosmosError;
 import io.slipway.cosmosapi.CosmosException;
 import io.slipway.cosmosapi.PackageDefinition;
-import io.slipway.packages.repository.WatchedStream;
 import io.slipway.runtime.time.Clock;
+import io.slipway.runtime.web.WebClient;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.security.DigestInputStream;
@@ -41,10 +40,9 @@ final class CorePlugin {
     private static final Duration CACHE_TIME = Duration.ofMinutes(10);
 
     private final String address;
-    private final Duration timeout;
     private final Executor executor;
     private final Clock clock;
-    private final HttpClient client;
+    private final WebClient client;
     private @Nullable CompletableFuture<PackageDefinition> definition;
     private long requestedNanos;
 
@@ -57,13 +55,9 @@ final class CorePlugin {
      */
     CorePlugin(String address, Duration timeout, Executor executor, Clock clock) {
         this.address = address;
-        this.timeout = timeout;
         this.executor = executor;
         this.clock = clock;
-        this.client = HttpClient.newBuilder()
-                .connectTimeout(timeout)
-                .followRedirects(HttpClient.Redirect.NORMAL)
-                .build();
+        this.client = new WebClient(timeout);
     }
 
     /** The package. Fails with a {@link CosmosException} if the plugin cannot be downloaded for any system. */
@@ -129,14 +123,12 @@ final class CorePlugin {
     }
 
     private CompletableFuture<String> sum(String url) {
-        HttpRequest request =
-                HttpRequest.newBuilder(URI.create(url)).timeout(timeout).build();
-        return client.sendAsync(request, HttpResponse.BodyHandlers.ofInputStream())
-                .thenApplyAsync(this::sum, executor);
+        HttpRequest request = HttpRequest.newBuilder(URI.create(url)).build();
+        return client.sendAsync(request).thenApplyAsync(this::sum, executor);
     }
 
     private String sum(HttpResponse<InputStream> response) {
-        try (InputStream body = new WatchedStream(response.body(), timeout)) {
+        try (InputStream body = response.body()) {
             if (response.statusCode() != 200) {
                 throw new IOException("status " + response.statusCode());
             }

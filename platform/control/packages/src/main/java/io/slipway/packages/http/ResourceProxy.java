@@ -7,12 +7,12 @@ import io.slipway.http.Headers;
 import io.slipway.http.HttpResponse;
 import io.slipway.packages.bundle.BundleStore;
 import io.slipway.packages.repository.Repositories;
+import io.slipway.runtime.web.WebClient;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -36,19 +36,14 @@ final class ResourceProxy {
     private final BundleStore bundles;
     private final CorePlugin core;
     private final Executor worker;
-    private final Duration timeout;
-    private final HttpClient client;
+    private final WebClient client;
 
     ResourceProxy(Repositories repositories, BundleStore bundles, CorePlugin core, Executor worker, Duration timeout) {
         this.bundles = bundles;
         this.core = core;
         this.repositories = repositories;
         this.worker = worker;
-        this.timeout = timeout;
-        this.client = HttpClient.newBuilder()
-                .connectTimeout(timeout)
-                .followRedirects(HttpClient.Redirect.NORMAL)
-                .build();
+        this.client = new WebClient(timeout);
     }
 
     CompletableFuture<HttpResponse> get(String url) {
@@ -103,11 +98,11 @@ final class ResourceProxy {
     private CompletableFuture<HttpResponse> fetch(String url) {
         HttpRequest request;
         try {
-            request = HttpRequest.newBuilder(address(url)).timeout(timeout).build();
+            request = HttpRequest.newBuilder(address(url)).build();
         } catch (IllegalArgumentException e) {
             throw new CosmosException(failed(url, "it is not a URL: " + e.getMessage()), e);
         }
-        return client.sendAsync(request, java.net.http.HttpResponse.BodyHandlers.ofInputStream())
+        return client.sendAsync(request)
                 .handleAsync(
                         (response, failure) -> {
                             if (failure != null) {

@@ -7,6 +7,7 @@ import io.slipway.http.HttpTransport;
 import io.slipway.json.Json;
 import io.slipway.json.JsonException;
 import io.slipway.runtime.loop.EventLoop;
+import io.slipway.runtime.web.WebClient;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -41,7 +42,7 @@ public final class CleanRemoval {
     private final EventLoop loop;
     private final Duration period;
     private final HttpClient client =
-            HttpClient.newBuilder().connectTimeout(ANSWER_LIMIT).build();
+            WebClient.plain().connectTimeout(ANSWER_LIMIT).build();
     private final Set<String> running = ConcurrentHashMap.newKeySet();
     private volatile boolean leads;
 

@@ -8,6 +8,7 @@ import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpTransport;
 import io.slipway.json.Json;
 import io.slipway.json.JsonException;
+import io.slipway.runtime.web.WebClient;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpResponse;
@@ -30,7 +31,7 @@ public final class Managers {
         this.services = services;
         this.marathon = new Upstream(marathon, "Marathon");
         this.timeout = timeout;
-        this.client = HttpClient.newBuilder().connectTimeout(timeout).build();
+        this.client = WebClient.plain().connectTimeout(timeout).build();
     }
 
     /** Forwards a call to the manager with this app id. Fails with a {@link CosmosException}. */

@@ -5,11 +5,11 @@ import io.slipway.cosmosapi.CosmosException;
 import io.slipway.cosmosapi.MediaType;
 import io.slipway.cosmosapi.MediaTypes;
 import io.slipway.cosmosapi.Repository;
+import io.slipway.runtime.web.WebClient;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -35,8 +35,7 @@ final class RemoteRepository {
     private static final Set<MediaType> ACCEPTED =
             MediaTypes.REPOSITORY.stream().map(MediaType::parse).collect(Collectors.toUnmodifiableSet());
 
-    private final HttpClient client;
-    private final Duration timeout;
+    private final WebClient client;
     private final String userAgent;
     private final Executor executor;
 
@@ -54,13 +53,9 @@ final class RemoteRepository {
      * @param executor reads the responses; each blocks a thread
      */
     RemoteRepository(Duration timeout, String userAgent, Executor executor) {
-        this.timeout = timeout;
         this.userAgent = userAgent;
         this.executor = executor;
-        this.client = HttpClient.newBuilder()
-                .connectTimeout(timeout)
-                .followRedirects(HttpClient.Redirect.NORMAL)
-                .build();
+        this.client = new WebClient(timeout);
     }
 
     /**
@@ -71,14 +66,13 @@ final class RemoteRepository {
      */
     CompletableFuture<Answer> fetch(Repository repository, String tag, LongConsumer sizes) {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(repository.uri()))
-                .timeout(timeout)
                 .header("Accept", String.join(", ", MediaTypes.REPOSITORY))
                 .header("Accept-Encoding", "gzip")
                 .header("User-Agent", userAgent);
         if (!tag.isEmpty()) {
             request.header("If-None-Match", tag);
         }
-        return client.sendAsync(request.build(), HttpResponse.BodyHandlers.ofInputStream())
+        return client.sendAsync(request.build())
                 .handleAsync(
                         (response, failure) -> {
                             if (failure != null) {
@@ -96,8 +90,7 @@ final class RemoteRepository {
             }
             check(repository, response);
             String tag = response.headers().firstValue("ETag").orElse("");
-            try (InputStream watched = new WatchedStream(body, timeout);
-                    InputStream begun = begun(watched, sizes);
+            try (InputStream begun = begun(body, sizes);
                     InputStream plain = new LimitedStream(unpacked(response, begun), MAX_BYTES)) {
                 return new Answer(PackageJson.repository(plain, sizes), tag, true);
             }

@@ -1,7 +1,7 @@
 package io.slipway.universe.cassandra.backup;
 
+import io.slipway.runtime.files.WholeFile;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -9,7 +9,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Map;
 import java.util.TreeMap;
@@ -93,10 +92,8 @@ public final class FolderStore implements BackupStore {
             Files.createDirectories(file.resolveSibling("."));
             Path unfinished = file.resolveSibling(file.getFileName() + UNFINISHED);
             try {
-                try (FileChannel channel = FileChannel.open(writer.run(unfinished), StandardOpenOption.WRITE)) {
-                    channel.force(true);
-                }
-                return Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
+                WholeFile.commit(writer.run(unfinished), file);
+                return file;
             } finally {
                 Files.deleteIfExists(unfinished);
             }

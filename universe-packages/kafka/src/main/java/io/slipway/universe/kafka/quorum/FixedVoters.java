@@ -1,5 +1,6 @@
 package io.slipway.universe.kafka.quorum;
 
+import io.slipway.runtime.files.WholeFile;
 import io.slipway.universe.discovery.AppState;
 import io.slipway.universe.discovery.Discovery;
 import io.slipway.universe.discovery.DiscoveryException;
@@ -64,7 +65,7 @@ final class FixedVoters {
                     + " were started before this one");
         }
         Files.createDirectories(file.toAbsolutePath().getParent());
-        Files.writeString(
+        WholeFile.replace(
                 file, String.join("\n", found.stream().map(Voter::toString).toList()) + "\n");
         return found;
     }

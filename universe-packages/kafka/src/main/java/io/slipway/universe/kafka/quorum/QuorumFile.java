@@ -1,5 +1,6 @@
 package io.slipway.universe.kafka.quorum;
 
+import io.slipway.runtime.files.WholeFile;
 import io.slipway.universe.kafka.quorum.QuorumState.Stage;
 import io.slipway.universe.kafka.quorum.StartRule.Storage;
 import java.io.IOException;
@@ -7,7 +8,6 @@ import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -89,8 +89,7 @@ public final class QuorumFile {
                 + content.controllers().stream().map(Voter::toString).collect(Collectors.joining(",")) + "\n";
         try {
             Files.createDirectories(data);
-            Path next = Files.writeString(data.resolve(NAME + ".next"), text);
-            Files.move(next, data.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
+            WholeFile.replace(data.resolve(NAME), text);
         } catch (IOException e) {
             throw new UncheckedIOException(
                     "cannot write " + data.resolve(NAME).toAbsolutePath() + ": " + e.getMessage(), e);

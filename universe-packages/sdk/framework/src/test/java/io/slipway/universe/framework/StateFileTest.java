@@ -46,13 +46,13 @@ class StateFileTest {
     @Test
     void replacesTheStateAndKeepsItPrivate() throws IOException {
         assertThat(file().read()).isZero();
-        Files.writeString(folder.resolve("data/count.new"), "half of an interrupted wri");
+        Files.writeString(folder.resolve("data/count.part"), "half of an interrupted wri");
         file().write(7);
         file().write(8);
 
         assertThat(file().read()).isEqualTo(8);
         assertThat(folder.resolve("data")).isDirectoryContaining("glob:**/count");
-        assertThat(folder.resolve("data/count.new")).doesNotExist();
+        assertThat(folder.resolve("data/count.part")).doesNotExist();
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve("data/count"))))
                 .isEqualTo("rw-------");
     }

@@ -1,5 +1,6 @@
 package io.slipway.universe.spark;
 
+import io.slipway.runtime.files.WholeFile;
 import io.slipway.universe.spark.http.UploadException;
 import io.slipway.universe.spark.http.Uploads;
 import java.io.IOException;
@@ -10,7 +11,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.security.DigestInputStream;
@@ -116,7 +116,7 @@ final class FileStore implements Uploads {
             throw new UploadException("the file has the SHA-256 " + actual + ", expected " + sha256
                     + "; it changed during the upload, so send it again");
         }
-        Files.move(part, folder.resolve(sha256), StandardCopyOption.ATOMIC_MOVE);
+        WholeFile.commit(part, folder.resolve(sha256));
     }
 
     private static String hash(Path file) throws IOException {

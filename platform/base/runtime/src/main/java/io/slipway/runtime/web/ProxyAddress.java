@@ -1,4 +1,4 @@
-package io.slipway.artifacts.web;
+package io.slipway.runtime.web;
 
 import java.net.InetSocketAddress;
 import java.net.Proxy;

@@ -1,4 +1,4 @@
-package io.slipway.artifacts.web;
+package io.slipway.runtime.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
