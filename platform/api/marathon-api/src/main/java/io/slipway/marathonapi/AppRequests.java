@@ -23,6 +23,17 @@ import org.jspecify.annotations.Nullable;
 public final class AppRequests {
     private final List<UnknownField> unknown = new ArrayList<>();
     private final List<String> remarks = new ArrayList<>();
+    private final @Nullable Additions additions;
+
+    /** For definitions that replace nothing. */
+    public AppRequests() {
+        this.additions = null;
+    }
+
+    /** For definitions that may replace existing ones. */
+    public AppRequests(Additions additions) {
+        this.additions = additions;
+    }
 
     /** What the body of a request contains. */
     public enum Kind {
@@ -78,7 +89,7 @@ public final class AppRequests {
                 AppJson.object().put("message", "Invalid JSON").put("details", details));
     }
 
-    /** Warnings about duplicate fields that {@link #read} found. */
+    /** Warnings about fields that were duplicate, kept or ignored. */
     public List<String> remarks() {
         return List.copyOf(remarks);
     }
@@ -173,6 +184,12 @@ public final class AppRequests {
         }
         if (!broken.isEmpty()) {
             throw ValidationFailure.notValid(broken);
+        }
+        if (additions != null) {
+            remarks.addAll(additions.keepInApp(app, json, known, kind));
+        }
+        if (kind == Kind.WHOLE) {
+            LegacyFields.dropHostMappings(known).ifPresent(remark -> remarks.add(app + ": " + remark));
         }
         AppUpdate update = new AppUpdate(app, known);
         boolean oneOfSeveral = path.startsWith("("); // later errors cannot name the position in the list

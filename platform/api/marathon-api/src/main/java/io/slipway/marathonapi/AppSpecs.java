@@ -47,7 +47,7 @@ public final class AppSpecs {
     /** Replaces whole top-level fields, and removes fields that only made sense with the old values. */
     private static ObjectNode merged(AppDefinition current, ObjectNode given) {
         ObjectNode json = AppJson.write(current);
-        json.remove(List.of("executorResources", "resourceLimits", "version", "versionInfo"));
+        json.remove(List.of("version", "versionInfo"));
         if (given.has("networks") && LegacyFields.isContainerNetwork(given) != !current.usesHostNetwork()) {
             json.remove("portDefinitions");
             if (json.get("container") instanceof ObjectNode container) {
@@ -84,6 +84,7 @@ public final class AppSpecs {
                         .put("containerPort", 0)
                         .put("name", "default");
             }
+            mapDefinedPorts(json, object);
             if (isBridge(json) && object.get("portMappings") instanceof ArrayNode mappings) {
                 mappings.forEach(AppSpecs::anyHostPort);
             }
@@ -97,6 +98,15 @@ public final class AppSpecs {
         addUpgradeStrategy(json, resident);
         if (!json.has("unreachableStrategy") && resident) {
             json.put("unreachableStrategy", "disabled");
+        }
+    }
+
+    /** Marathon before 1.5 listed mapped ports in {@code portDefinitions}, too. Only their number counts. */
+    private static void mapDefinedPorts(ObjectNode json, ObjectNode container) {
+        int defined = json.path("portDefinitions").size();
+        json.remove("portDefinitions");
+        while (container.path("portMappings").size() < defined) {
+            container.withArrayProperty("portMappings").addObject().put("containerPort", 0);
         }
     }
 

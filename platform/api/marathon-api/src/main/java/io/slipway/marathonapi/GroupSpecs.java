@@ -43,7 +43,8 @@ public final class GroupSpecs {
         Instant version = update.version();
         Double scaleBy = update.scaleBy();
         Group changed;
-        if (version != null) {
+        // A group that was read, changed and sent back still has its version.
+        if (version != null && update.appIds().isEmpty()) {
             changed = history.apply(version)
                     .map(earlier -> AutoscaledInstances.kept(enforcingAs(earlier, root), root))
                     .orElseThrow(() -> ApiError.unknownGroupVersion(update.id(), version))

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param groups all groups directly in the group; others are removed
  * @param dependencies apps, pods and groups that are deployed before everything in the group
  * @param scaleBy factor for the number of instances of every app and pod below; overrides the fields above
- * @param version the earlier version to restore; overrides {@code scaleBy}
+ * @param version the earlier version to restore, unless apps are given; overrides {@code scaleBy}
  * @param enforceRole whether its apps and pods must have the role of the group
  */
 public record GroupUpdate(

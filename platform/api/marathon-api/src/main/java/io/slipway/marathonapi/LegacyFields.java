@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -220,6 +221,15 @@ final class LegacyFields {
         for (int i = mappings.size(); i < numbers.size(); i++) {
             mappings.addObject().put("containerPort", 0).put("servicePort", numbers.get(i));
         }
+    }
+
+    /** Marathon ignores the mappings of a whole app on the host's network. Returns a warning if there were some. */
+    static Optional<String> dropHostMappings(ObjectNode app) {
+        if (isContainerNetwork(app) || app.at("/container/portMappings").isEmpty()) {
+            return Optional.empty();
+        }
+        app.withObject("/container").remove("portMappings");
+        return Optional.of("portMappings are ignored with host-networking; use the network mode container/bridge");
     }
 
     static boolean isContainerNetwork(JsonNode json) {

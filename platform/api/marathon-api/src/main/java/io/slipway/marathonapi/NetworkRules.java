@@ -73,9 +73,7 @@ final class NetworkRules {
 
     private void portDefinitions() {
         List<PortDefinition> ports = app.portDefinitions();
-        if (!app.usesHostNetwork() && !ports.isEmpty()) {
-            add("/", "portDefinitions are only allowed with host-networking");
-        }
+
         names("/portDefinitions", ports.stream().map(PortDefinition::name).toList());
         List<Integer> fixed = ports.stream()
                 .map(PortDefinition::port)

@@ -259,14 +259,6 @@ class AppRulesTest {
     static Stream<Arguments> ports() {
         return Stream.of(
                 Arguments.of(
-                        CMD + ",'networks':[{'mode':'container/bridge'}],'portDefinitions':[{'port':1}]",
-                        "/",
-                        "portDefinitions are only allowed with host-networking"),
-                Arguments.of(
-                        MESOS + ",'portMappings':[{'containerPort':1}]},'networks':[{'mode':'host'}]",
-                        "/",
-                        "portMappings are not allowed with host-networking"),
-                Arguments.of(
                         CMD + ",'portDefinitions':[{'name':'x'},{'name':'x'}]",
                         "/portDefinitions",
                         "Port names must be unique."),

@@ -191,7 +191,7 @@ class AppSpecsTest {
         assertThat(after.instances()).isEqualTo(4);
         assertThat(after.mem()).isEqualTo(64);
         assertThat(after.cmd()).isEqualTo("sleep 1");
-        assertThat(after.executorResources()).isNull();
+        assertThat(after.executorResources()).isNotNull();
     }
 
     @Test
@@ -362,5 +362,22 @@ class AppSpecsTest {
 
     static PathId path(String text) {
         return PathId.absolute(text);
+    }
+
+    @Test
+    void portDefinitionsOfABridgeAppOnlyAddMissingMappings() {
+        AppDefinition app = create("""
+    {'id':'/b','portDefinitions':[{'port':10101}],'container':{'type':'DOCKER','docker':{'image':'nginx',
+     'network':'BRIDGE','portMappings':[{'containerPort':80,'servicePort':10101}]}}}""");
+        assertThat(app.portDefinitions()).isEmpty();
+        assertThat(AppJson.write(app).findValuesAsText("servicePort")).containsExactly("10101");
+        assertThat(AppJson.write(update(app, "{'portDefinitions':[{},{}]}")).findValuesAsText("containerPort"))
+                .containsExactly("80", "0");
+    }
+
+    @Test
+    void mappingsOnTheHostsNetworkAreIgnored() {
+        AppDefinition app = create("{" + BASE + ",'container':{'type':'MESOS','portMappings':[{'containerPort':1}]}}");
+        assertThat(AppJson.write(app).findValues("portMappings")).isEmpty();
     }
 }

@@ -73,6 +73,9 @@ class JobTest {
               Thu 2026-01-01 02:30 +01:00, here Thu 2026-01-01 01:30 +00:00 (in 90 min)
               Fri 2026-01-02 02:30 +01:00, here Fri 2026-01-02 01:30 +00:00 (in 25 h 30 min)
             """);
+        assertThat(door.asked)
+                .as("without this header, cron has the meaning of Metronome")
+                .allMatch(request -> request.headers().all("X-Slipway-Fields").contains("all"));
         assertThat(Json.parse(door.bodies("POST /v0/scheduled-jobs").get(0)))
                 .isEqualTo(Json.parse("{\"id\":\"report\",\"run\":{\"cmd\":\"echo hello\",\"mem\":32},\"schedules\":"
                         + "[{\"id\":\"default\",\"cron\":\"30 2 * * *\",\"timezone\":\"Europe/Berlin\"}]}"));

@@ -157,7 +157,8 @@ final class ApiClient {
 
     /** @param url path and query, percent-encoded. The path in the request is decoded */
     static HttpRequest request(String method, String url, Headers headers, byte[] body) {
-        HttpRequest request = HttpRequest.of(method, url, headers, body);
+        // Definitions pass through this client unchanged, so what one leaves out is meant to be removed.
+        HttpRequest request = HttpRequest.of(method, url, headers.with("X-Slipway-Fields", "all"), body);
         return request.path().indexOf('%') < 0
                 ? request
                 : request.withPath(URLDecoder.decode(request.path().replace("+", "%2B"), StandardCharsets.UTF_8));

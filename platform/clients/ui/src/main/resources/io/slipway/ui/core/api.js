@@ -31,6 +31,7 @@ export async function exchange(method, path, { body, raw, headers, signal } = {}
       headers: {
         Accept: 'application/json',
         'X-Requested-With': 'slipway-ui',
+        'X-Slipway-Fields': 'all',
         ...(body === undefined ? {} : { 'Content-Type': 'application/json' }),
         ...headers,
       },

@@ -5,6 +5,7 @@ import io.slipway.http.HttpResponse.StreamSink;
 import io.slipway.http.ServerSentEvents;
 import io.slipway.marathonapi.ApiEvent;
 import io.slipway.marathonapi.EventJson;
+import io.slipway.marathonapi.MarathonFields;
 import io.slipway.runtime.loop.EventLoop;
 import io.slipway.runtime.metrics.Metrics;
 import java.time.Duration;
@@ -65,8 +66,14 @@ public final class EventHub {
      * @param remoteAddress the client's address
      * @param types the requested event types; empty for all types of Marathon
      * @param lastEventId the id of the last event that the client received; empty for none
+     * @param strict whether it fails on fields of apps that Marathon does not have
      */
-    public record Subscription(String remoteAddress, Set<String> types, String lastEventId) {
+    public record Subscription(String remoteAddress, Set<String> types, String lastEventId, boolean strict) {
+        /** For a client that takes all fields. */
+        public Subscription(String remoteAddress, Set<String> types, String lastEventId) {
+            this(remoteAddress, types, lastEventId, false);
+        }
+
         /** Copies the set. */
         public Subscription {
             types = Set.copyOf(types);
@@ -81,7 +88,16 @@ public final class EventHub {
         return !type.equals(ApiEvent.ReleaseChanged.TYPE);
     }
 
-    private record Frame(long number, String type, byte[] bytes) {}
+    /** @param strict the form for strict clients; null if it is the same */
+    private record Frame(long number, String type, byte[] bytes, byte @Nullable [] strict) {
+        byte[] bytesFor(Subscription subscription) {
+            return subscription.strict && strict != null ? strict : bytes;
+        }
+
+        int size() {
+            return bytes.length + (strict == null ? 0 : strict.length);
+        }
+    }
 
     /**
      * Creates a hub without listeners.
@@ -118,14 +134,14 @@ public final class EventHub {
     /** @param number 0 for an event without an id */
     private void sendToAll(long number, ApiEvent event) {
         ObjectNode json = EventJson.write(event);
-        Frame frame = number == 0 ? new Frame(0, event.type(), withoutId(json)) : frame(number, json);
+        Frame frame = number == 0 ? new Frame(0, event.type(), withoutId(json), null) : frame(number, json);
         if (number > 0) {
             keepForReplay(frame);
         }
         metrics.count("scheduler.events.published", "type", event.type());
         List<StreamSink> closed = new ArrayList<>();
         listeners.forEach((sink, subscription) -> {
-            if (subscription.wants(frame.type) && !sink.send(frame.bytes)) {
+            if (subscription.wants(frame.type) && !sink.send(frame.bytesFor(subscription))) {
                 closed.add(sink);
             }
         });
@@ -134,9 +150,9 @@ public final class EventHub {
 
     private void keepForReplay(Frame frame) {
         replayBuffer.add(frame);
-        replayBytes += frame.bytes.length;
+        replayBytes += frame.size();
         while (replayBuffer.size() > REPLAY_MAX || replayBytes > REPLAY_MAX_BYTES) {
-            replayBytes -= replayBuffer.remove().bytes.length;
+            replayBytes -= replayBuffer.remove().size();
         }
     }
 
@@ -159,7 +175,7 @@ public final class EventHub {
         }
         boolean open = sink.send(withoutId(first));
         for (Frame frame : missed.frames) {
-            open = open && (!subscription.wants(frame.type) || sink.send(frame.bytes));
+            open = open && (!subscription.wants(frame.type) || sink.send(frame.bytesFor(subscription)));
         }
         if (!open) {
             return;
@@ -245,7 +261,14 @@ public final class EventHub {
 
     private Frame frame(long number, ObjectNode json) {
         String type = json.get("eventType").asText();
-        return new Frame(number, type, ServerSentEvents.event(type, epoch + "-" + number, json.toString()));
+        String id = epoch + "-" + number;
+        byte[] bytes = ServerSentEvents.event(type, id, json.toString());
+        if (!json.has("appDefinition")) {
+            return new Frame(number, type, bytes, null);
+        }
+        MarathonFields.API_POST_EVENT.retainIn(json);
+        byte[] strict = ServerSentEvents.event(type, id, json.toString());
+        return new Frame(number, type, bytes, strict.length == bytes.length ? null : strict);
     }
 
     /** Without an id in the event, the client keeps its last one. */

@@ -10,6 +10,7 @@ import io.slipway.marathonapi.AppJson;
 import io.slipway.marathonapi.AppRequests;
 import io.slipway.marathonapi.AppRequests.Kind;
 import io.slipway.marathonapi.AppUpdate;
+import io.slipway.marathonapi.MarathonFields;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.Timestamps;
 import io.slipway.scheduler.http.SchedulerApi.AppMode;
@@ -104,7 +105,7 @@ final class AppRoutes {
         ObjectNode body = Json.object();
         ArrayNode apps = body.putArray("apps");
         snapshot.root().allApps().values().stream().filter(wanted).forEach(app -> apps.add(info.write(app, embeds)));
-        return done(route.json(200, body));
+        return done(route.json(200, MarathonFields.ENVELOPE, body));
     }
 
     private static Predicate<AppDefinition> filter(Route route) {
@@ -133,7 +134,7 @@ final class AppRoutes {
         body.set(
                 "app",
                 new AppInfoJson(snapshot).write(app, Embeds.of(route.request()).single()));
-        return done(route.json(200, body));
+        return done(route.json(200, MarathonFields.ENVELOPE, body));
     }
 
     private CompletableFuture<HttpResponse> below(Route route) {
@@ -149,11 +150,11 @@ final class AppRoutes {
                 .allApps()
                 .values()
                 .forEach(app -> apps.add(info.write(app, embeds)));
-        return done(route.json(200, body));
+        return done(route.json(200, MarathonFields.ENVELOPE, body));
     }
 
     private CompletableFuture<HttpResponse> create(Route route) {
-        AppRequests requests = new AppRequests();
+        AppRequests requests = new AppRequests(route.additions(scheduler));
         AppUpdate update = requests.app(requests.read(route.request().body()), null, Kind.WHOLE);
         Warnings warnings =
                 Warnings.of(requests, List.of(update), scheduler.snapshot().root());
@@ -181,12 +182,12 @@ final class AppRoutes {
                 .put("tasksHealthy", 0)
                 .put("tasksUnhealthy", 0);
         body.putArray("deployments").addObject().put("id", deployment.id());
-        HttpResponse.Full response = Answers.with(route.json(201, body), "Location", id.toString());
+        HttpResponse.Full response = Answers.with(route.json(201, MarathonFields.APP, body), "Location", id.toString());
         return Answers.with(response, "Marathon-Deployment-Id", String.valueOf(deployment.id()));
     }
 
     private CompletableFuture<HttpResponse> updateMany(Route route, AppMode mode) {
-        AppRequests requests = new AppRequests();
+        AppRequests requests = new AppRequests(route.additions(scheduler));
         Kind kind = mode == AppMode.PUT_WHOLE ? Kind.WHOLE : Kind.PARTIAL;
         List<AppUpdate> updates = requests.apps(requests.read(route.request().body()), kind);
         Warnings warnings = Warnings.of(requests, updates, scheduler.snapshot().root(), kind);
@@ -197,7 +198,7 @@ final class AppRoutes {
     }
 
     private CompletableFuture<HttpResponse> update(Route route, PathId app, AppMode mode) {
-        AppRequests requests = new AppRequests();
+        AppRequests requests = new AppRequests(route.additions(scheduler));
         Kind kind = mode == AppMode.PUT_WHOLE ? Kind.WHOLE : Kind.PARTIAL;
         AppUpdate update = requests.app(requests.read(route.request().body()), app, kind);
         Warnings warnings =
@@ -263,7 +264,7 @@ final class AppRoutes {
     private CompletableFuture<HttpResponse> version(Route route, PathId app, Instant version) {
         AppDefinition found =
                 scheduler.snapshot().appAt(app, version).orElseThrow(() -> ApiError.unknownVersion(app, version));
-        return done(route.json(200, AppJson.write(found)));
+        return done(route.json(200, MarathonFields.APP, AppJson.write(found)));
     }
 
     static CompletableFuture<HttpResponse> done(HttpResponse response) {

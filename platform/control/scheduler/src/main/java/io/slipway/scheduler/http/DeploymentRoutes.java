@@ -6,6 +6,7 @@ import io.slipway.http.HttpResponse;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.DeploymentInfo;
 import io.slipway.marathonapi.DeploymentJson;
+import io.slipway.marathonapi.MarathonFields;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
@@ -33,7 +34,7 @@ final class DeploymentRoutes {
     private CompletableFuture<HttpResponse> list(Route route) {
         ArrayNode list = JsonNodeFactory.instance.arrayNode();
         scheduler.snapshot().deployments().forEach(deployment -> list.add(DeploymentJson.write(deployment)));
-        return AppRoutes.done(route.json(200, list));
+        return AppRoutes.done(route.json(200, MarathonFields.DEPLOYMENT, list));
     }
 
     /** Not in Marathon: returns one deployment by its id. */
@@ -42,7 +43,7 @@ final class DeploymentRoutes {
                 .filter(one -> one.id().equals(id))
                 .findFirst()
                 .orElseThrow(() -> ApiError.unknownDeployment(id));
-        return AppRoutes.done(route.json(200, DeploymentJson.write(deployment)));
+        return AppRoutes.done(route.json(200, MarathonFields.DEPLOYMENT, DeploymentJson.write(deployment)));
     }
 
     private CompletableFuture<HttpResponse> cancel(Route route, String id) {

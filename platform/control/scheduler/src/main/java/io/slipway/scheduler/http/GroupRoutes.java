@@ -11,6 +11,7 @@ import io.slipway.marathonapi.AppRequests;
 import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.GroupJson;
 import io.slipway.marathonapi.GroupUpdate;
+import io.slipway.marathonapi.MarathonFields;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.PodJson;
 import io.slipway.marathonapi.Timestamps;
@@ -65,7 +66,8 @@ final class GroupRoutes {
         boolean groups = embed.isEmpty() || embed.contains("group.groups");
         boolean apps = embed.isEmpty() || embed.stream().anyMatch(name -> name.startsWith("group.apps"));
         Embeds embeds = Embeds.of(route.request());
-        return AppRoutes.done(route.json(200, write(group, new AppInfoJson(snapshot), embeds, groups, apps)));
+        return AppRoutes.done(
+                route.json(200, MarathonFields.GROUP, write(group, new AppInfoJson(snapshot), embeds, groups, apps)));
     }
 
     private static ObjectNode write(Group group, AppInfoJson info, Embeds embeds, boolean groups, boolean apps) {
@@ -90,7 +92,7 @@ final class GroupRoutes {
         Embeds embeds = Embeds.of(route.request()).inList();
         ArrayNode apps = JsonNodeFactory.instance.arrayNode();
         find(snapshot, id).allApps().values().forEach(app -> apps.add(info.write(app, embeds)));
-        return AppRoutes.done(route.json(200, apps));
+        return AppRoutes.done(route.json(200, MarathonFields.APP, apps));
     }
 
     private CompletableFuture<HttpResponse> versions(PathId group) {
@@ -111,7 +113,7 @@ final class GroupRoutes {
     }
 
     private CompletableFuture<HttpResponse> update(Route route, PathId path, boolean create) {
-        AppRequests requests = new AppRequests();
+        AppRequests requests = new AppRequests(route.additions(scheduler));
         JsonNode body = requests.read(route.request().body());
         PathId id = target(path, body, create);
         GroupUpdate update = requests.group(body, id);

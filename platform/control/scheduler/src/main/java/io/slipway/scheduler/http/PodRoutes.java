@@ -100,7 +100,7 @@ final class PodRoutes {
     }
 
     private CompletableFuture<HttpResponse> create(Route route) {
-        PodSpecs.Parsed parsed = parse(route, null);
+        PodSpecs.Parsed parsed = parse(AppRequests.parse(route.request().body()), null);
         return scheduler
                 .updatePod(parsed.pod(), true, route.options())
                 .thenApply(deployment -> Answers.with(
@@ -110,14 +110,16 @@ final class PodRoutes {
     }
 
     private CompletableFuture<HttpResponse> update(Route route, PathId id) {
-        PodSpecs.Parsed parsed = parse(route, id);
+        JsonNode body = AppRequests.parse(route.request().body());
+        List<String> kept = route.additions(scheduler).keepInPod(id, body);
+        PodSpecs.Parsed parsed = parse(body, id);
         return scheduler
                 .updatePod(parsed.pod(), false, ExpectedVersion.options(route, id))
-                .thenApply(deployment -> changed(parsed, deployment, 200));
+                .thenApply(deployment -> Answers.warned(changed(parsed, deployment, 200), kept));
     }
 
-    private static PodSpecs.Parsed parse(Route route, @Nullable PathId id) {
-        PodSpecs.Parsed parsed = PodSpecs.read(AppRequests.parse(route.request().body()), id);
+    private static PodSpecs.Parsed parse(JsonNode body, @Nullable PathId id) {
+        PodSpecs.Parsed parsed = PodSpecs.read(body, id);
         UnsupportedPods.check(parsed.pod());
         return parsed;
     }

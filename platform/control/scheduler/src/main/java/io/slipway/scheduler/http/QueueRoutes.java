@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.http.HttpResponse;
 import io.slipway.json.Json;
 import io.slipway.marathonapi.ApiError;
+import io.slipway.marathonapi.MarathonFields;
 import io.slipway.marathonapi.QueueJson;
 import java.util.concurrent.CompletableFuture;
 
@@ -36,6 +37,6 @@ final class QueueRoutes {
         ObjectNode body = Json.object();
         ArrayNode queue = body.putArray("queue");
         scheduler.snapshot().queue().forEach(item -> queue.add(QueueJson.write(item, offers)));
-        return AppRoutes.done(route.json(200, body));
+        return AppRoutes.done(route.json(200, MarathonFields.ENVELOPE, body));
     }
 }

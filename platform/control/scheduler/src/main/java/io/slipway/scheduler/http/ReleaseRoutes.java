@@ -48,7 +48,7 @@ final class ReleaseRoutes {
     }
 
     private CompletableFuture<HttpResponse> create(Route route) {
-        AppRequests requests = new AppRequests();
+        AppRequests requests = new AppRequests(route.additions(scheduler));
         ReleaseRequest wanted = requests.release(requests.read(route.request().body()));
         Warnings warnings =
                 Warnings.of(requests, wanted.apps(), scheduler.snapshot().root());

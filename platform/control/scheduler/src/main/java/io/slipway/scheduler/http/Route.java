@@ -3,8 +3,10 @@ package io.slipway.scheduler.http;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
+import io.slipway.marathonapi.Additions;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.ChangeReview;
+import io.slipway.marathonapi.MarathonFields;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.Timestamps;
 import java.time.Instant;
@@ -55,9 +57,21 @@ record Route(HttpRequest request, List<String> parts) {
         return new PathId(parts.subList(0, parts.size() - count), true);
     }
 
-    /** A response that may have fields that Marathon does not have. */
-    HttpResponse.Full json(int status, JsonNode body) {
-        return SlipwayFields.json(request, status, body);
+    /** A response, without Slipway's additions if the client fails on them. */
+    HttpResponse.Full json(int status, MarathonFields shape, JsonNode body) {
+        if (client() == Additions.Client.STRICT) {
+            shape.retainIn(body);
+        }
+        return Answers.json(status, body);
+    }
+
+    Additions.Client client() {
+        return Additions.Client.of(request.headers()::first);
+    }
+
+    /** What the request keeps of the present definitions. */
+    Additions additions(SchedulerApi scheduler) {
+        return new Additions(client(), scheduler.snapshot().root());
     }
 
     boolean flag(String name, boolean otherwise) {

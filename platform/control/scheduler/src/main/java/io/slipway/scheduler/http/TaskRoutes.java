@@ -8,6 +8,7 @@ import io.slipway.json.Json;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.AppRequests;
+import io.slipway.marathonapi.MarathonFields;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.Task;
 import io.slipway.marathonapi.TaskJson;
@@ -65,7 +66,7 @@ final class TaskRoutes {
         if (accept.startsWith("text/plain")) {
             return AppRoutes.done(HttpResponse.text(200, plain(snapshot)));
         }
-        return AppRoutes.done(route.json(200, tasks(tasks)));
+        return AppRoutes.done(route.json(200, MarathonFields.ENVELOPE, tasks(tasks)));
     }
 
     /** One line per service port: the app, the port, and where it is served. HAProxy bridges parse this format. */
@@ -113,7 +114,7 @@ final class TaskRoutes {
         List<Task> tasks =
                 apps.stream().flatMap(app -> snapshot.tasks(app).stream()).toList();
         if (route.method().equals("GET")) {
-            return AppRoutes.done(route.json(200, tasks(tasks)));
+            return AppRoutes.done(route.json(200, MarathonFields.ENVELOPE, tasks(tasks)));
         }
         String host = route.request().query().first("host").orElse("*");
         Set<String> ids = tasks.stream()
@@ -143,7 +144,7 @@ final class TaskRoutes {
             }
             ObjectNode body = Json.object();
             body.set("task", TaskJson.write(killed.tasks().get(0)));
-            return route.json(200, body);
+            return route.json(200, MarathonFields.ENVELOPE, body);
         });
     }
 
@@ -176,7 +177,9 @@ final class TaskRoutes {
 
     private static HttpResponse killed(Route route, Killed killed) {
         Deployment deployment = killed.deployment();
-        return deployment != null ? Answers.deployment(200, deployment) : route.json(200, tasks(killed.tasks()));
+        return deployment != null
+                ? Answers.deployment(200, deployment)
+                : route.json(200, MarathonFields.ENVELOPE, tasks(killed.tasks()));
     }
 
     private static KillMode mode(Route route) {

@@ -3,7 +3,10 @@ package io.slipway.scheduler.events;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.http.HttpResponse.StreamSink;
+import io.slipway.json.Json;
 import io.slipway.marathonapi.ApiEvent;
+import io.slipway.marathonapi.AppDefinition;
+import io.slipway.marathonapi.AppJson;
 import io.slipway.marathonapi.PathId;
 import io.slipway.runtime.metrics.Metrics;
 import io.slipway.runtime.testing.SimulatedTime;
@@ -53,6 +56,18 @@ class EventHubTest {
         assertThat(named.frames.get(1))
                 .contains("\"releaseId\":\"r1\",\"state\":\"live\",\"ended\":true,\"appIds\":[\"/a\"]")
                 .doesNotContain("id: ");
+    }
+
+    @Test
+    void aStrictListenerGetsAppsWithoutAdditions() {
+        Listener usual = attach("", Set.of("api_post_event"));
+        Listener strict = new Listener();
+        hub.attach(strict, new EventHub.Subscription("10.0.0.2", Set.of(), "", true));
+        AppDefinition app = AppJson.read(Json.parse("{\"id\":\"/a\",\"autoscale\":{\"max\":2}}"));
+        hub.publish(new ApiEvent.ApiPost("10.0.0.3", "/v2/apps", app, time.now()));
+        time.settle();
+        assertThat(usual.frames.get(1)).contains("autoscale");
+        assertThat(strict.frames.get(1)).contains("\"id\":\"/a\"").doesNotContain("autoscale");
     }
 
     @Test
