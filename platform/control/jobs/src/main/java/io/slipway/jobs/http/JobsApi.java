@@ -17,12 +17,11 @@ import io.slipway.jobs.decision.Operations;
 import io.slipway.jobs.definition.JobJson;
 import io.slipway.jobs.state.JobEntry;
 import io.slipway.jobs.state.Run;
+import io.slipway.jobs.state.Timetable;
 import io.slipway.json.Json;
 import io.slipway.marathonapi.ApiError;
-import io.slipway.marathonapi.AppRequests;
 import io.slipway.replication.NotLeadingException;
 import io.slipway.runtime.metrics.Metrics;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -30,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -98,46 +98,39 @@ public final class JobsApi implements HttpHandler {
                     .thenApply(state ->
                             json(200, Json.array(state.jobs().values(), entry -> views.listed(entry, embeds))));
         });
-        router.on("POST", JOBS, (request, path) -> {
-            JobJson.Read read = JobJson.job(body(request), null);
-            return changed(201, operations -> create(request, operations, read, false), Set.of(), remarks(read));
-        });
+        router.on("POST", JOBS, (request, path) -> create(request, false));
         router.on("GET", JOBS + "/{id}", (request, path) -> {
             Set<String> embeds = embeds(request);
             return read(path, entry -> views.job(entry, embeds));
         });
-        router.on("PUT", JOBS + "/{id}", (request, path) -> {
-            JobJson.Read read = JobJson.job(body(request), path.get("id"));
-            return changed(200, operations -> update(request, operations, read, false), Set.of(), remarks(read));
-        });
+        router.on("PUT", JOBS + "/{id}", (request, path) -> update(request, path.get("id"), false));
         router.on("DELETE", JOBS + "/{id}", (request, path) -> {
             boolean stop = request.query().flag("stopCurrentJobRuns", false);
-            return changed(
+            return change(
                     200,
-                    operations -> usable(request, operations, path).remove(path.get("id"), stop),
-                    Set.of(),
-                    List.of());
+                    operations -> views.job(usable(request, operations, path).remove(path.get("id"), stop), Set.of()));
         });
-        router.on("POST", SCHEDULED, (request, path) -> {
-            JobJson.Read read = JobJson.job(body(request), null);
-            return changed(201, operations -> create(request, operations, read, true), SCHEDULES, read.remarks());
-        });
-        router.on("PUT", SCHEDULED + "/{id}", (request, path) -> {
-            JobJson.Read read = JobJson.job(body(request), path.get("id"));
-            return changed(200, operations -> update(request, operations, read, true), SCHEDULES, read.remarks());
+        router.on("POST", SCHEDULED, (request, path) -> create(request, true));
+        router.on("PUT", SCHEDULED + "/{id}", (request, path) -> update(request, path.get("id"), true));
+    }
+
+    private CompletionStage<HttpResponse> create(HttpRequest request, boolean withSchedules) {
+        return write(201, request, (operations, sent) -> {
+            JobJson.Read read = sent.job(null, withSchedules);
+            JobReview.of(request).checkChange(null, read.job());
+            JobEntry created = operations.create(read.job(), withSchedules ? read.schedules() : List.of());
+            return views.job(created, withSchedules ? SCHEDULES : Set.of());
         });
     }
 
-    private static JobEntry create(
-            HttpRequest request, Operations operations, JobJson.Read read, boolean withSchedules) {
-        JobReview.of(request).checkChange(null, read.job());
-        return operations.create(read.job(), withSchedules ? read.schedules() : List.of());
-    }
-
-    private static JobEntry update(
-            HttpRequest request, Operations operations, JobJson.Read read, boolean withSchedules) {
-        JobReview.of(request).checkChange(operations.job(read.job().id()).job(), read.job());
-        return operations.update(read.job(), withSchedules ? read.schedules() : List.of(), withSchedules);
+    private CompletionStage<HttpResponse> update(HttpRequest request, String id, boolean withSchedules) {
+        return write(200, request, (operations, sent) -> {
+            JobEntry before = operations.job(id);
+            JobJson.Read read = sent.job(before, withSchedules);
+            JobReview.of(request).checkChange(before.job(), read.job());
+            JobEntry updated = operations.update(read.job(), read.schedules(), withSchedules);
+            return views.job(updated, withSchedules ? SCHEDULES : Set.of());
+        });
     }
 
     /** The operations, if the caller may remove, schedule, start and stop the job in the path. */
@@ -154,32 +147,30 @@ public final class JobsApi implements HttpHandler {
                 schedules,
                 (request, path) ->
                         read(path, entry -> views.job(entry, SCHEDULES).get("schedules")));
-        router.on("POST", schedules, (request, path) -> {
-            JobJson.ReadSchedule read = JobJson.schedule(body(request), null);
-            return change(
-                    201,
-                    operations -> views.schedule(
-                            path.get("id"),
-                            usable(request, operations, path).addSchedule(path.get("id"), read.schedule())),
-                    read.remarks());
-        });
+        router.on(
+                "POST",
+                schedules,
+                (request, path) -> write(
+                        201,
+                        request,
+                        (operations, sent) -> views.schedule(
+                                path.get("id"),
+                                usable(request, operations, path).addSchedule(path.get("id"), sent.schedule(null)))));
         router.on(
                 "GET",
                 schedule,
                 (request, path) -> change(
                         200,
                         operations -> views.schedule(
-                                path.get("id"), operations.schedule(path.get("id"), path.get("schedule"))),
-                        List.of()));
-        router.on("PUT", schedule, (request, path) -> {
-            JobJson.ReadSchedule read = JobJson.schedule(body(request), path.get("schedule"));
-            return change(
-                    200,
-                    operations -> views.schedule(
-                            path.get("id"),
-                            usable(request, operations, path).updateSchedule(path.get("id"), read.schedule())),
-                    read.remarks());
-        });
+                                path.get("id"), operations.schedule(path.get("id"), path.get("schedule")))));
+        router.on(
+                "PUT",
+                schedule,
+                (request, path) -> write(200, request, (operations, sent) -> {
+                    String job = path.get("id");
+                    Timetable before = usable(request, operations, path).schedule(job, path.get("schedule"));
+                    return views.schedule(job, operations.updateSchedule(job, sent.schedule(before)));
+                }));
         router.on(
                 "DELETE",
                 schedule,
@@ -187,8 +178,8 @@ public final class JobsApi implements HttpHandler {
                         200,
                         operations -> views.schedule(
                                 path.get("id"),
-                                usable(request, operations, path).removeSchedule(path.get("id"), path.get("schedule"))),
-                        List.of()));
+                                usable(request, operations, path)
+                                        .removeSchedule(path.get("id"), path.get("schedule")))));
     }
 
     private void runRoutes() {
@@ -203,8 +194,7 @@ public final class JobsApi implements HttpHandler {
                 (request, path) -> change(
                         201,
                         operations ->
-                                views.run(usable(request, operations, path).start(path.get("id"))),
-                        List.of()));
+                                views.run(usable(request, operations, path).start(path.get("id")))));
         router.on(
                 "GET",
                 runs + "/{run}",
@@ -222,8 +212,7 @@ public final class JobsApi implements HttpHandler {
                 (request, path) -> change(
                         200,
                         operations ->
-                                views.run(usable(request, operations, path).stop(path.get("id"), path.get("run"))),
-                        List.of()));
+                                views.run(usable(request, operations, path).stop(path.get("id"), path.get("run")))));
     }
 
     private CompletionStage<HttpResponse> queue() {
@@ -265,36 +254,22 @@ public final class JobsApi implements HttpHandler {
                 .collect(Collectors.toSet());
     }
 
-    /** This path does not take schedules, as in Metronome; clients add them with requests of their own. */
-    private static List<String> remarks(JobJson.Read read) {
-        if (read.schedules().isEmpty()) {
-            return read.remarks();
-        }
-        List<String> remarks = new ArrayList<>(read.remarks());
-        remarks.add("schedules are ignored here; send the job to " + SCHEDULED + ", or add them at " + JOBS
-                + "/<id>/schedules");
-        return remarks;
-    }
-
-    private static JsonNode body(HttpRequest request) {
-        return AppRequests.parse(request.body());
-    }
-
     private CompletionStage<HttpResponse> read(PathParameters path, Function<JobEntry, JsonNode> view) {
-        return change(200, operations -> view.apply(operations.job(path.get("id"))), List.of());
+        return change(200, operations -> view.apply(operations.job(path.get("id"))));
     }
 
-    private CompletionStage<HttpResponse> changed(
-            int status, Function<Operations, JobEntry> operation, Set<String> embeds, List<String> remarks) {
-        return change(status, operations -> views.job(operation.apply(operations), embeds), remarks);
+    private CompletionStage<HttpResponse> change(int status, Function<Operations, JsonNode> operation) {
+        return jobs.change(operation).thenApply(body -> json(status, body));
     }
 
-    private CompletionStage<HttpResponse> change(
-            int status, Function<Operations, JsonNode> operation, List<String> remarks) {
-        return jobs.change(operation).thenApply(body -> {
+    /** The body is read within the change, because it is completed from what it replaces. */
+    private CompletionStage<HttpResponse> write(
+            int status, HttpRequest request, BiFunction<Operations, JobRequest, JsonNode> operation) {
+        JobRequest sent = new JobRequest(request);
+        return jobs.change(operations -> operation.apply(operations, sent)).thenApply(body -> {
             HttpResponse.Full response = json(status, body);
             Headers headers = response.headers();
-            for (String remark : remarks) {
+            for (String remark : sent.remarks()) {
                 headers = headers.with("X-Slipway-Warning", remark.replaceAll("[^ -~]", "?"));
             }
             return response.withHeaders(headers);

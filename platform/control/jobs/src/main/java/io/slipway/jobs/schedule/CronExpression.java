@@ -84,6 +84,11 @@ public final class CronExpression {
         return values;
     }
 
+    /** Whether both day fields select days, so that {@link DayFields} matters. */
+    public boolean hasTwoMeanings() {
+        return daysOfMonth.isRestricted() && daysOfWeek.isRestricted();
+    }
+
     /** Whether it selects this minute. */
     boolean matches(LocalDateTime time) {
         return minutes.get(time.getMinute()) && hours.get(time.getHour()) && matches(time.toLocalDate());
@@ -93,7 +98,7 @@ public final class CronExpression {
         if (!months.get(date.getMonthValue()) || !years.get(date.getYear())) {
             return false;
         }
-        boolean either = dayFields == DayFields.EITHER && daysOfMonth.isRestricted() && daysOfWeek.isRestricted();
+        boolean either = dayFields == DayFields.EITHER && hasTwoMeanings();
         return either
                 ? daysOfMonth.matches(date) || daysOfWeek.matches(date)
                 : daysOfMonth.matches(date) && daysOfWeek.matches(date);

@@ -43,6 +43,10 @@ enum CronField {
             from = value(dash < 0 ? range : range.substring(0, dash), part);
             if (dash >= 0) {
                 to = value(range.substring(dash + 1), part);
+                if (this == DAY_OF_WEEK && to < from) { // Sunday is both the first day and the last
+                    from %= 7;
+                    to = to == 0 && from > 0 ? 7 : to;
+                }
             } else if (slash < 0) {
                 to = from;
             }

@@ -13,23 +13,15 @@ public final class Zones {
     private static final Map<String, String> ABBREVIATIONS = Map.ofEntries(
             Map.entry("EST", "America/New_York"),
             Map.entry("EDT", "America/New_York"),
-            Map.entry("EST5EDT", "America/New_York"),
             Map.entry("CST", "America/Chicago"),
             Map.entry("CDT", "America/Chicago"),
-            Map.entry("CST6CDT", "America/Chicago"),
             Map.entry("MST", "America/Denver"),
             Map.entry("MDT", "America/Denver"),
-            Map.entry("MST7MDT", "America/Denver"),
             Map.entry("PST", "America/Los_Angeles"),
             Map.entry("PDT", "America/Los_Angeles"),
-            Map.entry("PST8PDT", "America/Los_Angeles"),
             Map.entry("HST", "Pacific/Honolulu"),
-            Map.entry("CET", "Europe/Berlin"),
             Map.entry("CEST", "Europe/Berlin"),
-            Map.entry("MET", "Europe/Berlin"),
-            Map.entry("EET", "Europe/Athens"),
             Map.entry("EEST", "Europe/Athens"),
-            Map.entry("WET", "Europe/Lisbon"),
             Map.entry("WEST", "Europe/Lisbon"),
             Map.entry("BST", "Europe/London"),
             Map.entry("MSK", "Europe/Moscow"),
@@ -42,14 +34,15 @@ public final class Zones {
 
     /** @throws ScheduleException if it is not the name of a time zone, with a suggestion */
     public static ZoneId parse(String text) {
+        if (ZoneId.getAvailableZoneIds().contains(text)) {
+            return ZoneId.of(text);
+        }
         String meant = ABBREVIATIONS.get(text.toUpperCase(Locale.ROOT));
         if (meant != null) {
             throw wrong("'" + text + "' is an abbreviation, which does not say when clocks change; use a name such as "
                     + meant);
         }
-        if (ZoneId.getAvailableZoneIds().contains(text)) {
-            return ZoneId.of(text);
-        }
+
         throw wrong("there is no time zone '" + text + "'; "
                 + Suggestions.nearest(text, ZoneId.getAvailableZoneIds())
                         .map(near -> "did you mean " + near + "?")

@@ -113,4 +113,10 @@ class CronExpressionTest {
                 .isInstanceOf(ScheduleException.class)
                 .hasMessageContaining(message.replace("'FOO'", "'foo'"));
     }
+
+    @ParameterizedTest
+    @CsvSource({"FRI-SUN, 5-7", "5-0, 5-7", "mon-sun/2, 1-7/2", "7-2, 0-2", "SUN-SUN, 0", "7-0, 0"})
+    void sundayBeginsOrEndsARange(String range, String same) {
+        assertThat(days("0 0 * * " + range, DayFields.BOTH, 8)).isEqualTo(days("0 0 * * " + same, DayFields.BOTH, 8));
+    }
 }

@@ -11,6 +11,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ZonesTest {
     @Test
     void readsNamesOfTheDatabase() {
+        assertThat(ZoneId.getAvailableZoneIds())
+                .contains("CET", "EST5EDT")
+                .allMatch(id -> Zones.parse(id).getId().equals(id));
         assertThat(Zones.parse("Europe/Berlin")).isEqualTo(ZoneId.of("Europe/Berlin"));
         assertThat(Zones.parse("UTC")).isEqualTo(ZoneId.of("UTC"));
         assertThat(Zones.parse("GMT")).isEqualTo(ZoneId.of("GMT"));
@@ -22,7 +25,7 @@ class ZonesTest {
             value = {
                 "EST           | 'EST' is an abbreviation, which does not say when clocks change; use a name such as"
                         + " America/New_York",
-                "cet           | use a name such as Europe/Berlin",
+                "cest          | use a name such as Europe/Berlin",
                 "Europe/Berlni | did you mean Europe/Berlin?",
                 "+01:00        | use a name such as Europe/Berlin, or UTC",
             })
@@ -34,9 +37,7 @@ class ZonesTest {
 
     @Test
     void suggestsOnlyZonesThatExist() {
-        for (String name : new String[] {
-            "EST", "CST6CDT", "MST", "PDT", "HST", "CEST", "EET", "WET", "BST", "MSK", "IST", "JST", "AEDT"
-        }) {
+        for (String name : new String[] {"EST", "MST", "PDT", "HST", "CEST", "BST", "MSK", "IST", "JST", "AEDT"}) {
             assertThatThrownBy(() -> Zones.parse(name)).satisfies(refusal -> {
                 String message = String.valueOf(refusal.getMessage());
                 String zone = message.substring(message.lastIndexOf(' ') + 1);

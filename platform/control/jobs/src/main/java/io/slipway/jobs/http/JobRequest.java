@@ -1,0 +1,136 @@
+package io.slipway.jobs.http;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.http.HttpRequest;
+import io.slipway.jobs.definition.JobJson;
+import io.slipway.jobs.schedule.CronExpression;
+import io.slipway.jobs.schedule.CronExpression.DayFields;
+import io.slipway.jobs.schedule.Schedule;
+import io.slipway.jobs.schedule.ScheduleException;
+import io.slipway.jobs.state.JobEntry;
+import io.slipway.jobs.state.Timetable;
+import io.slipway.marathonapi.Additions;
+import io.slipway.marathonapi.AppRequests;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the job or schedule in a request. Clients of Metronome drop the fields that they do not know, so their updates
+ * keep these, and their cron expressions mean what they do in Metronome. For one request.
+ */
+final class JobRequest {
+    private static final String DAY_FIELDS = "dayFields";
+
+    private final JsonNode body;
+    private final boolean aware;
+    private final List<String> remarks = new ArrayList<>();
+
+    JobRequest(HttpRequest request) {
+        this.body = AppRequests.parse(request.body());
+        this.aware = Additions.Client.of(request.headers()::first) == Additions.Client.AWARE;
+    }
+
+    /** The warnings about what has been read. */
+    List<String> remarks() {
+        return List.copyOf(remarks);
+    }
+
+    /**
+     * Reads a job.
+     *
+     * @param before the job that it replaces; null for a new one
+     * @param withSchedules whether the path takes schedules; otherwise they are checked and ignored, as in Metronome
+     */
+    JobJson.Read job(@Nullable JobEntry before, boolean withSchedules) {
+        boolean scheduled = !body.path("schedules").isEmpty();
+        if (withSchedules) {
+            for (JsonNode schedule : body.path("schedules")) {
+                complete(
+                        schedule,
+                        before == null
+                                ? null
+                                : before.schedules().get(schedule.path("id").asText()));
+            }
+        } else if (scheduled) {
+            remarks.add("schedules are ignored here; send the job to /v0/scheduled-jobs, or add them at"
+                    + " /v1/jobs/<id>/schedules");
+        }
+        if (before != null && !aware) {
+            keep(JobJson.write(before.job()), scheduled);
+        }
+        JobJson.Read read =
+                JobJson.job(body, before == null ? null : before.job().id());
+        remarks.addAll(0, read.remarks());
+        return read;
+    }
+
+    private void keep(JsonNode stored, boolean scheduled) {
+        JsonNode run = body.path("run");
+        for (String field : List.of("sha256", "destPath")) {
+            remarks.addAll(Additions.keepInFiles(run.path("artifacts"), stored.at("/run/artifacts"), field));
+        }
+        // Late versions of Metronome have these three, but the dcos CLI does not.
+        keepList(run.path("docker"), stored.at("/run/docker"), "parameters");
+        if (!scheduled) {
+            keepList(body, stored, "dependencies");
+        }
+        if (run.hasNonNull("docker") || run.hasNonNull("ucr")) {
+            keepList(run, stored.path("run"), "networks");
+        }
+    }
+
+    private void keepList(JsonNode sent, JsonNode stored, String field) {
+        if (sent instanceof ObjectNode object
+                && !sent.has(field)
+                && !stored.path(field).isEmpty()) {
+            object.set(field, stored.get(field));
+            remarks.add(Additions.warning(field, "the job"));
+        }
+    }
+
+    /** @param before the schedule that it replaces; null for a new one */
+    Schedule schedule(@Nullable Timetable before) {
+        complete(body, before);
+        JobJson.ReadSchedule read =
+                JobJson.schedule(body, before == null ? null : before.schedule().id());
+        remarks.addAll(0, read.remarks());
+        return read.schedule();
+    }
+
+    private void complete(JsonNode sent, @Nullable Timetable before) {
+        if (!(sent instanceof ObjectNode schedule)) {
+            return; // the reader reports it
+        }
+        if (before != null && !aware) {
+            JobJson.write(before.schedule()).retain("missed", "jitterSeconds").forEachEntry(schedule::putIfAbsent);
+        }
+        if (schedule.hasNonNull(DAY_FIELDS)
+                && !"".equals(schedule.get(DAY_FIELDS).textValue())) {
+            return;
+        }
+        String cron = schedule.path("cron").asText();
+        boolean matters = hasTwoMeanings(cron);
+        DayFields meaning = aware ? DayFields.EITHER : DayFields.BOTH;
+        // A stored value that never had an effect does not decide what a new expression means.
+        if (before != null && (!matters || hasTwoMeanings(before.schedule().cron()))) {
+            meaning = before.schedule().dayFields();
+        }
+        schedule.put(DAY_FIELDS, meaning.name());
+        if (matters) {
+            remarks.add("'" + cron + "' runs on days that match "
+                    + (meaning == DayFields.BOTH
+                            ? "both day fields, as in Metronome; dayFields EITHER changes that"
+                            : "either day field, as in Unix; dayFields BOTH changes that"));
+        }
+    }
+
+    private static boolean hasTwoMeanings(String cron) {
+        try {
+            return CronExpression.parse(cron, DayFields.BOTH).hasTwoMeanings();
+        } catch (ScheduleException e) {
+            return false; // the reader reports it
+        }
+    }
+}
