@@ -42,7 +42,9 @@ import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.agent.AgentGateway;
 import io.slipway.mesosapi.agent.AgentInfo;
 import io.slipway.mesosapi.agent.FromAgent;
+import io.slipway.resources.Attributes;
 import io.slipway.resources.Resources;
+import io.slipway.resources.Value;
 import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.loop.EventLoop;
 import java.io.IOException;
@@ -119,10 +121,9 @@ public final class Agent {
         this.execs = new ExecSessions(loop, services.ids());
         AgentSnapshots snapshots =
                 new AgentSnapshots(identity, loop.clock().now(), connection, services, tasks, pressure);
-        DcosMetrics usage =
-                new DcosMetrics(snapshots, MachineReader.of(config.work()), threads.executor(), loop.clock());
-        DiskApi disk = new DiskApi(
-                services.sandboxes().root(), services.volumes(), new FolderSizes(loop.clock()), threads.executor());
+        FolderSizes sizes = new FolderSizes(loop.clock());
+        DcosMetrics usage = new DcosMetrics(snapshots, machine, sizes, threads.executor(), loop.clock());
+        DiskApi disk = new DiskApi(services.sandboxes().root(), services.volumes(), sizes, threads.executor());
         this.handler = new AgentApi(
                         snapshots,
                         new FilesApi(services.sandboxes(), config.log(), identity::id),
@@ -163,15 +164,14 @@ public final class Agent {
             Jdks jdks = JdkSearch.ofThisMachine().find();
             Resources resources = config.resources() == null ? DetectedResources.of(config.work()) : config.resources();
             ContainerSetup containers = ContainerSetup.of(config, checkpoints.folder(), environment);
+            Attributes attributes = attributes(config.attributes(), resources);
             AgentInfo info = new AgentInfo(
                     known.orElse(null),
                     config.hostname(),
                     config.port(),
                     resources,
-                    containers.describe(jdks.describe(
-                            fetcher.java().isPresent()
-                                    ? jdks.withFetchable(config.attributes())
-                                    : config.attributes())),
+                    containers.describe(
+                            jdks.describe(fetcher.java().isPresent() ? jdks.withFetchable(attributes) : attributes)),
                     config.version());
             TaskServices services = new TaskServices(
                     loop,
@@ -289,5 +289,13 @@ public final class Agent {
     private void update(Reading reading) {
         cleanup.check(reading);
         meters.update(reading, pressure.pressures(), tasks.all());
+    }
+
+    /** Clients of DC/OS and their constraints recognise a public agent by an attribute. */
+    private static Attributes attributes(Attributes given, Resources resources) {
+        return resources.roles().contains(AgentApi.PUBLIC_ROLE)
+                        && !given.values().containsKey("public_ip")
+                ? given.with("public_ip", new Value.Text("true"))
+                : given;
     }
 }

@@ -8,6 +8,14 @@ package io.slipway.agent.container;
  * @param systemSeconds processor time in the kernel so far
  * @param memoryBytes resident memory now
  * @param memoryLimitBytes the limit in force; 0 for none
+ * @param cacheBytes memory that caches its files; 0 without a control group
+ * @param throttledSeconds how long its CPU limit has held it back so far
  */
 public record ContainerUsage(
-        int processes, double userSeconds, double systemSeconds, long memoryBytes, long memoryLimitBytes) {}
+        int processes,
+        double userSeconds,
+        double systemSeconds,
+        long memoryBytes,
+        long memoryLimitBytes,
+        long cacheBytes,
+        double throttledSeconds) {}

@@ -29,8 +29,10 @@ import java.util.function.Supplier;
  * {@code /metrics}, and the agent's part of {@code /system/health/v1}. Thread-safe.
  */
 public final class AgentApi {
+    /** The role for which a public agent reserves its resources. */
+    public static final String PUBLIC_ROLE = "slave_public";
+
     private static final int HEALTHY = 200;
-    private static final String PUBLIC_ROLE = "slave_public";
 
     private final Supplier<CompletableFuture<AgentSnapshot>> snapshots;
     private final FilesApi files;
@@ -85,19 +87,7 @@ public final class AgentApi {
                 .on("GET", "/system/process", (request, path) -> process.handle(request))
                 .on("GET", "/metrics", (request, path) -> metrics.handle(request))
                 .on("GET", "/metrics/prometheus", (request, path) -> metrics.handle(request))
-                .on("GET", "/files/debug", (request, path) -> attached());
-    }
-
-    /** The folders and files that can be read, by the names under which they can. */
-    private CompletionStage<HttpResponse> attached() {
-        return snapshots.get().thenApply(snapshot -> {
-            ObjectNode paths = Json.object().put("/slave/log", "/slave/log");
-            for (AgentSnapshot.Task task : snapshot.withContainers()) {
-                String sandbox = task.record().sandbox().toString();
-                paths.put(sandbox, sandbox);
-            }
-            return json(paths);
-        });
+                .on("GET", "/files/debug", (request, path) -> CompletableFuture.supplyAsync(files::debug, blocking));
     }
 
     private static CompletionStage<HttpResponse> done(HttpResponse response) {

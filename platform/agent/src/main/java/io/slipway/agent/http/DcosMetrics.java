@@ -3,6 +3,7 @@ package io.slipway.agent.http;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.management.OperatingSystemMXBean;
+import io.slipway.agent.machine.FolderSizes;
 import io.slipway.agent.pressure.MachineReader;
 import io.slipway.agent.pressure.Reading;
 import io.slipway.http.HttpResponse;
@@ -13,14 +14,23 @@ import java.lang.management.ManagementFactory;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** {@code /metrics/v0}: the machine and its containers, for {@code dcos node metrics} and {@code dcos task metrics}. */
 public record DcosMetrics(
-        Supplier<CompletableFuture<AgentSnapshot>> snapshots, MachineReader machine, Executor blocking, Clock clock) {
+        Supplier<CompletableFuture<AgentSnapshot>> snapshots,
+        MachineReader machine,
+        FolderSizes sizes,
+        Executor blocking,
+        Clock clock) {
+    /** Less than the masters wait for an agent. */
+    private static final long PATIENCE_SECONDS = 10;
+
     /** Adds its routes. */
     public void register(Router router) {
         router.on("GET", "/metrics/v0/node", (request, path) -> snapshots.get().thenApplyAsync(this::node, blocking))
@@ -69,21 +79,34 @@ public record DcosMetrics(
 
     private CompletionStage<HttpResponse> container(String id) {
         return measured()
-                .thenApply(all -> all.stream()
-                        .filter(one -> id(one).equals(id))
-                        .findFirst()
-                        .map(this::container)
-                        .orElseGet(() -> HttpResponse.empty(204)));
+                .thenComposeAsync(
+                        all -> all.stream()
+                                .filter(one -> id(one).equals(id))
+                                .findFirst()
+                                .map(one -> diskUsed(one).thenApply(disk -> container(one, disk)))
+                                .orElseGet(() -> CompletableFuture.completedFuture(HttpResponse.empty(204))),
+                        blocking);
     }
 
-    private HttpResponse container(Measured measured) {
+    /** Empty if the sandbox cannot be measured in time: the other values are still of use. */
+    private CompletableFuture<Optional<Long>> diskUsed(Measured measured) {
+        return sizes.of(measured.task().record().sandbox())
+                .thenApply(size -> Optional.of(size.bytes()))
+                .orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
+                .exceptionally(failure -> Optional.empty());
+    }
+
+    private HttpResponse container(Measured measured, Optional<Long> diskUsed) {
         JsonNode used = StateJson.statistics(measured.usage(), clock.now(), measured.task());
         ObjectNode json = Json.object();
-        add(json, "cpus.user_time_secs", used.path("cpus_user_time_secs").asDouble(), "seconds");
-        add(json, "cpus.system_time_secs", used.path("cpus_system_time_secs").asDouble(), "seconds");
-        add(json, "cpus.limit", used.path("cpus_limit").asDouble(), "count");
-        add(json, "mem.total_bytes", used.path("mem_rss_bytes").asLong(), "bytes");
-        add(json, "mem.limit_bytes", used.path("mem_limit_bytes").asLong(), "bytes");
+        for (Map.Entry<String, JsonNode> one : used.properties()) {
+            String name = one.getKey().replaceFirst("_", ".");
+            if (name.matches("(cpus|mem|disk)\\..*")) {
+                String unit = name.endsWith("_bytes") ? "bytes" : name.endsWith("_secs") ? "seconds" : "count";
+                add(json, name, one.getValue().numberValue(), unit);
+            }
+        }
+        diskUsed.ifPresent(bytes -> add(json, "disk.used_bytes", bytes, "bytes"));
         json.set(
                 "dimensions",
                 StateJson.executor(measured.task())

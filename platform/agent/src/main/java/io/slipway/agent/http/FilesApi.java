@@ -51,12 +51,14 @@ public final class FilesApi {
     static final int MAX_READ = 16 * 4096;
 
     private final ServedFiles files;
+    private final Sandboxes sandboxes;
 
     /**
      * @param log the agent's log; null when there is none
      * @param agentId the agent's id; null before it has one
      */
     public FilesApi(Sandboxes sandboxes, @Nullable Path log, Supplier<@Nullable AgentId> agentId) {
+        this.sandboxes = sandboxes;
         this.files = new ServedFiles(sandboxes, log, agentId);
     }
 
@@ -90,6 +92,13 @@ public final class FilesApi {
                 read(path, asked.get("offset", JsonPart::whole, 0L), asked.get("length", JsonPart::whole, -1L), member);
             }
         });
+    }
+
+    /** What can be read: the log, and the sandboxes of running and ended tasks. */
+    HttpResponse debug() {
+        ObjectNode paths = Json.object().put("/slave/log", "/slave/log");
+        sandboxes.all().forEach(sandbox -> paths.put(sandbox.toString(), sandbox.toString()));
+        return HttpResponse.json(200, Json.bytes(paths));
     }
 
     /** Lists a folder. */

@@ -10,7 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +29,23 @@ public record Sandboxes(Path work) {
     /** The folder of all sandboxes. */
     public Path root() {
         return work.resolve("slaves");
+    }
+
+    /** The sandboxes on the disk, also those of ended tasks. Blocks. */
+    public List<Path> all() {
+        return folders(root())
+                .flatMap(agent -> folders(agent.resolve("frameworks")))
+                .flatMap(framework -> folders(framework.resolve("executors")))
+                .flatMap(task -> folders(task.resolve("runs")))
+                .toList();
+    }
+
+    /** None if the parent has just been cleaned up. */
+    private static Stream<Path> folders(Path parent) {
+        return Stream.ofNullable(parent.toFile().list())
+                .flatMap(Stream::of)
+                .map(parent::resolve)
+                .filter(child -> Files.isDirectory(child, LinkOption.NOFOLLOW_LINKS));
     }
 
     /** The sandbox of a container. */

@@ -116,4 +116,13 @@ class FilesApiTest {
             assertThat(api.read(request).status()).as(path).isEqualTo(404);
         }
     }
+
+    @Test
+    void namesTheSandboxesOfEndedTasks() throws Exception {
+        Files.createSymbolicLink(sandbox.resolveSibling("latest"), sandbox);
+        Files.createDirectory(sandbox.resolve("inside"));
+        assertThat(new ObjectMapper().readTree(((HttpResponse.Full) api.debug()).body()))
+                .extracting(JsonNode::asText)
+                .containsExactly("/slave/log", sandbox.toString());
+    }
 }

@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
  * <ul>
  *   <li>{@code /master/state}, {@code /state}, {@code /api/v1/scheduler}: below {@code /mesos}
  *   <li>{@code /slave/<id>/...}: below {@code /agent/<id>}
+ *   <li>{@code /api/v1/operator}, where pymesos sends the calls of operators: {@code /api/v1}
  *   <li>{@code /marathon/...}: below {@code /service}
  *   <li>{@code /cache/master/...}: what the gateway of DC/OS (Admin Router) caches
  * </ul>
@@ -22,7 +23,7 @@ public final class MesosPaths {
     private static final Pattern MASTER = Pattern.compile("(?:/cache)?/master(/.*)?");
 
     /** What a Mesos master serves at its root, except the paths that the front door uses for something else. */
-    private static final Pattern ROOT = Pattern.compile("/api/v1(?:/scheduler)?"
+    private static final Pattern ROOT = Pattern.compile("/api/v1(?:/scheduler|/operator)?"
             + "|/(?:state|state-summary|slaves|frameworks|tasks|roles|weights|quota)(?:\\.json)?"
             + "|/(?:flags|version|health|redirect)(?:\\.json)?"
             + "|/teardown|/quota/[^/]+|/metrics/snapshot|/system/stats\\.json|/maintenance/(?:schedule|status)"
@@ -33,12 +34,14 @@ public final class MesosPaths {
 
     private static final Pattern MARATHON = Pattern.compile("/marathon(/.*)?");
 
+    private static final Pattern OPERATOR = Pattern.compile("^(/(?:mesos(?:/master)?|agent/[^/]+)/api/v1)/operator\\z");
+
     private MesosPaths() {}
 
     /** The request at the path where it is served. */
     public static HttpRequest canonical(HttpRequest request) {
         String path = request.path();
-        String served = served(path);
+        String served = OPERATOR.matcher(served(path)).replaceFirst("$1");
         return served.equals(path) ? request : request.withPath(served);
     }
 

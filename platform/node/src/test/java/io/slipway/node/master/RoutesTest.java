@@ -86,7 +86,8 @@ class RoutesTest {
                         Clock.system(),
                         new Metrics())
                 .handler(List.of(
-                        new DcosMetrics(null, null, null, null)::register, new ImagesApi(Optional.empty())::register));
+                        new DcosMetrics(null, null, null, null, null)::register,
+                        new ImagesApi(Optional.empty())::register));
     }
 
     private static CosmosHandler packages() {

@@ -223,7 +223,12 @@ class TaskOutputSystemTest {
         assertThat(slipway.json(metrics + "node").findValuesAsText("name"))
                 .contains("cpu.total", "memory.free", "filesystem.capacity.used");
         assertThat(slipway.json(metrics + "containers/" + container).toString())
-                .contains("\"mem.limit_bytes\",\"value\":67108864");
+                .contains(
+                        "\"mem.limit_bytes\",\"value\":67108864",
+                        "mem.file_bytes",
+                        "disk.limit_bytes",
+                        "cpus.throttled_time_secs")
+                .containsPattern("disk.used_bytes\",\"value\":[1-9]");
         assertThat(slipway.get("/agent/" + agentId + "/files/debug").body()).contains("/runs/" + container);
         assertThat(slipway.json("/mesos/files/read?path=/master/log&offset=-1")
                         .path("offset")
@@ -281,6 +286,10 @@ class TaskOutputSystemTest {
                         .asText())
                 .isEqualTo(web.at("/ports/0").asText());
         assertThat(slipway.json("/net/v1/nodes").findValuesAsText("private_ip")).contains("127.0.0.1");
+        assertThat(slipway.json("/net/v1/nodes").at("/0/public_ips/0").asText()).isEqualTo("127.0.0.1");
+        assertThat(slipway.send("POST", "/api/v1/operator", "{\"type\":\"GET_HEALTH\"}")
+                        .body())
+                .contains("\"healthy\":true");
         assertThat(slipway.json("/exhibitor/exhibitor/v1/cluster/status")
                         .at("/0/isLeader")
                         .asBoolean())

@@ -170,6 +170,8 @@ class UpSystemTest {
                     slipway.awaitRunning("edge", 1, SOON).get(0).path("host").asText();
             String publicHost = "";
             for (JsonNode agent : agents) {
+                assertThat(agent.at("/attributes/public_ip").asText())
+                        .isEqualTo(agent.path("reserved_resources").has("slave_public") ? "true" : "");
                 if (agent.path("reserved_resources").has("slave_public")) {
                     publicHost = agent.path("hostname").asText();
                 }

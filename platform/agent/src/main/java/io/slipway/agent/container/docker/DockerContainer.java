@@ -291,7 +291,9 @@ final class DockerContainer implements Container {
                 cpu.path("usage_in_usermode").asLong() / 1e9,
                 cpu.path("usage_in_kernelmode").asLong() / 1e9,
                 resident,
-                spec.limits().memoryBytes());
+                spec.limits().memoryBytes(),
+                memory.at("/stats/total_cache").asLong(memory.at("/stats/file").asLong()),
+                stats.at("/cpu_stats/throttling_data/throttled_time").asLong() / 1e9);
     }
 
     @Override

@@ -135,7 +135,9 @@ final class CgroupV1 implements Cgroup {
                     CgroupFiles.keyed(times, "user") / TICKS_PER_SECOND,
                     CgroupFiles.keyed(times, "system") / TICKS_PER_SECOND,
                     CgroupFiles.keyed(memory.resolve("memory.stat"), "total_rss"),
-                    CgroupFiles.number(memory.resolve("memory.limit_in_bytes")));
+                    CgroupFiles.number(memory.resolve("memory.limit_in_bytes")),
+                    CgroupFiles.keyed(memory.resolve("memory.stat"), "total_cache"),
+                    CgroupFiles.keyed(folders.getOrDefault("cpu", cpu).resolve("cpu.stat"), "throttled_time") / 1e9);
         } catch (IOException e) {
             return null; // the container is ending
         }

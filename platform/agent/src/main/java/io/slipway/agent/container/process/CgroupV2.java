@@ -97,7 +97,9 @@ final class CgroupV2 implements Cgroup {
                     CgroupFiles.keyed(times, "user_usec") / MICROS_PER_SECOND,
                     CgroupFiles.keyed(times, "system_usec") / MICROS_PER_SECOND,
                     CgroupFiles.keyed(folder.resolve("memory.stat"), "anon"),
-                    CgroupFiles.number(folder.resolve("memory.max")));
+                    CgroupFiles.number(folder.resolve("memory.max")),
+                    CgroupFiles.keyed(folder.resolve("memory.stat"), "file"),
+                    CgroupFiles.keyed(times, "throttled_usec") / MICROS_PER_SECOND);
         } catch (IOException e) {
             return null; // the container is ending
         }

@@ -164,6 +164,8 @@ final class ProcessContainer implements Container {
                 entries.stream().mapToDouble(ProcessTable.Entry::userSeconds).sum(),
                 entries.stream().mapToDouble(ProcessTable.Entry::systemSeconds).sum(),
                 entries.stream().mapToLong(ProcessTable.Entry::memoryBytes).sum(),
+                0,
+                0,
                 0);
     }
 

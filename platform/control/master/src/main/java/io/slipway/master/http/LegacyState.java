@@ -264,6 +264,7 @@ final class LegacyState {
 
     private ObjectNode framework(FrameworkView framework) {
         ObjectNode object = frameworkSummary(framework);
+        object.set("resources", LegacyResources.of(framework.used().plus(framework.offered())));
         object.put("user", framework.info().user())
                 .put("failover_timeout", framework.info().failoverTimeout().toMillis() / 1000.0)
                 .put("checkpoint", framework.info().checkpoint())

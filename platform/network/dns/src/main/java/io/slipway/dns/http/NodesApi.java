@@ -64,7 +64,7 @@ public record NodesApi(Supplier<Zone> zone) implements HttpHandler {
                         .put(
                                 "private_ip",
                                 zone.addresses(host).stream().findFirst().orElse(""))
-                        .set("public_ips", Json.array()));
+                        .set("public_ips", Json.texts(zone.addresses(host))));
     }
 
     private static JsonNode masters(Zone zone) {
