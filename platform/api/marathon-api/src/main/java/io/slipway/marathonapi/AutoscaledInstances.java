@@ -43,7 +43,8 @@ public final class AutoscaledInstances {
         return restored.withApps(apps).withGroups(groups);
     }
 
-    static boolean onlyScales(AppUpdate update, boolean partial) {
+    /** Whether an update gives nothing but the number of instances, and leaves all else as it is. */
+    public static boolean onlyScales(AppUpdate update, boolean partial) {
         return partial && update.fields().size() == 1 && update.gives("instances");
     }
 

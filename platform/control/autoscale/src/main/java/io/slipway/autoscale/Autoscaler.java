@@ -125,7 +125,7 @@ public final class Autoscaler {
                 Autoscale policy = policy(found);
                 if (found != null && policy != null) {
                     all.add(new Status(
-                            found.app(),
+                            found.scaled(),
                             policy,
                             session.outcome(),
                             records.of(id).history()));
@@ -136,7 +136,7 @@ public final class Autoscaler {
     }
 
     private static @Nullable Autoscale policy(@Nullable AppEndpoints app) {
-        return app == null ? null : app.app().autoscale();
+        return app == null ? null : app.scaled().autoscale();
     }
 
     /** Finds the apps whose policy is new, changed or removed. */

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import io.slipway.endpoints.AppEndpoints;
 import io.slipway.endpoints.Prometheus;
 import io.slipway.json.Json;
 import io.slipway.marathonapi.ReleasePolicy;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Blue-green and canary releases on simulated time, also with a failover at every moment. */
 class StagedReleaseTest {
@@ -48,6 +50,8 @@ class StagedReleaseTest {
     private static final String BLUE_GREEN = "'strategy':'blue-green'";
     private static final String MANUAL = "'strategy':'canary','steps':[{'weight':25,'approval':true}]";
 
+    private static final String AT_ZERO = BLUE_GREEN + ",'steps':[{'weight':0,'approval':true}]";
+
     private final TestCluster cluster = TestCluster.with(BIG, BIG);
     private final FakeProxy proxy = new FakeProxy(cluster);
 
@@ -59,9 +63,13 @@ class StagedReleaseTest {
     }
 
     private void begin(String policy) {
+        begin(policy, APP);
+    }
+
+    private void begin(String policy, String app) {
         String json = "{'keepOldSeconds':5,'timeoutSeconds':30,'minRunningSeconds':1," + policy + "}";
         ReleaseRequest request = new ReleaseRequest(
-                List.of(update("/web", "{'cmd':'new'," + APP)),
+                List.of(update("/web", "{'cmd':'new'," + app)),
                 ReleasePolicy.read(Json.parse(json.replace('\'', '"'))));
         cluster.await(cluster.api().release(request, PLAIN));
     }
@@ -383,5 +391,56 @@ class StagedReleaseTest {
                 "{'instances':1,'labels':{'MARATHON_SINGLE_INSTANCE_APP':'true'},'upgradeStrategy':{'minimumHealthCapacity':0,'maximumOverCapacity':0}}");
 
         assertThatThrownBy(() -> begin(CANARY)).hasMessageContaining("/web cannot run in two versions");
+    }
+
+    private AppEndpoints feed() {
+        return cluster.scheduler().endpoints().apps().get(id("/web"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1", "9", "1,'autoscale':{'min':1,'max':1,'cpu':70}"})
+    void theSizeOfTheNewVersionDoesNotApplyToTheOldOne(String instances) {
+        List<FakeTask> old = tasks("old");
+        begin(AT_ZERO, APP.replace("'instances':4", "'instances':" + instances));
+        reach(Phase.HOLDING);
+        assertThat(feed().scaled().autoscale()).isNull();
+        assertThat(tasks("old")).isEqualTo(old);
+
+        cluster.await(cluster.api().abortRelease(last().id(), true, PLAIN));
+        assertEnds(State.ROLLED_BACK, "old", 4);
+        assertThat(tasks("old")).isEqualTo(old);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theOldVersionIsStillAutoscaledAndTheNewOneKeepsItsNumber(boolean abort) {
+        cluster.put("/web", "{'autoscale':{'max':9,'cpu':70}}");
+        cluster.untilDone();
+        begin(AT_ZERO, APP.replace("'instances':4", "'instances':2"));
+        reach(Phase.HOLDING);
+        assertThat(feed().scaled().autoscale().max()).isEqualTo(9);
+        for (int instances : List.of(2, 0, 6)) {
+            cluster.put("/web", "{'instances':" + instances + "}");
+            dieAt(instances);
+            cluster.until(() -> tasks("old").size() == instances);
+            assertThat(tasks("new")).hasSize(2);
+        }
+        if (abort) {
+            cluster.await(cluster.api().abortRelease(last().id(), true, PLAIN));
+            assertEnds(State.ROLLED_BACK, "old", 6);
+        } else {
+            steer(Steering.PROMOTE);
+            assertEnds(State.LIVE, "new", 2);
+        }
+    }
+
+    @Test
+    void aLateAbortUndoesWhatTheNewPolicyHasScaled() {
+        begin(BLUE_GREEN, "'autoscale':{'min':1,'max':1,'cpu':70}," + APP);
+        reach(Phase.RETIRING);
+        assertThat(feed().scaled().autoscale().max()).isEqualTo(1);
+        cluster.put("/web", "{'instances':1}");
+        cluster.await(cluster.api().abortRelease(last().id(), true, PLAIN));
+        assertEnds(State.ROLLED_BACK, "old", 4);
     }
 }

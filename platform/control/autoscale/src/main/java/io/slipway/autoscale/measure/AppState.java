@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.autoscale.rule.Load;
 import io.slipway.endpoints.Endpoint;
 import io.slipway.marathonapi.AppDefinition;
-import io.slipway.marathonapi.AppJson;
 import io.slipway.marathonapi.Autoscale;
 import io.slipway.marathonapi.Timestamps;
 import java.time.Instant;
@@ -56,8 +55,7 @@ public record AppState(
      *
      * @param endpoints tell which tasks get requests
      */
-    static Optional<AppState> read(JsonNode json, List<Endpoint> endpoints) {
-        AppDefinition app = AppJson.read(json);
+    static Optional<AppState> read(AppDefinition app, JsonNode json, List<Endpoint> endpoints) {
         Autoscale policy = app.autoscale();
         if (policy == null) {
             return Optional.empty();

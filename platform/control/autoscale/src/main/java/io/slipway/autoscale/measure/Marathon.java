@@ -11,7 +11,6 @@ import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.ChangeReview;
 import io.slipway.marathonapi.PathId;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -36,8 +35,10 @@ public final class Marathon {
                 throw new IllegalStateException(refusal(response));
             }
             AppEndpoints endpoints = feed.apps().get(id);
-            return AppState.read(
-                    Json.parse(response.body()).path("app"), endpoints == null ? List.of() : endpoints.endpoints());
+            return endpoints == null
+                    ? Optional.empty()
+                    : AppState.read(
+                            endpoints.scaled(), Json.parse(response.body()).path("app"), endpoints.endpoints());
         });
     }
 

@@ -2,6 +2,7 @@ package io.slipway.autoscale.measure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.autoscale.rule.Reading;
 import io.slipway.endpoints.Counts;
 import io.slipway.endpoints.Endpoint;
@@ -13,6 +14,7 @@ import io.slipway.endpoints.Watch;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.LoopbackTransport;
 import io.slipway.json.Json;
+import io.slipway.marathonapi.AppJson;
 import io.slipway.marathonapi.Timestamps;
 import io.slipway.runtime.testing.SimulatedTime;
 import java.time.Duration;
@@ -92,8 +94,9 @@ class MeasurementsTest {
                         "spare",
                         Endpoint.State.STANDBY)
                 .forEach((id, state) -> endpoints.add(new Endpoint(id, "host", List.of(), state)));
+        JsonNode json = Json.parse(app.replace('\'', '"'));
         CompletableFuture<List<Reading>> readings = measurements.read(
-                AppState.read(Json.parse(app.replace('\'', '"')), endpoints).orElseThrow(), rates);
+                AppState.read(AppJson.read(json), json, endpoints).orElseThrow(), rates);
         time.advance(Duration.ofSeconds(10));
         assertThat(readings).isDone();
         return readings.join().stream().map(Reading::text).toList();

@@ -144,6 +144,6 @@ public sealed interface Entry {
     /** The status of a release has changed. */
     record ReleaseStatusChanged(String id, ReleaseStatus status) implements Entry {}
 
-    /** The complete state of a release. Used in snapshots only. */
+    /** The complete state of a release. Used in snapshots, and when the version that it keeps is scaled. */
     record ReleasePut(Release release) implements Entry {}
 }

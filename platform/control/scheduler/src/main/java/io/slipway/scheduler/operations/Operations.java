@@ -121,6 +121,17 @@ public final class Operations {
             }
             root = root.withApp(updated(update, current.orElse(null), mode, root), version);
         }
+        if (updates.size() == 1
+                && !options.dryRun()
+                && StagedRequests.scalesOnlyOld(updates.get(0), mode != AppMode.PUT_WHOLE, core)) {
+            PathId id = updates.get(0).id();
+            Optional<Deployment> release = core.deploymentOf(id);
+            if (release.isPresent()) {
+                options.review().check(core.root(), root);
+                StagedRequests.scaleOld(builder, List.of(root.runSpec(id).orElseThrow()), version);
+                return builder.decide(view(release.get(), Set.of(), List.of()));
+            }
+        }
         Set<PathId> ids = updates.stream().map(AppUpdate::id).collect(Collectors.toSet());
         return deploy(root, options, new ChangeScope(PathId.ROOT, created, ids));
     }
@@ -431,6 +442,7 @@ public final class Operations {
         Optional<Deployment> release = StagedRequests.scaledDuring(proposal.changes(), core);
         if (release.isPresent()) { // it scales both versions
             builder.record(proposal.change());
+            StagedRequests.scaleOld(builder, StagedRequests.scaled(proposal.changes()), version);
             scope.killed()
                     .forEach(id ->
                             core.instances().get(id).ifPresent(one -> builder.dismiss(one, Goal.STOPPED, KILL_REASON)));

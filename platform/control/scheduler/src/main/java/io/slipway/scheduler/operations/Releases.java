@@ -285,12 +285,7 @@ public final class Releases {
             if (present.isPresent() && (earlier != null || release.isNew(id))) {
                 after.put(id, present.get());
             }
-            if (present.isPresent() && earlier != null) {
-                // If the app was scaled since then, the new number of instances is kept.
-                boolean scaled = present.get().instances() != change.instances();
-                int instances = scaled ? present.get().instances() : earlier.instances();
-                before.put(id, earlier.withInstances(instances));
-            }
+            present.flatMap(release::restored).ifPresent(restored -> before.put(id, restored));
         });
         Instant version = release.plan().startedAt();
         List<Deployment.GroupChange> groups =

@@ -2,7 +2,9 @@ package io.slipway.scheduler.operations;
 
 import io.slipway.endpoints.ProxyKind;
 import io.slipway.marathonapi.ApiError;
+import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.AppUpdate;
+import io.slipway.marathonapi.AutoscaledInstances;
 import io.slipway.marathonapi.GroupChanges;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.ReleaseCheck;
@@ -10,10 +12,18 @@ import io.slipway.marathonapi.ReleasePolicy;
 import io.slipway.marathonapi.ReleaseRequest;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.Staging;
+import io.slipway.scheduler.decision.DecisionBuilder;
 import io.slipway.scheduler.deployment.Deployment;
 import io.slipway.scheduler.deployment.Planner;
+import io.slipway.scheduler.journal.Entry;
+import io.slipway.scheduler.release.Release;
+import io.slipway.scheduler.release.Split;
 import io.slipway.scheduler.state.SchedulerCore;
+import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** The rules for requests about apps that run in two versions, or are to. */
@@ -82,5 +92,42 @@ final class StagedRequests {
                                     .isPresent();
                 });
         return scaling ? core.deploymentOf(changes.apps().get(0).id()) : Optional.empty();
+    }
+
+    /** Whether the update scales an app of which only the old version is autoscaled: the new one keeps its number. */
+    static boolean scalesOnlyOld(AppUpdate update, boolean partial, SchedulerCore core) {
+        return AutoscaledInstances.onlyScales(update, partial)
+                && core.split(update.id())
+                        .filter(split ->
+                                split.keepsOld() && split.old() instanceof AppDefinition old && old.autoscale() != null)
+                        .isPresent()
+                && core.root()
+                        .app(update.id())
+                        .filter(app -> app.autoscale() == null)
+                        .isPresent();
+    }
+
+    /** Gives the old versions that releases keep the numbers of instances of these definitions. */
+    static void scaleOld(DecisionBuilder builder, List<RunSpec> scaled, Instant now) {
+        Map<String, Release> changed = new LinkedHashMap<>();
+        for (RunSpec app : scaled) {
+            if (builder.core().split(app.id()).filter(Split::keepsOld).isPresent()) {
+                Release release = builder.core().releases().dividing(app.id()).orElseThrow();
+                changed.put(
+                        release.id(),
+                        changed.getOrDefault(release.id(), release).withOldInstances(app.id(), app.instances(), now));
+            }
+        }
+        changed.values().forEach(release -> builder.record(new Entry.ReleasePut(release)));
+    }
+
+    /** The new definitions of the apps whose number of instances changes. */
+    static List<RunSpec> scaled(GroupChanges changes) {
+        return changes.apps().stream()
+                .filter(app -> app.before() != null
+                        && app.after() != null
+                        && app.before().instances() != app.after().instances())
+                .map(app -> Objects.requireNonNull(app.after()))
+                .toList();
     }
 }

@@ -212,7 +212,7 @@ public final class DeploymentReconciler {
         RunSpec app = core.runSpec(id).orElseThrow();
         Map<Boolean, List<Instance>> byVersion =
                 core.instances(id).stream().filter(Instance::counts).collect(Collectors.partitioningBy(split::isNew));
-        int missingOld = keep(split.old(), byVersion.getOrDefault(false, List.of()), split.wantedOld(app.instances()));
+        int missingOld = keep(split.old(), byVersion.getOrDefault(false, List.of()), split.wantedOld());
         int missingNew = keep(app, byVersion.getOrDefault(true, List.of()), split.wantedNew(app.instances()));
         // One version in each round, because both would take the same indexes.
         schedule(missingOld > 0 ? split.old() : app, missingOld > 0 ? missingOld : missingNew);

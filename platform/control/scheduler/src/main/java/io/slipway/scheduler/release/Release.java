@@ -1,12 +1,15 @@
 package io.slipway.scheduler.release;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.ReleasePolicy;
 import io.slipway.marathonapi.RunSpec;
+import io.slipway.marathonapi.VersionInfo;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Release(String id, @JsonUnwrapped Plan plan, ReleaseStatus status) {
     /**
-     * The part of a release that does not change while it is active.
+     * What a release changes. While it is active, only the numbers of instances in {@code before} can change.
      *
      * @param startedAt when it started
      * @param apps its apps, by id
@@ -72,6 +75,41 @@ public record Release(String id, @JsonUnwrapped Plan plan, ReleaseStatus status)
                 ? new Plan(plan.policy, plan.startedAt, plan.apps, new TreeMap<>())
                 : plan;
         return new Release(id, rest, next);
+    }
+
+    /** Returns a copy in which the previous version of an app has this number of instances. */
+    public Release withOldInstances(PathId app, int instances, Instant now) {
+        SortedMap<PathId, RunSpec> before = new TreeMap<>(plan.before);
+        before.computeIfPresent(
+                app,
+                (any, old) -> old.withInstances(instances)
+                        .withVersion(
+                                old.version(),
+                                new VersionInfo(
+                                        now,
+                                        old.versionInfo().lastConfigChangeAt(),
+                                        old.versionInfo().serviceNameSince())));
+        return new Release(id, new Plan(plan.policy, plan.startedAt, plan.apps, before), status);
+    }
+
+    /**
+     * What a rollback restores of an app; empty if it is new or unchanged. Scaling since the start of the release is
+     * kept, unless it may be the work of an autoscaling policy that the rollback removes.
+     */
+    public Optional<RunSpec> restored(RunSpec present) {
+        RunSpec earlier = plan.before.get(present.id());
+        AppChange change = plan.apps.get(present.id());
+        if (earlier == null || change == null) {
+            return Optional.empty();
+        }
+        boolean byNewPolicy = present instanceof AppDefinition is
+                && earlier instanceof AppDefinition was
+                && is.autoscale() != null
+                && !is.autoscale().equals(was.autoscale());
+        boolean scaled = present.instances() != change.instances
+                && !byNewPolicy
+                && Split.of(this, present.id()).filter(Split::keepsOld).isEmpty();
+        return Optional.of(scaled ? earlier.withInstances(present.instances()) : earlier);
     }
 
     /** Whether the release created the app, so that a rollback deletes it. */

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 /**
  * An app that runs in two versions, because of a blue-green or canary release.
  *
- * @param old the previous definition
+ * @param old the previous definition, with the number of instances that it has now
  * @param configuredAt when the new version was configured
  * @param weight the percentage of requests for the new version
  * @param size the percentage of the app's instances that the new version has, rounded up to at least one
@@ -32,9 +32,9 @@ public record Split(RunSpec old, Instant configuredAt, int weight, int size, boo
         return Math.min(instances, Math.max(1, (int) ((instances * (long) size + Staging.ALL - 1) / Staging.ALL)));
     }
 
-    /** The same of the old version. */
-    public int wantedOld(int instances) {
-        return keepsOld ? instances : 0;
+    /** How many instances of the old version there should be. */
+    public int wantedOld() {
+        return keepsOld ? old.instances() : 0;
     }
 
     /** The percentage of requests for one of the versions. */
@@ -65,7 +65,9 @@ public record Split(RunSpec old, Instant configuredAt, int weight, int size, boo
     }
 
     static boolean divides(RunSpec old, Release.AppChange change) {
-        return old.instances() > 0
+        // One that had instances at the start stays divided when it is scaled to 0.
+        boolean scaled = old.versionInfo().lastScalingAt().isAfter(change.version());
+        return (old.instances() > 0 || scaled)
                 && change.instances() > 0
                 && !old.versionInfo().lastConfigChangeAt().equals(change.configuredAt());
     }

@@ -58,8 +58,14 @@ public final class EndpointViews {
     }
 
     private static AppEndpoints of(AppDefinition app, List<Instance> instances, @Nullable Split split) {
+        AppDefinition kept = split != null
+                        && split.keepsOld()
+                        && split.configuredAt().equals(app.versionInfo().lastConfigChangeAt())
+                        && split.old() instanceof AppDefinition old
+                ? old
+                : null;
         return new AppEndpoints(
-                app, () -> split == null ? endpoints(app, instances.stream()) : divided(app, instances, split));
+                app, kept, () -> split == null ? endpoints(app, instances.stream()) : divided(app, instances, split));
     }
 
     private static List<Endpoint> endpoints(RunSpec app, Stream<Instance> instances) {

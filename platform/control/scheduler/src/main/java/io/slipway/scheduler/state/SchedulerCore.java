@@ -106,6 +106,7 @@ public final class SchedulerCore implements Core<Entry> {
             releases.updateStatus(moved.id(), moved.status());
         } else if (entry instanceof Entry.ReleasePut put) {
             releases.put(put.release());
+            touchedApps.addAll(Split.of(put.release()).keySet());
         } else {
             throw new IllegalArgumentException("the scheduler's log contains a record of an unknown type: "
                     + entry.getClass().getSimpleName());
