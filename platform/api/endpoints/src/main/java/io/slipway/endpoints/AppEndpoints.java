@@ -1,30 +1,56 @@
 package io.slipway.endpoints;
 
 import io.slipway.marathonapi.AppDefinition;
+import io.slipway.marathonapi.RunSpec;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An app and its endpoints at one time. The endpoints are computed on the first request, because most changes concern
- * apps that nobody sends requests to. Immutable and thread-safe.
+ * An app and its endpoints at one time. Each task is reached by the definition that it was started with. The endpoints
+ * are computed on the first request, because most changes concern apps that nobody sends requests to. Immutable and
+ * thread-safe.
  */
 public final class AppEndpoints {
     private final AppDefinition app;
     private final @Nullable AppDefinition kept;
-    private final Supplier<List<Endpoint>> source;
-    private volatile @Nullable List<Endpoint> endpoints;
+    private final List<? extends RunSpec> history;
+    private final Supplier<List<Version>> source;
+    private volatile @Nullable List<Version> versions;
 
-    /** @param source computes the endpoints; must always return the same ones */
-    public AppEndpoints(AppDefinition app, Supplier<List<Endpoint>> source) {
-        this(app, null, source);
+    /** A definition of the app, and the tasks that run it. */
+    public record Version(AppDefinition app, List<Endpoint> endpoints) {
+        /** Copies the list. */
+        public Version {
+            endpoints = List.copyOf(endpoints);
+        }
     }
 
-    /** @param kept the previous version, while a release keeps all its instances */
-    public AppEndpoints(AppDefinition app, @Nullable AppDefinition kept, Supplier<List<Endpoint>> source) {
+    /** For an app whose tasks all run its current definition. */
+    public AppEndpoints(AppDefinition app, Supplier<List<Endpoint>> source) {
+        this(app, null, List.of(), () -> List.of(new Version(app, source.get())));
+    }
+
+    /**
+     * @param kept the previous version, while a release keeps all its instances
+     * @param history the other definitions that tasks may run
+     * @param source computes the {@link #versions}; must always return the same ones
+     */
+    public AppEndpoints(
+            AppDefinition app,
+            @Nullable AppDefinition kept,
+            List<? extends RunSpec> history,
+            Supplier<List<Version>> source) {
         this.app = app;
         this.kept = kept;
+        this.history = history;
         this.source = source;
+    }
+
+    /** The current definition. */
+    public AppDefinition app() {
+        return app;
     }
 
     /** The app with the autoscaling policy and the number of instances in force: those of a version that is kept. */
@@ -37,19 +63,30 @@ public final class AppEndpoints {
                         .build();
     }
 
-    /** The app. */
-    public AppDefinition app() {
-        return app;
-    }
-
-    /** Its endpoints. An app whose tasks do not run yet has none. */
-    public List<Endpoint> endpoints() {
-        List<Endpoint> known = endpoints;
+    /** The earlier definitions that have tasks or are kept, and last the current one. */
+    public List<Version> versions() {
+        List<Version> known = versions;
         if (known == null) {
             known = List.copyOf(source.get());
-            endpoints = known;
+            versions = known;
         }
         return known;
+    }
+
+    /** The definitions of those {@link #versions} that match. Cheap for an app that has never matched. */
+    public List<AppDefinition> definitions(Predicate<AppDefinition> which) {
+        boolean possible = which.test(app)
+                || (kept != null && which.test(kept))
+                || history.stream().anyMatch(spec -> spec instanceof AppDefinition earlier && which.test(earlier));
+        return possible ? versions().stream().map(Version::app).filter(which).toList() : List.of();
+    }
+
+    /** The endpoints of all versions. An app whose tasks do not run yet has none. */
+    public List<Endpoint> endpoints() {
+        List<Version> all = versions();
+        return all.size() == 1
+                ? all.get(0).endpoints()
+                : all.stream().flatMap(version -> version.endpoints().stream()).toList();
     }
 
     @Override

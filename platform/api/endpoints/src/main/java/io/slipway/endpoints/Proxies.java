@@ -1,12 +1,16 @@
 package io.slipway.endpoints;
 
+import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.Timestamps;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -45,8 +49,14 @@ public final class Proxies {
         IDLE
     }
 
+    /** What a load balancer reports about itself. */
+    public record About(List<Refusal> refusals) {
+        /** Of other proxies. */
+        public static final About NOTHING = new About(List.of());
+    }
+
     /** @param due when it should have asked again, in nanoseconds */
-    private record Proxy(String name, ProxyKind kind, Map<String, TaskTraffic> tasks, long due) {
+    private record Proxy(String name, ProxyKind kind, Map<String, TaskTraffic> tasks, About about, long due) {
         TaskTraffic of(String task) {
             return tasks.getOrDefault(task, TaskTraffic.NONE);
         }
@@ -105,6 +115,11 @@ public final class Proxies {
         return new TreeSet<>(watches(kind).stream().map(Watch::task).toList());
     }
 
+    /** Takes a report that is only about tasks. */
+    public Pace report(String id, String name, ProxyKind kind, Map<String, TaskTraffic> tasks) {
+        return report(id, name, kind, tasks, About.NOTHING);
+    }
+
     /**
      * Takes a report.
      *
@@ -112,9 +127,10 @@ public final class Proxies {
      * @param name for messages, such as its host
      * @param tasks an entry for each task that it was asked about
      */
-    public synchronized Pace report(String id, String name, ProxyKind kind, Map<String, TaskTraffic> tasks) {
+    public synchronized Pace report(
+            String id, String name, ProxyKind kind, Map<String, TaskTraffic> tasks, About about) {
         proxies.values().removeIf(proxy -> !isPresent(proxy));
-        Proxy next = new Proxy(name, kind, Map.copyOf(tasks), nanos.getAsLong() + SILENCE.toNanos());
+        Proxy next = new Proxy(name, kind, Map.copyOf(tasks), about, nanos.getAsLong() + SILENCE.toNanos());
         Proxy before = proxies.put(id, next);
         for (String task : before == null || !kind.counts() ? Set.<String>of() : wanted(kind)) {
             if (before != null && before.tasks().containsKey(task) && tasks.containsKey(task)) {
@@ -141,7 +157,8 @@ public final class Proxies {
     /** A proxy gets its answer after this time at the latest, and is silent until then. */
     public synchronized void answers(String id, Duration after) {
         long due = nanos.getAsLong() + after.plus(SILENCE).toNanos();
-        proxies.computeIfPresent(id, (any, proxy) -> new Proxy(proxy.name(), proxy.kind(), proxy.tasks(), due));
+        proxies.computeIfPresent(
+                id, (any, proxy) -> new Proxy(proxy.name(), proxy.kind(), proxy.tasks(), proxy.about(), due));
     }
 
     private boolean isPresent(Proxy proxy) {
@@ -194,15 +211,25 @@ public final class Proxies {
 
     /** The proxies that have not confirmed the weights of an app's tasks. One that uses none of them is not meant. */
     public synchronized List<String> behind(List<Watch> app) {
-        return app.isEmpty()
-                ? List.of()
-                : names(
-                        app.get(0).kinds(),
-                        proxy -> !app.stream().allMatch(proxy::hasReported)
-                                || (app.stream()
-                                                .anyMatch(watch ->
-                                                        proxy.of(watch.task()).weight() > 0)
-                                        && !app.stream().allMatch(proxy::agrees)));
+        return names(Set.of(ProxyKind.values()), proxy -> {
+            List<Watch> own = app.stream()
+                    .filter(watch -> watch.kinds().contains(proxy.kind()))
+                    .toList();
+            boolean leads =
+                    own.stream().anyMatch(watch -> proxy.of(watch.task()).weight() > 0);
+            return !own.stream().allMatch(leads ? proxy::agrees : proxy::hasReported);
+        });
+    }
+
+    /** Why a load balancer leaves out a version of an app; empty if none does. */
+    public synchronized Optional<String> refusal(PathId app, Instant configuredAt) {
+        return present(Set.of(ProxyKind.EDGE))
+                .flatMap(proxy -> proxy.about().refusals().stream()
+                        .filter(one -> one.app().equals(app.toString())
+                                && one.configuredAt().equals(Timestamps.format(configuredAt)))
+                        .map(one ->
+                                "edge on " + proxy.name() + " refuses the new version of " + app + ": " + one.reason()))
+                .findFirst();
     }
 
     /** Whether a proxy that counts requests leads to one of these tasks. Otherwise no requests means no data. */

@@ -27,8 +27,14 @@ public record Watch(String task, Set<ProxyKind> kinds, int weight, Purpose purpo
 
     /** For all tasks of an app that get requests or stand by. */
     public static List<Watch> all(AppEndpoints app, Purpose purpose) {
-        Set<ProxyKind> kinds = ProxyKind.of(app.app());
-        return app.endpoints().stream()
+        return app.versions().stream()
+                .flatMap(version -> all(version, purpose).stream())
+                .toList();
+    }
+
+    private static List<Watch> all(AppEndpoints.Version version, Purpose purpose) {
+        Set<ProxyKind> kinds = ProxyKind.of(version.app());
+        return version.endpoints().stream()
                 .filter(one -> one.state() == Endpoint.State.READY || one.state() == Endpoint.State.STANDBY)
                 .map(one ->
                         new Watch(one.taskId(), kinds, one.state() == Endpoint.State.READY ? one.weight() : 0, purpose))

@@ -9,10 +9,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import io.slipway.endpoints.AppEndpoints;
+import io.slipway.endpoints.Endpoint;
 import io.slipway.endpoints.Prometheus;
+import io.slipway.endpoints.Proxies;
+import io.slipway.endpoints.ProxyKind;
+import io.slipway.endpoints.Refusal;
 import io.slipway.json.Json;
+import io.slipway.marathonapi.AppUpdate;
 import io.slipway.marathonapi.ReleasePolicy;
 import io.slipway.marathonapi.ReleaseRequest;
+import io.slipway.marathonapi.Timestamps;
 import io.slipway.scheduler.FakeTasks.Behaviour;
 import io.slipway.scheduler.FakeTasks.FakeTask;
 import io.slipway.scheduler.analysis.Probes;
@@ -25,6 +31,7 @@ import io.slipway.scheduler.release.Stage.Phase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -442,5 +449,54 @@ class StagedReleaseTest {
         cluster.put("/web", "{'instances':1}");
         cluster.await(cluster.api().abortRelease(last().id(), true, PLAIN));
         assertEnds(State.ROLLED_BACK, "old", 4);
+    }
+
+    @Test
+    void eachTaskIsPublishedWithTheDefinitionThatItRuns() {
+        begin(AT_ZERO, APP.replace("'web'", "'other'"));
+        reach(Phase.HOLDING);
+        dieAt(0);
+        cluster.advance(Duration.ofSeconds(10));
+        assertThat(feed().versions())
+                .extracting(one -> one.app().labels().get("DCOS_SERVICE_NAME"))
+                .containsExactly("web", "other");
+        assertThat(feed().versions().get(0).endpoints())
+                .extracting(Endpoint::state)
+                .hasSize(4)
+                .containsOnly(Endpoint.State.READY);
+    }
+
+    @Test
+    void aNewHealthCheckDoesNotApplyToOldTasks() {
+        cluster.put("/web", "{'healthChecks':[]}");
+        cluster.untilDone();
+        cluster.master.tasks.behaviour = task -> Behaviour.SILENT;
+        cluster.put("/web", "{'cmd':'new'," + APP);
+        cluster.advance(Duration.ofSeconds(5));
+        assertThat(feed().endpoints()).extracting(Endpoint::state).hasSize(4).containsOnly(Endpoint.State.READY);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {AT_ZERO, CANARY, "'autoRollback':true", "'autoRollback':false"})
+    void aLabelThatEdgeRefusesFailsTheRelease(String policy) {
+        List<FakeTask> old = tasks("old");
+        cluster.master.tasks.behaviour = task -> Behaviour.RUN_UNCHECKED;
+        AppUpdate app =
+                update("/web", "{'cmd':'new'," + APP.replace("'labels':{", "'labels':{'HAPROXY_GROUP':'external',"));
+        cluster.await(cluster.api()
+                .release(
+                        new ReleaseRequest(
+                                List.of(app), ReleasePolicy.read(Json.parse("{" + policy.replace('\'', '"') + "}"))),
+                        PLAIN));
+        Refusal refusal = new Refusal("/web", Timestamps.format(feed().app().version()), "a wrong label");
+        cluster.scheduler()
+                .proxies()
+                .report("edge", "lb", ProxyKind.EDGE, Map.of(), new Proxies.About(List.of(refusal)));
+        cluster.advance(Duration.ofSeconds(20));
+
+        assertEnds(policy.endsWith("false") ? State.FAILED : State.ROLLED_BACK, "old", 4);
+        assertThat(tasks("old")).isEqualTo(old);
+        assertThat(last().status().problem().message())
+                .isEqualTo("edge on lb refuses the new version of /web: a wrong label");
     }
 }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Chooses a backend of one service for each request: of those in the best state the one with the fewest open requests,
  * so that a hanging one gets no more; if equal, the one that was chosen longest ago.
  *
- * <p>While a release gives the backends different weights, they take turns by these instead.
+ * <p>While a release divides the requests, the backends take turns by their weights instead.
  *
  * <p>A backend that refuses connections, does not respond, or fails several times in a row comes last for a while. The
  * time grows with each failure, from {@link #OUT} to {@link #OUT_MAX}. It comes last but stays in the list: if all of
@@ -76,6 +76,18 @@ final class Balancer {
         return new Choice(List.copyOf(backends), client);
     }
 
+    /** Of routes to versions with different options, the one with the backend whose turn it is. */
+    synchronized Route route(List<Route> routes, String client) {
+        List<Backend> all = Route.backendsOf(routes);
+        boolean sticky = routes.stream().anyMatch(route -> route.labels().sticky());
+        return all.stream()
+                .min(order(all, sticky ? client : null))
+                .flatMap(best -> routes.stream()
+                        .filter(route -> route.backends().contains(best))
+                        .findFirst())
+                .orElse(routes.get(0));
+    }
+
     /** Each backend is tried once, then the best one again: perhaps only its connection was broken. */
     private final class Choice implements Servers {
         private final List<Backend> backends;
@@ -100,7 +112,7 @@ final class Balancer {
         }
     }
 
-    private synchronized Servers.Attempt best(List<Backend> backends, Set<URI> tried, @Nullable String client) {
+    private Comparator<Backend> order(List<Backend> backends, @Nullable String client) {
         long now = clock.nanoTime();
         Comparator<Backend> order = Comparator.comparing(Backend::state)
                 .thenComparing(backend -> load(backend).isOut(now));
@@ -112,9 +124,13 @@ final class Balancer {
             order = order.thenComparingInt(backend -> load(backend).requests)
                     .thenComparingLong(backend -> load(backend).lastTurn);
         }
+        return order;
+    }
+
+    private synchronized Servers.Attempt best(List<Backend> backends, Set<URI> tried, @Nullable String client) {
         Backend best = backends.stream()
                 .filter(backend -> !tried.contains(backend.address()))
-                .min(order)
+                .min(order(backends, client))
                 .orElseThrow();
         tried.add(best.address());
         Load load = load(best);
@@ -128,8 +144,7 @@ final class Balancer {
     }
 
     private static boolean isDivided(List<Backend> backends) {
-        return backends.stream()
-                .anyMatch(backend -> backend.weight() != backends.get(0).weight());
+        return backends.stream().anyMatch(backend -> backend.weight() != Endpoint.WEIGHT);
     }
 
     /** One that was away does not catch up. */

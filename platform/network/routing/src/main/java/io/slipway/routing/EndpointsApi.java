@@ -15,8 +15,10 @@ import io.slipway.http.paths.Need;
 import io.slipway.json.Json;
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.Timestamps;
 import io.slipway.runtime.collections.PersistentMap;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -46,7 +48,9 @@ public final class EndpointsApi implements HttpHandler, AutoCloseable {
     }
 
     private synchronized void changed(PathId id, @Nullable AppEndpoints app) {
-        if (app != null && app.app().isBalanced()) {
+        if (app != null
+                && (app.app().isBalanced()
+                        || !app.definitions(AppDefinition::isBalanced).isEmpty())) {
             apps = apps.with(id, app);
         } else if (apps.containsKey(id)) {
             apps = apps.without(id);
@@ -89,9 +93,28 @@ public final class EndpointsApi implements HttpHandler, AutoCloseable {
         return HttpResponse.json(200, Json.bytes(page.set("apps", Json.array(present.values(), EndpointsApi::json))));
     }
 
+    /** Load balancers that do not read {@code versions} use the labels of the one that gets most requests. */
     private static JsonNode json(AppEndpoints known) {
+        List<AppEndpoints.Version> versions = known.versions();
+        AppEndpoints.Version main = versions.stream()
+                .reduce((one, later) -> share(one) > share(later) ? one : later)
+                .orElseThrow();
+        ObjectNode json = json(new AppEndpoints.Version(main.app(), known.endpoints()));
+        return versions.size() == 1 ? json : json.set("versions", Json.array(versions, EndpointsApi::json));
+    }
+
+    private static long share(AppEndpoints.Version version) {
+        return version.endpoints().stream()
+                .filter(one -> one.state() == Endpoint.State.READY)
+                .mapToLong(Endpoint::weight)
+                .sum();
+    }
+
+    private static ObjectNode json(AppEndpoints.Version known) {
         AppDefinition app = known.app();
-        ObjectNode json = Json.object().put("id", app.id().toString());
+        ObjectNode json = Json.object()
+                .put("id", app.id().toString())
+                .put("configuredAt", Timestamps.format(app.versionInfo().lastConfigChangeAt()));
         ObjectNode labels = json.putObject("labels");
         app.labels().forEach((name, value) -> {
             if (name.startsWith(AppDefinition.BALANCER_LABELS)) {

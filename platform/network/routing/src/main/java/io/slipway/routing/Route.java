@@ -5,7 +5,9 @@ import io.slipway.endpoints.Endpoint;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.ServiceLabels;
 import java.net.URI;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Where requests for a service go.
@@ -28,8 +30,33 @@ record Route(ServiceLabels labels, PathId app, List<Backend> backends) {
      */
     record Backend(String task, URI address, Endpoint.State state, int weight) {}
 
-    /** The route to an app with these labels. An endpoint without the port that the labels name is no backend. */
-    static Route of(ServiceLabels labels, AppEndpoints app) {
+    /**
+     * The routes to the versions of an app that have a service name. Versions share one if their requests are treated
+     * alike, so that a failed request can go on to any of their tasks.
+     */
+    static List<Route> all(String name, AppEndpoints app) {
+        Map<List<Boolean>, Route> routes = new LinkedHashMap<>();
+        for (AppEndpoints.Version version : app.versions()) {
+            ServiceLabels.of(version.app().labels())
+                    .filter(labels -> labels.name().equals(name))
+                    .ifPresent(labels -> routes.merge(
+                            List.of(labels.stripped(), labels.ownLogin(), labels.sticky()),
+                            of(labels, version),
+                            Route::plus));
+        }
+        return List.copyOf(routes.values());
+    }
+
+    private Route plus(Route other) {
+        return new Route(labels, app, backendsOf(List.of(this, other)));
+    }
+
+    static List<Backend> backendsOf(List<Route> routes) {
+        return routes.stream().flatMap(route -> route.backends.stream()).toList();
+    }
+
+    /** An endpoint without the port that the labels name is no backend. */
+    private static Route of(ServiceLabels labels, AppEndpoints.Version app) {
         return new Route(
                 labels,
                 app.app().id(),

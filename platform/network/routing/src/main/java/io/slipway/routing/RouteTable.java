@@ -3,6 +3,7 @@ package io.slipway.routing;
 import io.slipway.endpoints.AppEndpoints;
 import io.slipway.endpoints.EndpointFeed;
 import io.slipway.endpoints.TaskTraffic;
+import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.ServiceLabels;
 import io.slipway.runtime.collections.PersistentMap;
@@ -31,7 +32,7 @@ final class RouteTable implements EndpointFeed.Listener {
     private final Clock clock;
 
     /** All apps with a service name. Used by the feed's thread only. */
-    private final Map<String, TreeMap<PathId, AppEndpoints>> claims = new HashMap<>();
+    private final Map<String, TreeMap<PathId, Claim>> claims = new HashMap<>();
 
     private final Map<String, Service> services = new ConcurrentHashMap<>();
 
@@ -45,10 +46,12 @@ final class RouteTable implements EndpointFeed.Listener {
     /** A service, with the load of its backends. */
     final class Service {
         private final Balancer balancer = new Balancer(clock);
+        private final String name;
         private volatile AppEndpoints app;
         private volatile @Nullable Computed computed;
 
-        Service(AppEndpoints app) {
+        Service(String name, AppEndpoints app) {
+            this.name = name;
             this.app = app;
         }
 
@@ -56,48 +59,72 @@ final class RouteTable implements EndpointFeed.Listener {
             return balancer;
         }
 
-        /** Where its requests go now. */
-        Route route() {
+        /** Where the next request of a client goes. */
+        Route route(String client) {
+            List<Route> all = routes();
+            return all.size() == 1 ? all.get(0) : balancer.route(all, client);
+        }
+
+        private List<Route> routes() {
             AppEndpoints present = app;
             Computed known = computed;
             if (known != null && (known.from == present || clock.nanoTime() - known.keepUntilNanos < 0)) {
-                return known.route;
+                return known.routes;
             }
             long begin = clock.nanoTime();
-            Route route = Route.of(ServiceLabels.of(present.app().labels()).orElseThrow(), present);
-            balancer.keep(route.backends());
+            List<Route> routes = Route.all(name, present);
+            balancer.keep(Route.backendsOf(routes));
             long end = clock.nanoTime();
-            computed = new Computed(present, end + REST_FACTOR * (end - begin), route);
-            return route;
+            computed = new Computed(present, end + REST_FACTOR * (end - begin), routes);
+            return routes;
         }
     }
 
-    private record Computed(AppEndpoints from, long keepUntilNanos, Route route) {}
+    private record Computed(AppEndpoints from, long keepUntilNanos, List<Route> routes) {}
+
+    /** @param by the version of the app that has the name */
+    private record Claim(AppDefinition by, AppEndpoints app) {}
 
     @Override
     public void changed(PersistentMap<PathId, AppEndpoints> before, PersistentMap<PathId, AppEndpoints> after) {
         before.changesTo(after, (id, old, now) -> {
-            String oldName = name(old);
-            String newName = name(now);
-            if (!oldName.isEmpty() && !oldName.equals(newName)) {
-                claims.getOrDefault(oldName, new TreeMap<>()).remove(id);
-                choose(oldName);
+            Map<String, Claim> wanted = claimsOf(now);
+            for (String name : claimsOf(old).keySet()) {
+                if (!wanted.containsKey(name)) {
+                    claims.getOrDefault(name, new TreeMap<>()).remove(id);
+                    choose(name);
+                }
             }
-            if (now != null && !newName.isEmpty()) {
-                claims.computeIfAbsent(newName, unused -> new TreeMap<>()).put(id, now);
-                choose(newName);
-            }
+            wanted.forEach((name, claim) -> {
+                claims.computeIfAbsent(name, unused -> new TreeMap<>()).put(id, claim);
+                choose(name);
+            });
         });
     }
 
-    private static String name(@Nullable AppEndpoints app) {
-        return app == null ? "" : ServiceLabels.name(app.app().labels());
+    /** An app keeps an earlier name for as long as tasks run with it. */
+    private static Map<String, Claim> claimsOf(@Nullable AppEndpoints app) {
+        Map<String, Claim> byName = new HashMap<>();
+        if (app != null) {
+            String current = name(app.app());
+            byName.put(current, new Claim(app.app(), app));
+            app.definitions(one -> one.labels().containsKey(ServiceLabels.NAME)
+                            && !name(one).equals(current))
+                    .forEach(one -> byName.putIfAbsent(name(one), new Claim(one, app)));
+            byName.remove("");
+        }
+        return byName;
+    }
+
+    private static String name(AppDefinition app) {
+        return ServiceLabels.name(app.labels());
     }
 
     /** If several apps have the same name, the one that has had it longest serves it, whether it runs or not. */
     private void choose(String name) {
         Optional<AppEndpoints> first = claims.getOrDefault(name, new TreeMap<>()).values().stream()
-                .min(Comparator.comparing(AppEndpoints::app, ServiceLabels.FIRST));
+                .min(Comparator.comparing(Claim::by, ServiceLabels.FIRST))
+                .map(Claim::app);
         if (first.isEmpty()) {
             claims.remove(name);
             Optional.ofNullable(services.remove(name)).map(Service::balancer).ifPresent(ended::add);
@@ -106,7 +133,7 @@ final class RouteTable implements EndpointFeed.Listener {
         }
         Service service = services.get(name);
         if (service == null) {
-            services.put(name, new Service(first.get()));
+            services.put(name, new Service(name, first.get()));
         } else {
             service.app = first.get();
         }
@@ -122,8 +149,8 @@ final class RouteTable implements EndpointFeed.Listener {
         ended.removeIf(Balancer::isIdle);
         ended.forEach(balancer -> known.putAll(balancer.traffic(List.of(), tasks)));
         services.values()
-                .forEach(service ->
-                        known.putAll(service.balancer().traffic(service.route().backends(), tasks)));
+                .forEach(
+                        service -> known.putAll(service.balancer().traffic(Route.backendsOf(service.routes()), tasks)));
         return known;
     }
 

@@ -71,7 +71,7 @@ public final class ServiceProxy implements HttpHandler {
                 .skip(1)
                 .toList();
         RouteTable.Service service = routes.find(segments).orElse(null);
-        Route route = service == null ? null : service.route();
+        Route route = service == null ? null : service.route(client(request));
         ServiceAccess.Decision decision = route == null
                 ? access.check(request, PathId.ROOT, false)
                 : access.check(request, route.app(), route.labels().ownLogin());

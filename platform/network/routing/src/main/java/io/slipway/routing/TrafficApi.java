@@ -4,6 +4,7 @@ import io.slipway.endpoints.Counts;
 import io.slipway.endpoints.Endpoint;
 import io.slipway.endpoints.Proxies;
 import io.slipway.endpoints.ProxyKind;
+import io.slipway.endpoints.Refusal;
 import io.slipway.endpoints.TaskTraffic;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
@@ -84,7 +85,7 @@ public final class TrafficApi implements HttpHandler, AutoCloseable {
         String id = kind + " " + name(report.get("id"));
         Map<String, TaskTraffic> tasks = new HashMap<>();
         report.list("tasks", TrafficApi::task).forEach(task -> tasks.put(task.getKey(), task.getValue()));
-        Duration pause = switch (proxies.report(id, name(report.get("host")), kind, tasks)) {
+        Duration pause = switch (proxies.report(id, name(report.get("host")), kind, tasks, about(report))) {
             case AWAITED -> AWAITED;
             case COUNTING -> COUNTING;
             case IDLE -> IDLE;
@@ -98,6 +99,15 @@ public final class TrafficApi implements HttpHandler, AutoCloseable {
             proxies.answers(id, Duration.ZERO);
             return HttpResponse.json(200, Json.bytes(Json.object().set("tasks", Json.texts(proxies.wanted(kind)))));
         });
+    }
+
+    private static Proxies.About about(JsonPart report) {
+        return new Proxies.About(report.list(
+                "refused",
+                one -> new Refusal(
+                        one.get("app").text(),
+                        one.get("configuredAt").text(),
+                        one.get("reason").text())));
     }
 
     private static String name(JsonPart json) {

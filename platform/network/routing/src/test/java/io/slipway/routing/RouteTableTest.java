@@ -37,7 +37,7 @@ class RouteTableTest {
     }
 
     private Route route(String... segments) {
-        return table.find(List.of(segments)).orElseThrow().route();
+        return table.find(List.of(segments)).orElseThrow().route("client");
     }
 
     private List<String> hosts(String... segments) {
@@ -163,5 +163,61 @@ class RouteTableTest {
         assertThat(hosts("a")).containsExactly("h");
         assertThat(route("a")).isSameAs(route("a"));
         assertThat(computed).hasValue(1);
+    }
+
+    private void run(AppDefinition old, Endpoint ofOld, AppDefinition fresh, Endpoint ofNew) {
+        feed.publisher.publish(feed.publisher
+                .apps()
+                .with(
+                        old.id(),
+                        new AppEndpoints(
+                                fresh,
+                                null,
+                                List.of(fresh, old),
+                                () -> List.of(
+                                        new AppEndpoints.Version(old, List.of(ofOld)),
+                                        new AppEndpoints.Version(fresh, List.of(ofNew))))));
+    }
+
+    @Test
+    void eachTaskIsReachedByThePortSchemeAndNameOfItsVersion() {
+        AppDefinition moved = app(
+                "/a",
+                "a",
+                app -> app.labels(TestFeed.labels("a", ServiceLabels.PORT_INDEX, "0", ServiceLabels.SCHEME, "https")));
+        run(app("/a", "a"), ready("old"), moved, ready("new"));
+        assertThat(route("a").backends())
+                .extracting(one -> one.address().toString())
+                .containsExactly("http://old:2000", "https://new:1000");
+
+        run(app("/a", "a"), ready("old"), app("/a", "b"), ready("new"));
+        assertThat(hosts("a")).containsExactly("old");
+        assertThat(hosts("b")).containsExactly("new");
+
+        feed.put(app("/a", "b"), ready("new"));
+        assertThat(table.find(List.of("a"))).isEmpty();
+    }
+
+    @Test
+    void aVersionWithItsOwnLoginDoesNotOpenTheOtherOne() {
+        AppDefinition open = app("/a", "a", app -> app.labels(TestFeed.labels("a", ServiceLabels.LOGIN, "own")));
+        run(
+                app("/a", "a"),
+                new Endpoint("old", "old", List.of(1, 2), Endpoint.State.READY, 256),
+                open,
+                new Endpoint("new", "new", List.of(1, 2), Endpoint.State.READY, 64));
+        Balancer balancer = table.find(List.of("a")).orElseThrow().balancer();
+        int fresh = 0;
+        for (int i = 0; i < 100; i++) {
+            Route route = route("a");
+            String host = balancer.choose(route.backends(), null)
+                    .next()
+                    .orElseThrow()
+                    .server()
+                    .getHost();
+            assertThat(route.labels().ownLogin()).isEqualTo(host.equals("new"));
+            fresh += host.equals("new") ? 1 : 0;
+        }
+        assertThat(fresh).isBetween(19, 21);
     }
 }

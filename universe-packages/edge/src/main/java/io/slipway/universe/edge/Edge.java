@@ -31,7 +31,7 @@ final class Edge {
     private final Balancer balancer;
     private final Certificates certificates;
     private final RoutePlanner planner;
-    private Routes routes;
+    private volatile Routes routes;
     private boolean hasApps;
     private @Nullable String thumbprint;
     private List<String> ofAcme = List.of();
@@ -85,6 +85,10 @@ final class Edge {
         thumbprint = account;
         ofAcme = problems;
         apply();
+    }
+
+    List<Routes.Refused> refused() {
+        return routes.refused();
     }
 
     /** The figures of all tasks. */

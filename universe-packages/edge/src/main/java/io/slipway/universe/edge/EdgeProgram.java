@@ -218,8 +218,9 @@ public final class EdgeProgram {
             throw new IOException("the cluster has answered " + response.status());
         }
         Json page = Json.parse(response.body());
-        Map<String, String> contested =
-                edge.takeApps(page.get("apps").items().stream().map(App::of).toList());
+        Map<String, String> contested = edge.takeApps(page.get("apps").items().stream()
+                .flatMap(app -> App.versions(app).stream())
+                .toList());
         version = page.get("version").text("");
         if (!contested.equals(owners)) { // for other instances, and for the next start
             secrets.put(

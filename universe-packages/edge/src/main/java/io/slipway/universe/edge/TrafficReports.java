@@ -5,6 +5,7 @@ import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.HttpTransport;
 import io.slipway.universe.edge.haproxy.Traffic;
+import io.slipway.universe.edge.route.Routes;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,11 @@ final class TrafficReports {
                 .with("id", id)
                 .with("host", host)
                 .with(
+                        "refused",
+                        Json.array(edge.refused().stream()
+                                .map(TrafficReports::json)
+                                .toList()))
+                .with(
                         "tasks",
                         Json.array(wanted.stream()
                                 .map(task -> json(task, known.getOrDefault(task, Traffic.NONE)))
@@ -47,6 +53,13 @@ final class TrafficReports {
             throw new IOException("the cluster has answered " + response.status());
         }
         wanted = Json.parse(response.body()).get("tasks").texts();
+    }
+
+    private static Json json(Routes.Refused version) {
+        return Json.object()
+                .with("app", version.app())
+                .with("configuredAt", version.configuredAt())
+                .with("reason", version.reason());
     }
 
     private static Json json(String task, Traffic traffic) {

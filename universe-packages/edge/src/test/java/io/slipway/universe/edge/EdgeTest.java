@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -101,6 +102,7 @@ class EdgeTest {
                 .forEach(label -> all.put("HAPROXY_0_" + label[0], label[1]));
         return new App(
                 id,
+                labels,
                 all,
                 List.of(0),
                 List.of(),
@@ -368,5 +370,54 @@ class EdgeTest {
                 }
             }
         }
+    }
+
+    /** With a port for metrics first, and other options. */
+    private App reordered(int metrics, int web, int servicePort, String state) {
+        return new App(
+                "/web",
+                "second",
+                Map.of(
+                        "HAPROXY_GROUP",
+                        "external",
+                        "HAPROXY_1_VHOST",
+                        "a",
+                        "HAPROXY_1_HTTP_BACKEND_PROXYPASS_PATH",
+                        "/x"),
+                List.of(0, servicePort),
+                List.of(),
+                List.of(new App.Task("new", "127.0.0.1", List.of(metrics, web), state, 100)));
+    }
+
+    private static List<String> answers(int port, int requests) throws IOException {
+        List<String> answers = new ArrayList<>();
+        for (int i = 0; i < requests; i++) {
+            answers.add(get(port, "a", "/x/y").replaceFirst("(?s).*\r\n", ""));
+        }
+        return answers;
+    }
+
+    @Test
+    void eachTaskIsReachedByTheLabelsOfItsVersion() throws IOException, InterruptedException {
+        int port = Ports.free();
+        int metrics = backend("metrics");
+        int fresh = backend("new");
+        App old = app("/web", "VHOST=a;PORT=" + port, backend("old"));
+        route(old, reordered(metrics, fresh, port, "STANDBY"), app("/web", "VHOST=a;PATH=/x"));
+        assertThat(answers(http, 10)).containsOnly("old /x/y [http]");
+
+        route(old, reordered(metrics, fresh, port, "READY"));
+        assertThat(answers(http, 40)).containsOnly("old /x/y [http]", "new /y [http]");
+        assertThat(answers(port, 40)).containsOnly("old /x/y [http]", "new /y [http]");
+
+        route(old, app("/web", "VHOST=a;STICKY=true", fresh), app("/web", "PORT=" + port, fresh));
+        assertThat(Set.copyOf(answers(http, 20)))
+                .as("a client stays with one version")
+                .hasSize(1);
+        assertThat(answers(port, 40)).containsOnly("old /x/y [http]", "new /x/y null");
+
+        edge.takeApps(List.of(old, app("/web", "VHOST=a;BALANCE=least-conn", fresh)));
+        assertThat(answers(http, 10)).containsOnly("old /x/y [http]");
+        assertThat(edge.refused()).singleElement().asString().contains("HAPROXY_0_BALANCE is 'least-conn'");
     }
 }

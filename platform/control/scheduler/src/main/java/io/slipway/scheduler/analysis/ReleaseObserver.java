@@ -3,7 +3,9 @@ package io.slipway.scheduler.analysis;
 import io.slipway.endpoints.AppEndpoints;
 import io.slipway.endpoints.EndpointFeed;
 import io.slipway.endpoints.Proxies;
+import io.slipway.endpoints.ProxyKind;
 import io.slipway.endpoints.Watch;
+import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.Staging;
@@ -11,6 +13,7 @@ import io.slipway.scheduler.health.Serving;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.release.Observation;
 import io.slipway.scheduler.release.Release;
+import io.slipway.scheduler.release.ReleaseStatus;
 import io.slipway.scheduler.release.Split;
 import io.slipway.scheduler.release.Stage;
 import io.slipway.scheduler.state.SchedulerCore;
@@ -20,9 +23,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Collects what the blue-green and canary releases decide on. On the loop, except {@link #use}. */
 public final class ReleaseObserver {
@@ -50,10 +55,11 @@ public final class ReleaseObserver {
     public void forget() {
         analyses = Map.of();
         proxies.watch("releases", List.of());
+        proxies.watch("rolling", List.of());
     }
 
     /**
-     * Observes all releases with stages; by their ids.
+     * Observes the releases that deploy; by their ids.
      *
      * @param published the releases that the endpoint feed shows
      */
@@ -68,7 +74,7 @@ public final class ReleaseObserver {
                         .flatMap(app -> watches(app).stream())
                         .toList());
         Map<Key, Analysis> used = new HashMap<>();
-        Map<String, Observation> observations = new HashMap<>();
+        Map<String, Observation> observations = observeRolling();
         for (Release release : staged) {
             boolean shown = published.stream()
                     .anyMatch(one ->
@@ -77,6 +83,43 @@ public final class ReleaseObserver {
         }
         analyses = used;
         return observations;
+    }
+
+    /** One task of each app is watched, so that load balancers report every second. */
+    private Map<String, Observation> observeRolling() {
+        Map<String, Observation> observations = new HashMap<>();
+        List<Watch> watched = new ArrayList<>();
+        for (Release release : core.releases().active()) {
+            if (release.status().state() == ReleaseStatus.State.DEPLOYING
+                    && !release.status().isStaged()) {
+                observations.put(release.id(), new Observation(List.of(), List.of(), List.of(), refusal(release)));
+                balanced(release)
+                        .flatMap(app -> core.instances(app.id()).stream().limit(1))
+                        .forEach(one -> watched.add(
+                                new Watch(one.taskId().value(), Set.of(ProxyKind.EDGE), 0, Watch.Purpose.COUNT)));
+            }
+        }
+        proxies.watch("rolling", watched);
+        return observations;
+    }
+
+    /** The apps for load balancers whose tasks the release replaces. */
+    private Stream<AppDefinition> balanced(Release release) {
+        return release.plan().before().values().stream()
+                .flatMap(old -> core
+                        .root()
+                        .app(old.id())
+                        .filter(app -> app.isBalanced()
+                                && !app.versionInfo()
+                                        .lastConfigChangeAt()
+                                        .equals(old.versionInfo().lastConfigChangeAt()))
+                        .stream());
+    }
+
+    private Optional<String> refusal(Release release) {
+        return balanced(release)
+                .flatMap(app -> proxies.refusal(app.id(), app.versionInfo().lastConfigChangeAt()).stream())
+                .findFirst();
     }
 
     private List<Watch> watches(PathId app) {
@@ -110,7 +153,7 @@ public final class ReleaseObserver {
                         splits.size() > 1 ? " of " + id : ""));
             }
         }));
-        return new Observation(apps, List.copyOf(behind), results);
+        return new Observation(apps, List.copyOf(behind), results, refusal(release));
     }
 
     private List<Instance> serving(RunSpec version, Predicate<Instance> which) {

@@ -1,10 +1,12 @@
 package io.slipway.scheduler.instance;
 
 import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.RunSpec;
 import io.slipway.mesosapi.TaskId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -98,6 +100,22 @@ public record Instance(
     /** Whether it must be replaced because its agent is drained. */
     public boolean isMoving() {
         return goal.stays() && run != null && configVersion.equals(MOVING);
+    }
+
+    /**
+     * The definition that it was started with, or one that differs from that only by scaling.
+     *
+     * @param history the stored versions of its app, newest first
+     */
+    public Optional<RunSpec> definitionIn(List<RunSpec> history) {
+        // Of versions that differ only by scaling, the history drops the earlier ones first.
+        return configVersion.equals(MOVING)
+                ? history.stream()
+                        .filter(one -> !one.version().isBefore(version))
+                        .reduce((later, earlier) -> earlier)
+                : history.stream()
+                        .filter(one -> one.versionInfo().lastConfigChangeAt().equals(configVersion))
+                        .findFirst();
     }
 
     /** Whether its current task is being killed or will be. */

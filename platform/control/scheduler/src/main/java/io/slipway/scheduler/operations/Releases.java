@@ -209,6 +209,11 @@ public final class Releases {
                 .filter(status -> !isLike(release.status(), status)
                         || recordedAt.plus(TEXTS).isBefore(builder.now()));
         next.ifPresent(status -> updateStatus(release, status, AUTOMATIC));
+        if (seen.refusal().isPresent()
+                && !release.status().isStaged()
+                && next.filter(status -> status.state() == State.FAILED).isPresent()) {
+            cancelDeployment(release, "has failed"); // it would replace all tasks that can be reached
+        }
         return builder.decide(next.isPresent());
     }
 

@@ -11,10 +11,12 @@ import java.util.Optional;
  * @param apps the divided apps
  * @param behind the proxies that do not have the present weights yet
  * @param results of the checks, in this step
+ * @param refusal why a load balancer leaves out the new version; also of a release without stages
  */
-public record Observation(List<Versions> apps, List<String> behind, List<Stage.Result> results) {
+public record Observation(
+        List<Versions> apps, List<String> behind, List<Stage.Result> results, Optional<String> refusal) {
     /** Of a release without stages. */
-    public static final Observation NONE = new Observation(List.of(), List.of(), List.of());
+    public static final Observation NONE = new Observation(List.of(), List.of(), List.of(), Optional.empty());
 
     /**
      * The instances of one app.

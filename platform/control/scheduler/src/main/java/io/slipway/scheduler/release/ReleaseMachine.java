@@ -17,6 +17,7 @@ import java.util.Optional;
  *       without health checks must run for a minimum time.
  *   <li>Deploying to RollingBack, or to Failed without automatic rollback: too many tasks of the new version failed,
  *       the deployment ended while tasks of the previous version still run, or the apps were not live in time.
+ *       The same if a load balancer refuses the labels of the new version.
  *   <li>Deploying to Failed: another request changed or deleted one of the apps. That change is not rolled back.
  *   <li>Deploying to RollingBack or Failed: a user aborted the release.
  *   <li>RollingBack to RolledBack: the previous version is live, by the same rules, and new apps are deleted.
@@ -41,13 +42,15 @@ public final class ReleaseMachine {
             return Optional.empty();
         }
         Optional<Problem> overtaken = changedByOthers(release, apps);
+        Optional<Problem> failed =
+                seen.refusal().map(why -> new Problem(Problem.Kind.FAILED, why)).or(() -> tasksFailed(release));
         Stage stage = status.isStaged() ? status.stage() : null;
         if (stage != null && stage.phase() != Stage.Phase.RETIRING && overtaken.isEmpty()) {
-            return Optional.of(new StageMachine(release, now).next(seen, tasksFailed(release)))
+            return Optional.of(new StageMachine(release, now).next(seen, failed))
                     .filter(next -> !next.equals(status));
         }
         Optional<Problem> problem =
-                overtaken.or(() -> tasksFailed(release)).or(() -> stage == null ? incomplete(apps) : Optional.empty());
+                overtaken.or(() -> failed).or(() -> stage == null ? incomplete(apps) : Optional.empty());
         if (problem.isEmpty() && isLive(release, apps, now)) {
             return Optional.of(status.succeeded(now));
         }

@@ -1,6 +1,7 @@
 package io.slipway.scheduler.snapshot;
 
 import io.slipway.endpoints.AppEndpoints;
+import io.slipway.endpoints.AppEndpoints.Version;
 import io.slipway.endpoints.Endpoint;
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.GroupChanges;
@@ -11,12 +12,16 @@ import io.slipway.scheduler.instance.Condition;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.instance.Run;
 import io.slipway.scheduler.release.Split;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +49,13 @@ public final class EndpointViews {
             AppDefinition app = after.root().app(id).orElse(null);
             next = app == null
                     ? next.without(id)
-                    : next.with(id, of(app, after.instances().getOrDefault(id, List.of()), splits.get(id)));
+                    : next.with(
+                            id,
+                            of(
+                                    app,
+                                    after.versions().getOrDefault(id, List.of()),
+                                    after.instances().getOrDefault(id, List.of()),
+                                    splits.get(id)));
         }
         return next;
     }
@@ -57,59 +68,85 @@ public final class EndpointViews {
         return splits;
     }
 
-    private static AppEndpoints of(AppDefinition app, List<Instance> instances, @Nullable Split split) {
+    private static AppEndpoints of(
+            AppDefinition app, List<RunSpec> history, List<Instance> instances, @Nullable Split split) {
         AppDefinition kept = split != null
                         && split.keepsOld()
                         && split.configuredAt().equals(app.versionInfo().lastConfigChangeAt())
                         && split.old() instanceof AppDefinition old
                 ? old
                 : null;
-        return new AppEndpoints(
-                app, kept, () -> split == null ? endpoints(app, instances.stream()) : divided(app, instances, split));
+        return new AppEndpoints(app, kept, history, () -> {
+            List<Version> versions = versions(app, kept, history, instances);
+            return split == null ? versions : divided(versions, split);
+        });
     }
 
-    private static List<Endpoint> endpoints(RunSpec app, Stream<Instance> instances) {
-        return instances
-                .filter(EndpointViews::isEndpoint)
-                .map(instance -> endpoint(app, instance))
+    private static List<Version> versions(
+            AppDefinition app, @Nullable AppDefinition kept, List<RunSpec> history, List<Instance> instances) {
+        Map<Instant, AppDefinition> definitions = new HashMap<>(Map.of(configuredAt(app), app));
+        if (kept != null) {
+            definitions.put(configuredAt(kept), kept);
+        }
+        Map<Instant, List<Endpoint>> endpoints = new HashMap<>();
+        instances.stream().filter(EndpointViews::isEndpoint).forEach(instance -> {
+            AppDefinition own = definitions.get(instance.configVersion());
+            if (own == null) {
+                own = instance.definitionIn(history).orElse(app) instanceof AppDefinition found ? found : app;
+                definitions.putIfAbsent(configuredAt(own), own);
+            }
+            endpoints
+                    .computeIfAbsent(configuredAt(own), any -> new ArrayList<>())
+                    .add(endpoint(own, instance));
+        });
+        return definitions.values().stream()
+                .sorted(Comparator.comparing(
+                        one -> configuredAt(one).equals(configuredAt(app)) ? Instant.MAX : configuredAt(one)))
+                .map(one -> new Version(one, endpoints.getOrDefault(configuredAt(one), List.of())))
                 .toList();
+    }
+
+    private static Instant configuredAt(RunSpec app) {
+        return app.versionInfo().lastConfigChangeAt();
     }
 
     /** If one version has no ready task, the other gets all requests. */
-    private static List<Endpoint> divided(AppDefinition app, List<Instance> instances, Split split) {
-        List<Endpoint> old = endpoints(split.old(), instances.stream().filter(instance -> !split.isNew(instance)));
-        List<Endpoint> fresh = endpoints(app, instances.stream().filter(split::isNew));
+    private static List<Version> divided(List<Version> versions, Split split) {
+        Predicate<Version> isNew = version -> configuredAt(version.app()).equals(split.configuredAt());
+        long fresh = ready(versions.stream().filter(isNew));
+        long old = ready(versions.stream().filter(isNew.negate()));
         // Each task's weight is its version's share, divided by the number of these tasks.
-        double ofOld = split.share(false) * (double) ready(fresh);
-        double ofNew = split.share(true) * (double) ready(old);
+        double ofOld = split.share(false) * (double) fresh;
+        double ofNew = split.share(true) * (double) old;
         double scale = Endpoint.WEIGHT_MAX / Math.max(ofOld, ofNew);
         boolean both = ofOld > 0 && ofNew > 0;
-        return Stream.concat(
-                        weighted(
-                                old,
-                                split.share(false) == 0 && ready(fresh) > 0,
-                                both ? ofOld * scale : Endpoint.WEIGHT),
-                        weighted(
-                                fresh,
-                                split.share(true) == 0 && ready(old) > 0,
-                                both ? ofNew * scale : Endpoint.WEIGHT))
+        return versions.stream()
+                .map(version -> isNew.test(version)
+                        ? weighted(version, split.share(true) == 0 && old > 0, both ? ofNew * scale : Endpoint.WEIGHT)
+                        : weighted(
+                                version, split.share(false) == 0 && fresh > 0, both ? ofOld * scale : Endpoint.WEIGHT))
                 .toList();
     }
 
-    private static long ready(List<Endpoint> endpoints) {
-        return endpoints.stream()
+    private static long ready(Stream<Version> versions) {
+        return versions.flatMap(version -> version.endpoints().stream())
                 .filter(one -> one.state() == Endpoint.State.READY)
                 .count();
     }
 
-    private static Stream<Endpoint> weighted(List<Endpoint> version, boolean standsBy, double weight) {
-        return version.stream()
-                .map(one -> new Endpoint(
-                        one.taskId(),
-                        one.host(),
-                        one.ports(),
-                        standsBy && one.state() != Endpoint.State.STOPPING ? Endpoint.State.STANDBY : one.state(),
-                        (int) Math.max(1, Math.round(weight))));
+    private static Version weighted(Version version, boolean standsBy, double weight) {
+        return new Version(
+                version.app(),
+                version.endpoints().stream()
+                        .map(one -> new Endpoint(
+                                one.taskId(),
+                                one.host(),
+                                one.ports(),
+                                standsBy && one.state() != Endpoint.State.STOPPING
+                                        ? Endpoint.State.STANDBY
+                                        : one.state(),
+                                (int) Math.max(1, Math.round(weight))))
+                        .toList());
     }
 
     private static boolean isEndpoint(Instance instance) {

@@ -249,9 +249,7 @@ public final class TaskKiller {
 
     /** The version that the instance runs, or the last known one if the app was removed. */
     private Optional<RunSpec> definition(Instance instance) {
-        return core.trees().versions(instance.app()).stream()
-                .filter(app -> app.version().equals(instance.version()))
-                .findFirst()
+        return instance.definitionIn(core.trees().versions(instance.app()))
                 .or(() -> core.trees().trees().stream()
                         .flatMap(tree -> tree.runSpec(instance.app()).stream())
                         .findFirst());

@@ -1,5 +1,6 @@
 package io.slipway.universe.edge.haproxy;
 
+import io.slipway.runtime.time.Clock;
 import io.slipway.universe.edge.route.Route;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -27,6 +28,9 @@ public final class Balancer {
 
     /** The connections of each task at reloads. They count for as long as a worker from before a reload runs. */
     private final Map<String, Long> beforeReload = new HashMap<>();
+
+    /** Until when, in nanoseconds, such a worker may send a task one more request of an idle connection. */
+    private final Map<String, Long> reachableUntil = new HashMap<>();
 
     /** The configuration that runs, without its servers, and its certificates. */
     private List<String> structure = List.of();
@@ -80,8 +84,14 @@ public final class Balancer {
 
     private void rememberConnections() {
         try {
-            Map<String, Traffic> present = slots.isEmpty() ? Map.of() : traffic();
-            present.forEach((task, traffic) -> beforeReload.put(task, traffic.open()));
+            Map<String, Traffic> present = slots.isEmpty() ? Map.of() : measured();
+            long until = Clock.system().nanoTime() + ConfigText.KEEP_ALIVE.toNanos();
+            present.forEach((task, traffic) -> {
+                beforeReload.put(task, traffic.open());
+                if (traffic.weight() > 0) {
+                    reachableUntil.put(task, until);
+                }
+            });
         } catch (IOException e) {
             LOG.debug("the connections before a reload are not known", e);
         }
@@ -89,10 +99,23 @@ public final class Balancer {
 
     /** The figures of all tasks that have or last had a slot. */
     public Map<String, Traffic> traffic() throws IOException {
+        Map<String, Traffic> all = measured();
+        reachableUntil.values().removeIf(until -> until - Clock.system().nanoTime() < 0);
+        reachableUntil
+                .keySet()
+                .forEach(task -> all.merge(
+                        task,
+                        new Traffic(0, 1, 0, 0, 0),
+                        (known, idle) -> known.open() > 0 ? known : known.plus(idle)));
+        return all;
+    }
+
+    private Map<String, Traffic> measured() throws IOException {
         Map<String, String> tasks = new HashMap<>();
         slots.values().forEach(own -> tasks.putAll(own.tasks()));
         if (!haproxy.hasOldWorkers()) {
             beforeReload.clear();
+            reachableUntil.clear();
         }
         Map<String, Traffic> all = new HashMap<>();
         beforeReload.forEach((task, open) -> all.put(task, new Traffic(0, open, 0, 0, 0)));

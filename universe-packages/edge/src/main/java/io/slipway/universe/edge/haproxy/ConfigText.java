@@ -1,13 +1,18 @@
 package io.slipway.universe.edge.haproxy;
 
 import io.slipway.universe.edge.route.Route;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Writes the configuration of HAProxy 2.6 or later. Files are relative to its working folder. Pure. */
 final class ConfigText {
+    static final Duration KEEP_ALIVE = Duration.ofSeconds(15);
     static final String SOCKET = "admin.sock";
     static final String CERTIFICATES = "certificates.list";
 
@@ -26,9 +31,9 @@ final class ConfigText {
               timeout server 50s
               timeout queue 30s
               timeout http-request 15s
-              timeout http-keep-alive 15s
+              timeout http-keep-alive %ds
               timeout tunnel 1h
-            """.formatted(SOCKET);
+            """.formatted(SOCKET, KEEP_ALIVE.toSeconds());
 
     private final StringBuilder text = new StringBuilder(HEAD);
 
@@ -38,17 +43,52 @@ final class ConfigText {
     static String of(Front front, List<Route> routes, Function<Route, List<String>> servers) {
         ConfigText config = new ConfigText();
         config.hosts(front, routes);
+        routes.stream()
+                .filter(route -> route.port() > 0)
+                .collect(Collectors.groupingBy(Route::port, TreeMap::new, Collectors.toList()))
+                .forEach((port, versions) -> config.port(front, port, versions));
         for (Route route : routes) {
-            if (route.port() > 0) {
-                config.section("frontend port:" + route.port());
-                config.line("bind " + front.address() + ":" + route.port());
-                config.line(mode(route));
-                config.line("default_backend " + route.name());
-            }
             config.backend(front, route);
             servers.apply(route).forEach(config::line);
         }
         return config.text.toString();
+    }
+
+    private void port(Front front, int port, List<Route> versions) {
+        section("frontend port:" + port);
+        line("bind " + front.address() + ":" + port);
+        line(versions.stream().allMatch(route -> route.options().http()) ? "mode http" : "mode tcp");
+        divide(versions, "");
+    }
+
+    /** Divides the requests that meet a condition by the weights of the versions, as far as their tasks answer. */
+    private void divide(List<Route> versions, String condition) {
+        if (versions.size() > 1) {
+            boolean byClient = versions.stream()
+                    .map(Route::options)
+                    .anyMatch(options -> options.sticky() || options.balance().equals("source"));
+            int rest = versions.stream().mapToInt(Route::weight).sum();
+            for (Route route : versions) {
+                if (route.weight() > 0) {
+                    String draw = byClient ? "src,crc32(1),mod(" + rest + ")" : "rand(" + rest + ")";
+                    use(route, condition + isUp(route) + " { " + draw + " -m int lt " + route.weight() + " }");
+                    rest -= route.weight();
+                }
+            }
+            versions.forEach(route -> use(route, condition + isUp(route)));
+        }
+        use(versions.get(0), condition);
+    }
+
+    private static String isUp(Route route) {
+        return " { nbsrv(" + route.name() + ") gt 0 }";
+    }
+
+    private void use(Route route, String condition) {
+        line(
+                condition.isEmpty()
+                        ? "default_backend " + route.name()
+                        : "use_backend " + route.name() + " if" + condition);
     }
 
     private void hosts(Front front, List<Route> routes) {
@@ -64,14 +104,15 @@ final class ConfigText {
             line("http-request return status 200 content-type text/plain lf-string \"%[path,field(-1,/)]."
                     + front.thumbprint() + "\" if { path_reg '^/[.]well-known/acme-challenge/[-_a-zA-Z0-9]+$' }");
         }
-        routes.stream()
-                .flatMap(route -> route.rules().stream().map(rule -> Map.entry(rule, route.name())))
-                .sorted(Comparator.comparing(rule -> -rule.getKey().path().length()))
-                .forEach(rule -> line("use_backend " + rule.getValue() + " if { var(txn.host) -m str -- "
-                        + rule.getKey().host() + " }"
-                        + (rule.getKey().path().isEmpty()
-                                ? ""
-                                : " { path_beg " + rule.getKey().path() + " }")));
+        Map<Route.Rule, List<Route>> rules = new TreeMap<>(
+                Comparator.comparing((Route.Rule rule) -> -rule.path().length()).thenComparing(Route.Rule::toString));
+        routes.forEach(route -> route.rules()
+                .forEach(rule ->
+                        rules.computeIfAbsent(rule, any -> new ArrayList<>()).add(route)));
+        rules.forEach((rule, versions) -> divide(
+                versions,
+                " { var(txn.host) -m str -- " + rule.host() + " }"
+                        + (rule.path().isEmpty() ? "" : " { path_beg " + rule.path() + " }")));
         line("default_backend unknown");
         section("backend unknown");
         line("mode http");

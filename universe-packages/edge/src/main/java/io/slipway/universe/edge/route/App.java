@@ -6,23 +6,36 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * An app as {@code /net/v1/endpoints} has it.
+ * One version of an app, as {@code /net/v1/endpoints} has it.
  *
+ * @param configuredAt tells it from other versions
  * @param httpPorts the indexes of the ports that have a health check over HTTP
  */
 public record App(
-        String id, Map<String, String> labels, List<Integer> servicePorts, List<Integer> httpPorts, List<Task> tasks) {
+        String id,
+        String configuredAt,
+        Map<String, String> labels,
+        List<Integer> servicePorts,
+        List<Integer> httpPorts,
+        List<Task> tasks) {
     /** @param ports on its host; -1 for one that only its container has */
     public record Task(String id, String host, List<Integer> ports, String state, int weight) {}
 
-    /** Reads one. */
-    public static App of(Json json) {
+    /** Reads the versions of an app, the current one last. */
+    public static List<App> versions(Json json) {
+        List<Json> versions = json.get("versions").items();
+        return (versions.isEmpty() ? List.of(json) : versions)
+                .stream().map(App::of).toList();
+    }
+
+    private static App of(Json json) {
         Map<String, String> labels = new TreeMap<>();
         json.get("labels")
                 .fields()
                 .forEach((name, value) -> labels.put(name, value.text("").strip()));
         return new App(
                 json.get("id").text(""),
+                json.get("configuredAt").text(""),
                 labels,
                 numbers(json.get("servicePorts")),
                 numbers(json.get("httpPortIndexes")),

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 final class Claims {
     private final Map<String, String> owners = new TreeMap<>();
     private final Map<String, String> contested = new TreeMap<>();
-    private final Set<String> taken = new HashSet<>();
+    private final Set<List<String>> taken = new HashSet<>();
     private final Set<String> problems;
 
     Claims(Map<String, String> before, List<Route> routes, Set<String> problems) {
@@ -27,9 +27,10 @@ final class Claims {
         return "the port " + route.port();
     }
 
-    boolean take(String claim, Route route) {
+    /** Versions of a service share a claim, but two ports of one version do not. */
+    boolean take(String claim, Route route, String version) {
         String owner = owners.computeIfAbsent(claim, any -> route.service());
-        if (owner.equals(route.service()) && taken.add(claim)) {
+        if (owner.equals(route.service()) && taken.add(List.of(claim, version))) {
             return true;
         }
         contested.put(claim, owner);

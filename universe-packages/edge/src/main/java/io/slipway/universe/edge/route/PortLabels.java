@@ -82,11 +82,20 @@ record PortLabels(App app, int index) {
         int port = Integer.parseInt(
                 one("PORT", "[0-9]{1,5}", app.servicePorts().get(index).toString(), "a port"));
         check("PORT", port <= PORT_MAX, "a port");
-        return new Route(backendName(), app.service(), port, rules, options(!hosts.isEmpty()), List.of());
+        Route.Options options = options(!hosts.isEmpty());
+        // Versions with other labels get other backends, and a backend never changes its meaning.
+        UUID meaning = UUID.nameUUIDFromBytes((port + " " + rules + options).getBytes(StandardCharsets.UTF_8));
+        return new Route(
+                backendName() + ":" + Long.toHexString(meaning.getMostSignificantBits()),
+                app.service(),
+                port,
+                rules,
+                options,
+                List.of());
     }
 
     /** Ids have no underscores, so no two apps get the same. */
-    private String backendName() {
+    String backendName() {
         String service = app.service();
         String own = service.equals(app.id())
                 ? service.substring(1).replace('/', '_')

@@ -11,6 +11,8 @@ import java.util.List;
  * @param servers the tasks that get requests
  */
 public record Route(String name, String service, int port, List<Rule> rules, Options options, List<Server> servers) {
+    private static final int USUAL_WEIGHT = 100;
+
     /** @param path how the path begins; empty for any */
     public record Rule(String host, String path) {
         @Override
@@ -42,10 +44,14 @@ public record Route(String name, String service, int port, List<Rule> rules, Opt
         }
     }
 
-    /** Whether a release gives its tasks different shares. */
+    /** Whether a release divides the requests. */
     public boolean isDivided() {
-        return servers.stream()
-                .anyMatch(server -> server.weight() != servers.get(0).weight());
+        return servers.stream().anyMatch(server -> server.weight() != USUAL_WEIGHT);
+    }
+
+    /** The sum of the weights of its tasks. */
+    public int weight() {
+        return servers.stream().mapToInt(Server::weight).sum();
     }
 
     /** With other tasks. */

@@ -1,6 +1,7 @@
 package io.slipway.universe.edge.route;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,30 +12,41 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Computes the next routes. A service keeps a port, or a host and path, for as long as it asks for it, and a wrong
- * label affects no other app.
+ * label affects no other app or version. Versions with different labels have routes of their own.
  *
  * @param group the apps of this {@code HAPROXY_GROUP}
  * @param resolver the address of an agent
  * @param free whether the load balancer can have a port
  */
 public record RoutePlanner(String group, Function<String, Optional<String>> resolver, IntPredicate free) {
-    /** One port of one app. */
+    /** One port of one version. */
     private record Wish(PortLabels labels, Route route) {}
 
     /** @param apps in the order of their ids */
     public Routes plan(Routes before, List<App> apps) {
         Set<String> problems = new TreeSet<>();
+        List<Routes.Refused> refused = new ArrayList<>();
         Map<String, List<Wish>> wishes = new LinkedHashMap<>();
+        Map<String, Wish> firstOfPort = new HashMap<>();
         for (App app : apps) {
             try {
-                wishes(app)
-                        .forEach(wish -> wishes.computeIfAbsent(wish.route().name(), any -> new ArrayList<>())
-                                .add(wish));
+                for (Wish wish : wishes(app)) {
+                    Wish first = firstOfPort.computeIfAbsent(wish.labels().backendName(), any -> wish);
+                    // In a deployment group, the labels of the first app count.
+                    Wish leading = first.labels().app().id().equals(app.id()) ? wish : first;
+                    wishes.computeIfAbsent(leading.route().name(), any -> new ArrayList<>())
+                            .add(wish);
+                }
             } catch (IllegalArgumentException e) {
-                problems.add(app.id() + " is left out: " + e.getMessage());
+                boolean several =
+                        apps.stream().filter(one -> one.id().equals(app.id())).count() > 1;
+                problems.add((several ? "the version " + app.configuredAt() + " of " : "") + app.id() + " is left out: "
+                        + e.getMessage());
+                refused.add(new Routes.Refused(app.id(), app.configuredAt(), String.valueOf(e.getMessage())));
             }
         }
         Claims claims = new Claims(
@@ -42,20 +54,42 @@ public record RoutePlanner(String group, Function<String, Optional<String>> reso
                 wishes.values().stream().map(same -> same.get(0).route()).toList(),
                 problems);
         Set<String> served = new HashSet<>();
-        List<Route> routes = new ArrayList<>();
+        Map<String, List<Planned>> services = new LinkedHashMap<>();
         for (List<Wish> same : wishes.values()) {
             Route wanted = same.get(0).route();
-            routes.add(new Route(
+            String version = same.get(0).labels().app().configuredAt();
+            Route route = new Route(
                     wanted.name(),
                     wanted.service(),
-                    port(wanted, claims, problems),
+                    port(wanted, version, claims, problems),
                     wanted.rules().stream()
-                            .filter(rule -> claims.take(rule.toString(), wanted))
+                            .filter(rule -> claims.take(rule.toString(), wanted, version))
                             .toList(),
                     wanted.options(),
-                    servers(same, before.served(), served, problems)));
+                    servers(same, before.served(), served, problems));
+            services.computeIfAbsent(route.service(), any -> new ArrayList<>())
+                    .add(new Planned(
+                            route,
+                            same.stream()
+                                    .flatMap(wish -> wish.labels().app().tasks().stream())
+                                    .anyMatch(task -> serves(task, before.served()))));
         }
-        return new Routes(routes, List.copyOf(problems), claims.owners(), claims.contested(), served);
+        List<Route> routes =
+                services.values().stream().flatMap(RoutePlanner::inUse).toList();
+        return new Routes(routes, List.copyOf(problems), claims.owners(), claims.contested(), served, refused);
+    }
+
+    private record Planned(Route route, boolean serves) {}
+
+    /** While one version serves, the labels of the others have no effect. They keep their claims. */
+    private static Stream<Route> inUse(List<Planned> service) {
+        boolean any = service.stream().anyMatch(Planned::serves);
+        return service.stream().filter(one -> one.serves() || !any).map(Planned::route);
+    }
+
+    private static boolean serves(App.Task task, Set<String> servedBefore) {
+        return task.state().equals("READY")
+                || (servedBefore.contains(task.id()) && task.state().equals("UNCHECKED"));
     }
 
     private List<Wish> wishes(App app) {
@@ -72,8 +106,8 @@ public record RoutePlanner(String group, Function<String, Optional<String>> reso
                 .toList();
     }
 
-    private int port(Route route, Claims claims, Set<String> problems) {
-        if (route.port() == 0 || !claims.take(Claims.port(route), route)) {
+    private int port(Route route, String version, Claims claims, Set<String> problems) {
+        if (route.port() == 0 || !claims.take(Claims.port(route), route, version)) {
             return 0;
         } else if (!free.test(route.port())) {
             problems.add(route.service() + " does not get the port " + route.port()
@@ -91,8 +125,7 @@ public record RoutePlanner(String group, Function<String, Optional<String>> reso
         for (Wish wish : same) {
             for (App.Task task : wish.labels().app().tasks()) {
                 boolean known = servedBefore.contains(task.id());
-                boolean serves =
-                        task.state().equals("READY") || (known && task.state().equals("UNCHECKED"));
+                boolean serves = serves(task, servedBefore);
                 if (serves || (known && task.state().equals("STOPPING"))) {
                     served.add(task.id());
                     server(wish.labels(), task, problems).ifPresent((serves ? ready : stopping)::add);

@@ -26,6 +26,7 @@ class RoutePlannerTest {
                 .forEach(label -> all.put("HAPROXY_" + label[0], label[1]));
         return new App(
                 id,
+                labels,
                 all,
                 List.of(port),
                 List.of(),
