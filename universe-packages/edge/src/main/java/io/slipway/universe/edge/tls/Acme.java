@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +34,7 @@ import org.shredzone.acme4j.Session;
 import org.shredzone.acme4j.Status;
 import org.shredzone.acme4j.challenge.Http01Challenge;
 import org.shredzone.acme4j.exception.AcmeException;
+import org.shredzone.acme4j.exception.AcmeRateLimitedException;
 import org.shredzone.acme4j.toolbox.JoseUtils;
 import org.shredzone.acme4j.util.KeyPairUtils;
 import org.slf4j.Logger;
@@ -51,6 +53,9 @@ public final class Acme {
     /** Let's Encrypt allows five failures per name and hour. */
     private static final Duration PAUSE = Duration.ofMinutes(15);
 
+    /** It also pauses a name after many failures in a row, and asks for one try a day in the end. */
+    private static final Duration LONGEST_PAUSE = Duration.ofDays(1);
+
     private final Settings settings;
     private final SecretFolder secrets;
     private final Map<String, Attempt> attempts = new TreeMap<>();
@@ -63,7 +68,21 @@ public final class Acme {
      */
     public record Settings(String directory, String email, boolean orders) {}
 
-    private record Attempt(Instant at, String problem) {}
+    /**
+     * @param next the earliest time of another order
+     * @param pause after that one, if it fails
+     */
+    private record Attempt(Instant next, Duration pause, String problem) {
+        Attempt failed(Exception cause, Instant now) {
+            Instant own = now.plus(pause);
+            Optional<Instant> asked =
+                    cause instanceof AcmeRateLimitedException limit ? limit.getRetryAfter() : Optional.empty();
+            return new Attempt(
+                    asked.filter(own::isBefore).orElse(own),
+                    Collections.min(List.of(pause.multipliedBy(2), LONGEST_PAUSE)),
+                    cause.getMessage() + (cause.getCause() == null ? "" : ": " + cause.getCause()));
+        }
+    }
 
     /** Does nothing yet. */
     public Acme(Settings settings, SecretFolder secrets) {
@@ -95,20 +114,17 @@ public final class Acme {
             boolean has = present.stream()
                     .anyMatch(one -> one.covers(host)
                             && (one.secret().equals(secret) ? !one.isDue(now) : now.isBefore(one.expires())));
-            Attempt last = attempts.get(host);
+            Attempt last = attempts.getOrDefault(host, new Attempt(Instant.MIN, PAUSE, ""));
             if (has) {
-                attempts.computeIfPresent(host, (any, attempt) -> new Attempt(attempt.at(), ""));
-            } else if (account != null
-                    && settings.orders()
-                    && (last == null || now.isAfter(last.at().plus(PAUSE)))) {
+                attempts.computeIfPresent(host, (any, attempt) -> new Attempt(attempt.next(), PAUSE, ""));
+            } else if (account != null && settings.orders() && now.isAfter(last.next())) {
                 try {
                     secrets.put(Certificates.FOLDER + "/" + secret, order(host, account));
-                    attempts.put(host, new Attempt(now, ""));
+                    attempts.put(host, new Attempt(now.plus(PAUSE), PAUSE, ""));
                     LOG.info("{} has a new certificate", host);
                     return true;
                 } catch (AcmeException | IOException | RuntimeException e) {
-                    attempts.put(
-                            host, new Attempt(now, e.getMessage() + (e.getCause() == null ? "" : ": " + e.getCause())));
+                    attempts.put(host, last.failed(e, now));
                 }
             }
         }
@@ -120,7 +136,7 @@ public final class Acme {
         return attempts.entrySet().stream()
                 .filter(one -> !one.getValue().problem().isEmpty())
                 .map(one -> one.getKey() + " gets no certificate from " + settings.directory() + " (next try at "
-                        + one.getValue().at().plus(PAUSE).truncatedTo(ChronoUnit.SECONDS) + "): "
+                        + one.getValue().next().truncatedTo(ChronoUnit.SECONDS) + ", or when edge is restarted): "
                         + one.getValue().problem())
                 .toList();
     }

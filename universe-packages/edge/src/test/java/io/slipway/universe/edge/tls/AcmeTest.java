@@ -7,8 +7,10 @@ import io.slipway.universe.edge.SecretFolder;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -74,6 +76,33 @@ class AcmeTest {
         assertThat(acme.problems()).singleElement().asString().contains(HOST, "next try at 2026-03-03T00:15:00Z");
         assertThat(orders(own, Duration.ofDays(61).plusMinutes(14))).isFalse();
         assertThat(orders(own, Duration.ofDays(61).plusMinutes(16))).isTrue();
+    }
+
+    @Test
+    void aHostThatKeepsFailingIsTriedOnceADay() throws InterruptedException {
+        List<Integer> hours = new ArrayList<>();
+        for (int hour = 0; hour < 100; hour++) {
+            if (orders("bought", Duration.ofDays(91).plusHours(hour).plusSeconds(hour))) {
+                hours.add(hour);
+            }
+        }
+        assertThat(hours).containsExactly(0, 1, 2, 3, 5, 9, 17, 33, 57, 81);
+    }
+
+    @Test
+    void waitsAsLongAsARateLimitSays() throws InterruptedException {
+        server.createContext("/dir", exchange -> {
+            requests.incrementAndGet();
+            byte[] problem = "{\"type\":\"urn:ietf:params:acme:error:rateLimited\"}".getBytes(StandardCharsets.UTF_8);
+            exchange.getResponseHeaders().add("Content-Type", "application/problem+json");
+            exchange.getResponseHeaders().add("Retry-After", "Sun, 05 Apr 2026 00:00:00 GMT");
+            exchange.sendResponseHeaders(429, problem.length);
+            exchange.getResponseBody().write(problem);
+            exchange.close();
+        });
+        assertThat(orders("bought", Duration.ofDays(91))).isTrue();
+        assertThat(orders("bought", Duration.ofDays(93))).isFalse();
+        assertThat(orders("bought", Duration.ofDays(95))).isTrue();
     }
 
     @Test
