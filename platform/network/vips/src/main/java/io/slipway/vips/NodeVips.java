@@ -7,6 +7,8 @@ import io.slipway.json.Json;
 import io.slipway.runtime.health.UnitHealth;
 import io.slipway.runtime.time.Clock;
 import io.slipway.vips.copy.VipFile;
+import io.slipway.vips.liveness.BackendWatch;
+import io.slipway.vips.liveness.Target;
 import io.slipway.vips.nft.NftPath;
 import io.slipway.vips.nft.Programs;
 import io.slipway.vips.proxy.ProxyPath;
@@ -45,6 +47,7 @@ public final class NodeVips implements AutoCloseable {
     private final Programs programs;
     private final Clock clock;
     private final VipFile file;
+    private final BackendWatch watch;
     private final ScheduledExecutorService worker = Executors.newSingleThreadScheduledExecutor(work -> {
         Thread thread = new Thread(work, "vip-path");
         thread.setDaemon(true);
@@ -86,6 +89,7 @@ public final class NodeVips implements AutoCloseable {
         this.clock = clock;
         this.mode = config.mode();
         this.file = new VipFile(config.file());
+        this.watch = new BackendWatch(clock);
     }
 
     /** Starts with the table of its last run. */
@@ -95,6 +99,11 @@ public final class NodeVips implements AutoCloseable {
         Future<?> unused = vips.worker.scheduleWithFixedDelay(
                 () -> vips.apply(vips.wanted, true), REPAIR_SECONDS, REPAIR_SECONDS, TimeUnit.SECONDS);
         unused = vips.worker.scheduleWithFixedDelay(vips::save, SAVE_SECONDS, SAVE_SECONDS, TimeUnit.SECONDS);
+        if (config.mode() != Mode.OFF) {
+            vips.watch.start(
+                    () -> vips.table().orElse(VipTable.EMPTY),
+                    () -> vips.worker.execute(() -> vips.apply(vips.wanted, true)));
+        }
         return vips;
     }
 
@@ -137,7 +146,13 @@ public final class NodeVips implements AutoCloseable {
         }
         List<String> found;
         try {
-            found = carry(table);
+            Set<Target> dead = watch.dead();
+            found = new ArrayList<>(carry(
+                    dead.isEmpty() ? table : table.avoiding((vip, backend) -> dead.contains(Target.of(vip, backend)))));
+            dead.stream()
+                    .map(target -> "the backend " + target + " does not answer this node")
+                    .sorted()
+                    .forEach(found::add);
             carried = table;
             health = UNIT.well(describe(table, found));
         } catch (IOException | RuntimeException e) {
@@ -260,6 +275,7 @@ public final class NodeVips implements AutoCloseable {
 
     @Override
     public void close() {
+        watch.close();
         worker.execute(() -> {
             save();
             Optional.ofNullable(path).ifPresent(DataPath::close);

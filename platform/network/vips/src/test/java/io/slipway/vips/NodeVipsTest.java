@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.runtime.time.Clock;
+import io.slipway.testing.Await;
+import io.slipway.testing.Ports;
 import io.slipway.vips.nft.Programs;
 import io.slipway.vips.table.VipTable;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -104,5 +108,33 @@ class NodeVipsTest {
             laptop.report().join();
             assertThat(laptop.health().healthy()).isTrue();
         }
+    }
+
+    @Test
+    void aBackendThatRefusesIsTakenOutUntilItListensAgain() throws IOException {
+        InetAddress loopback = InetAddress.getLoopbackAddress();
+        int port = Ports.free();
+        String rule = "dnat to 127.0.0.1:" + port;
+        try (ServerSocket well = new ServerSocket(0, 500, loopback);
+                NodeVips node = start(NodeVips.Mode.AUTO, working)) {
+            node.offer(TestTables.of("tcp", 80, well.getLocalPort(), port));
+            Await.until(
+                    "the problem",
+                    () -> node.report().join().path("problems").toString().contains(port + "/tcp does not answer"));
+            assertThat(lastRules())
+                    .contains("dnat to 127.0.0.1:" + well.getLocalPort())
+                    .doesNotContain(rule);
+            assertThat(node.traffic(Set.of("t" + port)).join())
+                    .as("a release does not wait for this node to give it its weight")
+                    .hasSize(1);
+
+            try (ServerSocket again = new ServerSocket(port, 500, loopback)) {
+                Await.until("the rule for " + again, () -> lastRules().contains(rule));
+            }
+        }
+    }
+
+    private String lastRules() {
+        return scripts.stream().filter(script -> !script.isEmpty()).reduce("", (one, next) -> next);
     }
 }

@@ -2,6 +2,7 @@ package io.slipway.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.testing.Await;
 import io.slipway.testing.Commands;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +66,8 @@ class VipSystemTest {
             anUnhealthyTaskKeepsOnlyItsOpenConnections(kernel);
             anUnhealthyTaskKeepsOnlyItsOpenConnections(proxy);
             aCanaryGetsItsShareAndStopsAfterItsLastConnection(kernel);
+            aSilentBackendIsLeftOutWithoutTheMasters(kernel, "a1");
+            aSilentBackendIsLeftOutWithoutTheMasters(proxy, MasterFleet.id(follower));
             nothingIsLost(all, leader);
             network.host("a1").run("nft", "flush", "ruleset");
             awaitRules("a1", true);
@@ -257,6 +261,30 @@ class VipSystemTest {
                 SOON,
                 () -> door.json(path).get("state").asText().equals("rolled-back") ? true : null);
         assertThat(door.json("/system/events?kind=task-drain-late").toString()).doesNotContain("web");
+    }
+
+    /** Only this node gets no answers, so the task stays healthy for the masters. */
+    private void aSilentBackendIsLeftOutWithoutTheMasters(Process client, String node) {
+        Set<String> all = backends();
+        awaitBackends(client, all);
+        String silent = Collections.max(all);
+        String[] place = silent.split(":", -1);
+        Host host = network.host(place[0].equals(network.address("a1")) ? "a1" : "a2");
+        host.feed(
+                "table ip silence { chain heard { type filter hook input priority 0; ip saddr " + network.address(node)
+                        + " tcp dport " + place[1] + " drop; }; }\n",
+                "nft",
+                "-f",
+                "-");
+        Instant begin = Instant.now();
+
+        assertThat(ask(client, "many").split(",", -1)).isSubsetOf(all).doesNotContain(silent);
+
+        assertThat(Duration.between(begin, Instant.now()))
+                .as("a quarter of 100 connections would wait for 2 s or more")
+                .isLessThan(Await.scaled(Duration.ofSeconds(30)));
+        host.run("nft", "delete", "table", "ip", "silence");
+        awaitBackends(client, all);
     }
 
     private void nothingIsLost(List<Process> all, int leader) {

@@ -52,6 +52,8 @@ public final class NftPath implements DataPath {
         before.vips().changesTo(table.vips(), (key, old, vip) -> {
             if (Objects.requireNonNullElse(vip, old).isUdp()) {
                 forgetFlows(old, vip);
+            } else if (old != null && vip != null) {
+                redirectAttempts(old, vip);
             }
         });
     }
@@ -68,6 +70,28 @@ public final class NftPath implements DataPath {
             LOG.info("writing the table {} of nftables again: {}", rules.table(), e.getMessage());
             return false;
         }
+    }
+
+    /** A client that still waits for a failed backend repeats its first packet, which then goes to another one. */
+    private void redirectAttempts(Vip old, Vip vip) {
+        Set<String> served = old.serving().stream().map(Backend::place).collect(Collectors.toSet());
+        for (Backend backend : vip.backends()) {
+            if (backend.state() == Backend.State.UNHEALTHY && served.contains(backend.place())) {
+                try {
+                    deleteFlows(old, backend.ip(), backend.port(), "--state", "SYN_SENT");
+                } catch (IOException e) {
+                    LOG.debug("no waiting client was moved from {}", backend.place(), e);
+                }
+            }
+        }
+    }
+
+    private void deleteFlows(Vip vip, String ip, int port, String... filter) throws IOException {
+        List<String> command = new ArrayList<>(List.of("conntrack", "-D", "-p", vip.protocol()));
+        command.addAll(List.of("--orig-dst", vip.address(), "--orig-port-dst", String.valueOf(vip.port())));
+        command.addAll(List.of("--reply-src", ip, "--reply-port-src", String.valueOf(port)));
+        command.addAll(List.of(filter));
+        programs.run("", command.toArray(String[]::new));
     }
 
     /** A client that keeps sending would otherwise stay with its backend for ever, or without one. */
@@ -87,20 +111,7 @@ public final class NftPath implements DataPath {
     private void forgetFlows(Vip vip, String ip, int port) {
         try {
             lacksConntrack = false;
-            programs.run(
-                    "",
-                    "conntrack",
-                    "-D",
-                    "-p",
-                    "udp",
-                    "--orig-dst",
-                    vip.address(),
-                    "--orig-port-dst",
-                    String.valueOf(vip.port()),
-                    "--reply-src",
-                    ip,
-                    "--reply-port-src",
-                    String.valueOf(port));
+            deleteFlows(vip, ip, port);
         } catch (IOException e) {
             lacksConntrack = !String.valueOf(e.getMessage()).contains(" 0 flow entries");
         }

@@ -3,6 +3,7 @@ package io.slipway.vips.table;
 import io.slipway.runtime.collections.PersistentMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 
 /**
  * All virtual IPs of a cluster at one time.
@@ -33,5 +34,21 @@ public record VipTable(PersistentMap<String, Vip> vips, List<Problem> problems) 
     public boolean hasNamesBelow(String name) {
         String end = "." + name;
         return vips.values().stream().anyMatch(vip -> vip.name().endsWith(end));
+    }
+
+    /** The same with dead backends as unhealthy ones, except where none would be left: the check may be what fails. */
+    public VipTable avoiding(BiPredicate<Vip, Backend> dead) {
+        PersistentMap<String, Vip> changed = vips;
+        for (Vip vip : vips.values()) {
+            Vip rest = vip.with(vip.backends().stream()
+                    .map(one -> dead.test(vip, one)
+                            ? new Backend(one.task(), one.ip(), one.port(), Backend.State.UNHEALTHY, one.weight())
+                            : one)
+                    .toList());
+            if (!rest.equals(vip) && !rest.serving().isEmpty()) {
+                changed = changed.with(vip.key(), rest);
+            }
+        }
+        return new VipTable(changed, problems);
     }
 }

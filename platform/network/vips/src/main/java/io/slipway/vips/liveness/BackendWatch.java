@@ -1,0 +1,63 @@
+package io.slipway.vips.liveness;
+
+import io.slipway.runtime.time.Clock;
+import io.slipway.vips.table.VipTable;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Checks the backends of a node's virtual IPs each second, on a thread of its own. */
+public final class BackendWatch implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(BackendWatch.class);
+    private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final CountDownLatch closed = new CountDownLatch(1);
+    private final Clock clock;
+    private volatile Set<Target> dead = Set.of();
+
+    /** Does nothing yet. */
+    public BackendWatch(Clock clock) {
+        this.clock = clock;
+    }
+
+    /** @param changed called on its thread when {@link #dead} has changed */
+    public void start(Supplier<VipTable> table, Runnable changed) {
+        Thread thread = new Thread(() -> watch(table, changed), "vip-backends");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private void watch(Supplier<VipTable> table, Runnable changed) {
+        Liveness liveness = new Liveness(new Handshakes(clock)::with);
+        try {
+            long next = clock.nanoTime();
+            while (!closed.await(next - clock.nanoTime(), TimeUnit.NANOSECONDS)) {
+                next = clock.nanoTime() + PERIOD_NANOS;
+                try {
+                    Set<Target> before = dead;
+                    dead = liveness.round(table.get());
+                    if (!dead.equals(before) && closed.getCount() > 0) {
+                        changed.run();
+                    }
+                } catch (RuntimeException e) {
+                    LOG.warn("cannot check the backends of virtual IPs; retrying: {}", e.toString());
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** The backends that do not answer. */
+    public Set<Target> dead() {
+        return dead;
+    }
+
+    @Override
+    public void close() {
+        closed.countDown();
+    }
+}
