@@ -6,6 +6,7 @@ import io.slipway.http.tls.CertificateNames;
 import io.slipway.installer.plan.Node;
 import io.slipway.installer.plan.Secrets.TlsFile;
 import io.slipway.runtime.pem.Pem;
+import io.slipway.runtime.text.ClusterDomains;
 import io.slipway.runtime.time.Clock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -72,9 +73,11 @@ final class MasterCertificates {
         }
     }
 
-    /** The addresses by which others reach a master, and those for use on its own machine. */
+    /** The addresses and names by which others reach a master, and those for use on its own machine. */
     static List<String> hosts(Node master) {
-        return Stream.of(master.address(), master.spec().address(), "127.0.0.1", "localhost")
+        return Stream.concat(
+                        Stream.of(master.address(), master.spec().address(), "127.0.0.1", "localhost"),
+                        ClusterDomains.ofMasters().stream())
                 .distinct()
                 .toList();
     }

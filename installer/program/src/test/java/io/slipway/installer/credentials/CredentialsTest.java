@@ -87,7 +87,9 @@ class CredentialsTest {
                 .containsExactly("agents-ca.key", "node.key");
         var leaf = Pem.certificates(file(master, "node.pem")).get(0);
         assertThat(CertificateNames.hosts(leaf))
-                .containsExactlyInAnyOrder("m1.example", "10.0.0.1", "127.0.0.1", "localhost");
+                .contains("m1.example", "10.0.0.1", "127.0.0.1", "localhost")
+                .contains(
+                        "leader.mesos", "master.mesos", "master2.mesos", "marathon.mesos", "*.dcos.thisdcos.directory");
         assertThat(CertificateNames.peer(leaf)).contains(new Peer("plant-1", Peer.Role.MASTER, "m-10-0-0-1"));
         assertThat(tls.agents())
                 .extracting(Secrets.TlsFile::name)

@@ -1,5 +1,6 @@
 package io.slipway.http;
 
+import io.slipway.runtime.text.ClusterDomains;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -14,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * ({@code Host}) and the page that caused the request ({@code Origin}, {@code Referer}, {@code Sec-Fetch-Site}).
  *
  * <ul>
- *   <li>The host must be a loopback name or address, or an allowed one. This refuses names of an attacker that resolve
- *       to this machine (DNS rebinding).
+ *   <li>The host must be a loopback name or address, one in the {@link ClusterDomains}, or an allowed one. This
+ *       refuses names of an attacker that resolve to this machine (DNS rebinding).
  *   <li>The page, if there is one, must have the same host and port; {@code null} is refused. Links from other sites
  *       are allowed: a page that the browser opens in its own tab ({@code Sec-Fetch-Mode: navigate}, {@code
  *       Sec-Fetch-Dest: document}) cannot be read by the page with the link.
@@ -31,6 +32,9 @@ public final class SiteGuard implements HttpHandler {
      * forbidden request headers).
      */
     public static final String PASSED = "Sec-Slipway-Door";
+
+    /** What containers of Docker Desktop and Podman call their machine. The domain is reserved for private use. */
+    private static final Set<String> ENGINE_HOSTS = Set.of("host.docker.internal", "host.containers.internal");
 
     private final Set<String> hosts;
     private final HttpHandler handler;
@@ -59,11 +63,24 @@ public final class SiteGuard implements HttpHandler {
         }
         Authority host = Authority.parse(hostFields.get(0), 80);
         boolean passed = headers.first(PASSED).isPresent();
-        if (host == null || !(passed || host.isLoopback() || hosts.contains(host.host()))) {
+        if (host == null
+                || !(passed || host.isLoopback() || hosts.contains(host.host()) || isInternal(host.host(), headers))) {
             return "host '" + hostFields.get(0) + "' is not a name of this server; use a loopback address, or add"
                     + " it to the allowed hosts";
         }
         return followsLink(request) ? null : foreignPage(headers, host);
+    }
+
+    /**
+     * The domains of DC/OS can be registered, and their owner could rebind them for a browser without TLS. Such a
+     * browser names its language, and sends no fetch metadata.
+     */
+    private static boolean isInternal(String host, Headers headers) {
+        boolean plainBrowser = headers.first("Accept-Language").isPresent()
+                && headers.first("Sec-Fetch-Mode").isEmpty();
+        return ENGINE_HOSTS.contains(host)
+                || host.endsWith("." + ClusterDomains.MESOS)
+                || (ClusterDomains.contain(host) && !plainBrowser);
     }
 
     private static boolean followsLink(HttpRequest request) {

@@ -22,6 +22,11 @@ class SiteGuardTest {
                 "LOCALHOST:1",
                 "localhost.",
                 "app.localhost:7070",
+                "leader.mesos:7070",
+                "Slave.Mesos.:5051",
+                "master.dcos.thisdcos.directory",
+                "api.marathon.l4lb.thisdcos.directory:80",
+                "host.docker.internal:7070",
                 "127.0.0.1",
                 "127.0.0.1.",
                 "127.0.0.1:7070",
@@ -45,6 +50,8 @@ class SiteGuardTest {
                 "127.0.0.1.evil.example.com:7070",
                 "localhost.evil.example.com",
                 "evillocalhost",
+                "leader.mesos.example.com",
+                "notthisdcos.directory",
                 "127.0.0.1@evil.example.com",
                 "127.0.0.256",
                 "127.0.0",
@@ -62,6 +69,15 @@ class SiteGuardTest {
             })
     void refusesOtherHosts(String host) {
         assertThat(status("Host", host)).isEqualTo(403);
+    }
+
+    @Test
+    void aBrowserWithoutTlsMayOnlyUseTheDomainThatNobodyCanRegister() {
+        String name = "leader.dcos.thisdcos.directory";
+        assertThat(status("Host", "leader.mesos", "Accept-Language", "en")).isEqualTo(200);
+        assertThat(status("Host", name, "Accept-Language", "en")).isEqualTo(403);
+        assertThat(status("Host", name, "Accept-Language", "en", "Sec-Fetch-Mode", "cors"))
+                .isEqualTo(200);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.slipway.dns.names;
 
 import io.slipway.runtime.collections.PersistentMap;
+import io.slipway.runtime.text.ClusterDomains;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,14 +23,7 @@ public final class Zone {
     public static final String ORIGIN = "mesos";
 
     /** With the zones in which dcos-net has the same names. A zone stands before the one that it is in. */
-    public static final List<String> ORIGINS = List.of(
-            ORIGIN,
-            "agentip.dcos.thisdcos.directory",
-            "autoip.dcos.thisdcos.directory",
-            "dcos.thisdcos.directory",
-            "agentip.dcos.thisdcos.global",
-            "autoip.dcos.thisdcos.global",
-            "dcos.thisdcos.global");
+    public static final List<String> ORIGINS = ClusterDomains.ZONES;
 
     /** Without entries. */
     public static final Zone EMPTY =
