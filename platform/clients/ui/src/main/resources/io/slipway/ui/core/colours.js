@@ -1,3 +1,4 @@
+// Splits a line of a log into coloured parts.
 /* eslint-disable no-control-regex -- escape sequences are what this reads */
 
 /**
