@@ -4,6 +4,7 @@ import io.slipway.runtime.time.Clock;
 import io.slipway.runtime.time.Pause;
 import io.slipway.universe.cassandra.backup.Database;
 import io.slipway.universe.cassandra.backup.Definition;
+import io.slipway.universe.cassandra.backup.DroppedColumn;
 import io.slipway.universe.cassandra.backup.Member;
 import io.slipway.universe.cassandra.beans.CassandraException;
 import io.slipway.universe.cassandra.beans.Cql;
@@ -16,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -65,6 +67,33 @@ record LocalDatabase(StorageService storage, Tables tables, Maintenance maintena
                         row.getOrDefault("name", ""),
                         row.getOrDefault("create_statement", "")))
                 .toList();
+    }
+
+    @Override
+    public List<DroppedColumn> droppedColumns(String keyspace) {
+        String select = "SELECT table_name, column_name, type, kind";
+        String where = " WHERE keyspace_name = '" + keyspace.replace("'", "''") + "'";
+        Map<List<String>, String> present = new HashMap<>();
+        Cql.run(select + " FROM system_schema.columns" + where, "table_name", "column_name", "type", "kind")
+                .forEach(row -> present.put(column(row), type(row)));
+        String dropped = select + ", toJson(toUnixTimestamp(dropped_time)) AS ms FROM system_schema.dropped_columns";
+        return Cql.run(dropped + where, "table_name", "column_name", "type", "kind", "ms").stream()
+                .map(row -> new DroppedColumn(
+                        keyspace,
+                        column(row).get(0),
+                        column(row).get(1),
+                        present.getOrDefault(column(row), type(row)),
+                        Long.parseLong(row.getOrDefault("ms", "")),
+                        present.containsKey(column(row))))
+                .toList();
+    }
+
+    private static List<String> column(Map<String, String> row) {
+        return List.of(row.getOrDefault("table_name", ""), row.getOrDefault("column_name", ""));
+    }
+
+    private static String type(Map<String, String> row) {
+        return row.get("type") + ("static".equals(row.get("kind")) ? " static" : "");
     }
 
     @Override
@@ -143,7 +172,8 @@ record LocalDatabase(StorageService storage, Tables tables, Maintenance maintena
                         copy);
         if (failed instanceof List<?> list && !list.isEmpty()) {
             throw new CassandraException(
-                    "Cassandra cannot load files of " + keyspace + "." + table + "; the log of this node says why",
+                    "Cassandra cannot load files of " + keyspace + "." + table + "; the log of this node says why."
+                            + " If it names an unknown column, add that to the table, drop it, and repeat this step",
                     null);
         }
     }

@@ -17,9 +17,11 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -71,7 +73,9 @@ class CassandraSystemTest {
     @Test
     void singleNodeKeepsItsRowsAfterAKillAndServesKairosDb() throws Exception {
         try (Cluster cluster = new Cluster(folder)) {
-            PackagedNode node = cluster.install("cassandra", null).get(0);
+            Path backups = Files.createDirectories(folder.resolve("backups"));
+            PackagedNode node = cluster.install("cassandra", "{'backup':{'location':'" + backups + "'}}")
+                    .get(0);
             cluster.start(node);
             node.awaitHealthy();
             try (CqlSession session = session(node)) {
@@ -83,6 +87,7 @@ class CassandraSystemTest {
             node.awaitHealthy();
             try (CqlSession session = session(node)) {
                 assertThat(rows(session)).isEqualTo(200);
+                assertRestoresDroppedColumns(cluster, node, session);
             }
             PackagedNode kairos = cluster.install("kairosdb", null).get(0);
             cluster.start(kairos);
@@ -100,6 +105,36 @@ class CassandraSystemTest {
             assertThat(node.stop()).isEqualTo(143);
             assertThat(node.log()).contains("Announcing shutdown");
         }
+    }
+
+    private static void assertRestoresDroppedColumns(Cluster cluster, PackagedNode node, CqlSession session)
+            throws Exception {
+        Map<String, String> backup = Map.of("name", "b");
+        session.setSchemaMetadataEnabled(false); // the driver would wait a second after each change
+        session.execute("CREATE TYPE k.place (city text)");
+        session.execute("CREATE TABLE k.o (id int, n int, \"Old\" text, tags set<text> static, at frozen<place>,"
+                + " again text, kept text, PRIMARY KEY (id, n))");
+        session.execute("INSERT INTO k.o (id, n, \"Old\", tags, at, again, kept)"
+                + " VALUES (1, 1, 'a', {'b'}, {city:'c'}, 'dropped', 'one')");
+        cluster.run(node, "flush", Map.of());
+        session.execute("ALTER TABLE k.o DROP (\"Old\", tags, at, again)");
+        session.execute("ALTER TABLE k.o ADD again text");
+        session.execute("CREATE INDEX by_again ON k.o (again) USING 'sai'");
+        session.execute("INSERT INTO k.o (id, n, again, kept) VALUES (1, 2, 'new', 'two')");
+        assertThat(cluster.run(node, "backup", backup)).startsWith("backed up");
+
+        session.execute("ALTER TABLE k.o DROP kept");
+        session.execute("ALTER TABLE k.o ADD kept text");
+        assertThat(cluster.run(node, "prepare-restore", backup)).contains("kept of table k.o was dropped after");
+        session.execute("DROP KEYSPACE k");
+        assertThat(cluster.run(node, "prepare-restore", backup)).startsWith("ready");
+        assertThat(cluster.run(node, "restore", backup)).as(node.log()).startsWith("restored");
+
+        assertThat(session.execute("SELECT * FROM k.o").all())
+                .extracting(row -> row.getFormattedContents())
+                .containsExactly("[id:1, n:1, again:NULL, kept:'one']", "[id:1, n:2, again:'new', kept:'two']");
+        assertThat(session.execute("SELECT n FROM k.o WHERE again = 'new'").all())
+                .hasSize(1);
     }
 
     private static void assertKairosAnswers(PackagedNode kairos) throws Exception {

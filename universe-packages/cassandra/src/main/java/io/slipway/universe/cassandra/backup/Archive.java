@@ -102,9 +102,7 @@ record Archive(BackupStore store, String service) {
                 .map(host -> Manifest.parse(store.get(manifest(name, host))))
                 .toList();
         // The ring of the newest manifest counts: a node may have been replaced since an earlier backup of this name.
-        Manifest newest = manifests.stream()
-                .max((a, b) -> a.takenAt().compareTo(b.takenAt()))
-                .orElseThrow();
+        Manifest newest = Manifest.newest(manifests);
         Set<String> members = newest.members().stream().map(Member::hostId).collect(Collectors.toSet());
         String missing = newest.members().stream()
                 .filter(member -> !hosts.contains(member.hostId()))

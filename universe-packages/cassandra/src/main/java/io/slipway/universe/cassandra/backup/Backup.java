@@ -30,16 +30,28 @@ record Backup(Database database, Supplier<BackupStore> stores, String service, C
         try (BackupStore store = stores.get()) {
             Archive archive = new Archive(store, service);
             String snapshot = "slipway-backup-" + name;
-            String takenAt = clock.now().toString();
-            List<Definition> schema = keyspaces.stream()
-                    .flatMap(keyspace -> database.schema(keyspace).stream())
-                    .toList();
             List<Database.LocalFile> files = database.snapshot(snapshot, keyspaces);
             try {
+                // After the snapshot, so that the schema knows every column in its files.
+                List<Definition> schema = schema(keyspaces);
+                List<DroppedColumn> dropped = keyspaces.stream()
+                        .flatMap(keyspace -> database.droppedColumns(keyspace).stream())
+                        .toList();
+                String takenAt = clock.now().toString();
+                if (!schema.equals(schema(keyspaces))) {
+                    throw new IllegalStateException("the schema has changed while it was read: repeat the backup");
+                }
                 Copy copy = new Copy(archive, database.hostId(), progress);
                 List<StoredFile> stored = copy.all(files);
                 archive.commit(new Manifest(
-                        name, takenAt, database.version(), database.hostId(), database.members(), schema, stored));
+                        name,
+                        takenAt,
+                        database.version(),
+                        database.hostId(),
+                        database.members(),
+                        schema,
+                        dropped,
+                        stored));
                 return "backed up " + Archive.size(copy.done) + ", of which " + Archive.size(copy.copied) + " were new";
             } finally {
                 database.clearSnapshot(snapshot);
@@ -47,6 +59,12 @@ record Backup(Database database, Supplier<BackupStore> stores, String service, C
         } catch (IOException e) {
             throw new IllegalStateException("cannot read a data file of the snapshot: " + e, e);
         }
+    }
+
+    private List<Definition> schema(List<String> keyspaces) {
+        return keyspaces.stream()
+                .flatMap(keyspace -> database.schema(keyspace).stream())
+                .toList();
     }
 
     /** Copies the files of one snapshot. */

@@ -23,6 +23,9 @@ public interface Database {
     /** All parts of a keyspace, in the order in which they can be created. */
     List<Definition> schema(String keyspace);
 
+    /** The columns that were dropped from the tables of a keyspace. */
+    List<DroppedColumn> droppedColumns(String keyspace);
+
     /** Creates a part of the schema. */
     void create(Definition definition);
 

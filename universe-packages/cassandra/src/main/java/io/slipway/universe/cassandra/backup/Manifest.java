@@ -2,6 +2,9 @@ package io.slipway.universe.cassandra.backup;
 
 import io.slipway.client.json.Json;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -14,6 +17,7 @@ import java.util.regex.Pattern;
  * @param hostId of the node
  * @param members all nodes of the cluster at that time
  * @param schema in the order in which it can be created
+ * @param dropped empty in backups of Slipway 0.1.0
  */
 public record Manifest(
         String name,
@@ -22,6 +26,7 @@ public record Manifest(
         String hostId,
         List<Member> members,
         List<Definition> schema,
+        List<DroppedColumn> dropped,
         List<StoredFile> files) {
     private static final int VERSION = 1;
     private static final Pattern VERSION_NUMBERS = Pattern.compile("(\\d{1,6})\\.(\\d{1,6})");
@@ -30,6 +35,7 @@ public record Manifest(
     public Manifest {
         members = List.copyOf(members);
         schema = List.copyOf(schema);
+        dropped = List.copyOf(dropped);
         files = List.copyOf(files);
     }
 
@@ -42,6 +48,9 @@ public record Manifest(
                 .with("hostId", hostId)
                 .with("members", Json.array(members.stream().map(Member::json).toList()))
                 .with("schema", Json.array(schema.stream().map(Definition::json).toList()))
+                .with(
+                        "dropped",
+                        Json.array(dropped.stream().map(DroppedColumn::json).toList()))
                 .with("files", Json.array(files.stream().map(StoredFile::json).toList()))
                 .toString()
                 .getBytes(StandardCharsets.UTF_8);
@@ -63,6 +72,7 @@ public record Manifest(
                 json.get("hostId").text(""),
                 json.get("members").items().stream().map(Member::of).toList(),
                 json.get("schema").items().stream().map(Definition::of).toList(),
+                json.get("dropped").items().stream().map(DroppedColumn::of).toList(),
                 json.get("files").items().stream().map(StoredFile::of).toList());
     }
 
@@ -82,6 +92,11 @@ public record Manifest(
         return matcher.lookingAt()
                 ? new int[] {Integer.parseInt(matcher.group(1)), Integer.parseInt(matcher.group(2))}
                 : new int[] {0, 0};
+    }
+
+    /** The part that was taken last. Its schema knows all columns of the others, if only as dropped ones. */
+    static Manifest newest(List<Manifest> parts) {
+        return Collections.max(parts, Comparator.comparing(part -> Instant.parse(part.takenAt())));
     }
 
     /** The node itself. */

@@ -50,7 +50,8 @@ record PrepareRestore(Database database, Supplier<BackupStore> stores, String se
         try (BackupStore store = stores.get()) {
             Archive archive = source(store, parameters, service);
             List<Manifest> manifests = archive.complete(name);
-            List<Definition> schema = manifests.get(0).schema();
+            Manifest newest = Manifest.newest(manifests);
+            List<Definition> schema = newest.schema();
             List<String> keyspaces = parameters.keyspaces(
                     schema.stream().map(Definition::keyspace).distinct().toList());
             List<Definition> wanted = schema.stream()
@@ -68,6 +69,7 @@ record PrepareRestore(Database database, Supplier<BackupStore> stores, String se
                     hasReplicationOf(wanted, existing));
             List<String> obstacles = new ArrayList<>(schemaObstacles(wanted, existing, members));
             obstacles.addAll(spaceObstacles(manifests, division, wanted));
+            obstacles.addAll(columnObstacles(newest, existing));
             manifests.stream()
                     .filter(manifest -> !manifest.isReadableBy(database.version()))
                     .findFirst()
@@ -79,7 +81,7 @@ record PrepareRestore(Database database, Supplier<BackupStore> stores, String se
             if (!obstacles.isEmpty()) {
                 throw new IllegalStateException("cannot restore '" + name + "': " + String.join("; ", obstacles));
             }
-            wanted.stream().filter(each -> find(existing, each).isEmpty()).forEach(database::create);
+            create(wanted, existing, newest);
             database.awaitSchema();
             store.put(
                     archive.restoreKey(name, service),
@@ -87,6 +89,40 @@ record PrepareRestore(Database database, Supplier<BackupStore> stores, String se
             return "ready to restore " + keyspaces + " from " + manifests.size() + " nodes into " + members.size()
                     + advice(wanted, members.size());
         }
+    }
+
+    /** Columns are dropped before indexes and views depend on their table. */
+    private void create(List<Definition> wanted, List<Definition> existing, Manifest backup) {
+        for (Definition each : wanted) {
+            if (find(existing, each).isEmpty()) {
+                database.create(each);
+            }
+            unknownDrops(backup, each).forEach(column -> column.statements().forEach(database::create));
+        }
+    }
+
+    private List<DroppedColumn> unknownDrops(Manifest backup, Definition table) {
+        return backup.dropped().stream()
+                .filter(column -> column.isOf(table))
+                .filter(column -> database.droppedColumns(table.keyspace()).stream()
+                        .noneMatch(known -> known.equals(column)
+                                || (known.isOf(table) && known.name().equals(column.name()) && !known.addedAgain())))
+                .toList();
+    }
+
+    /** A column that was dropped and added again since the backup would stay empty. */
+    private List<String> columnObstacles(Manifest backup, List<Definition> existing) {
+        long takenMs = Instant.parse(backup.takenAt()).toEpochMilli();
+        return existing.stream()
+                .filter(PrepareRestore::isKeyspace)
+                .flatMap(keyspace -> database.droppedColumns(keyspace.keyspace()).stream())
+                .filter(column -> column.addedAgain() && column.droppedMs() > takenMs)
+                .filter(column -> !backup.dropped().contains(column)
+                        && backup.schema().stream().anyMatch(column::isOf))
+                .map(column -> "column " + column.name() + " of table " + column.keyspace() + "." + column.table()
+                        + " was dropped after the backup, which hides its earlier values: drop the table, and it will"
+                        + " be created again")
+                .toList();
     }
 
     /** A node on which a backup has failed still has its part of the earlier backup of that name. */

@@ -32,7 +32,9 @@ record Restore(Database database, Supplier<BackupStore> stores, String service, 
         try (BackupStore store = stores.get()) {
             Archive archive = PrepareRestore.source(store, parameters, service);
             Division division = division(archive, name);
-            List<Manifest> manifests = archive.complete(name).stream()
+            List<Manifest> all = archive.complete(name);
+            List<Definition> schema = Manifest.newest(all).schema();
+            List<Manifest> manifests = all.stream()
                     .filter(manifest -> division.sources()
                             .getOrDefault(database.hostId(), List.of())
                             .contains(manifest.hostId()))
@@ -42,7 +44,7 @@ record Restore(Database database, Supplier<BackupStore> stores, String service, 
                     .sum();
             long done = 0;
             for (Manifest manifest : manifests) {
-                for (List<StoredFile> batch : Batches.of(wanted(manifest, division), BATCH_BYTES)) {
+                for (List<StoredFile> batch : Batches.of(wanted(manifest, schema, division), BATCH_BYTES)) {
                     progress.report(done, total, "bytes");
                     load(archive, manifest.hostId(), batch, division.sameRing());
                     done += batch.stream().mapToLong(StoredFile::size).sum();
@@ -71,15 +73,19 @@ record Restore(Database database, Supplier<BackupStore> stores, String service, 
         return division;
     }
 
-    /** Cassandra fills materialised views itself when rows arrive from other nodes. */
-    private static List<StoredFile> wanted(Manifest manifest, Division division) {
-        Set<String> views = manifest.schema().stream()
-                .filter(each -> each.kind().equals("materialized_view"))
+    /**
+     * Without tables that were dropped during the backup. Cassandra fills materialised views itself when rows arrive
+     * from other nodes.
+     */
+    private static List<StoredFile> wanted(Manifest manifest, List<Definition> schema, Division division) {
+        Set<String> tables = schema.stream()
+                .filter(each -> each.kind().equals("table")
+                        || (division.sameRing() && each.kind().equals("materialized_view")))
                 .map(each -> each.keyspace() + "." + each.name())
                 .collect(Collectors.toSet());
         return manifest.files().stream()
                 .filter(file -> division.keyspaces().contains(file.keyspace()))
-                .filter(file -> division.sameRing() || !views.contains(file.keyspace() + "." + file.table()))
+                .filter(file -> tables.contains(file.keyspace() + "." + file.table()))
                 .toList();
     }
 

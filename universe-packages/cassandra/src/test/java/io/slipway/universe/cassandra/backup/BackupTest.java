@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slipway.runtime.time.Clock;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -255,5 +256,41 @@ class BackupTest {
     void missingFolderIsAnError() {
         assertThatThrownBy(() -> new FolderStore(folder.resolve("unmounted")))
                 .hasMessageContaining("does not exist on this machine: create or mount it on all agents");
+    }
+
+    @Test
+    void aSchemaThatChangesBetweenTheNodesOfABackupIsRestoredInItsLastForm() throws Exception {
+        Definition carts = new Definition("shop", "table", "carts", "CREATE TABLE shop.carts (id int PRIMARY KEY)");
+        old.schema.add(carts);
+        nodes.get(0).insert("shop.carts", "9");
+        backup(nodes.get(0), "b");
+        old.schema.remove(carts);
+        old.dropped.add(new DroppedColumn("shop", "orders", "note", "text", 7, false));
+        backup(nodes.get(1), "b");
+        backup(nodes.get(2), "b");
+        FakeDatabase fresh = cluster(new FakeDatabase.Cluster(), "new", 1).get(0);
+
+        prepare(fresh, "cassandra", Map.of("name", "b"));
+        restore(fresh, "cassandra", Map.of("name", "b"));
+
+        assertThat(fresh.cluster.schema)
+                .extracting(Definition::cql)
+                .containsExactly(
+                        KEYSPACE.cql(),
+                        ORDERS.cql(),
+                        "ALTER TABLE \"shop\".\"orders\" ADD \"note\" text",
+                        "ALTER TABLE \"shop\".\"orders\" DROP \"note\" USING TIMESTAMP 7000");
+        assertThat(fresh.cluster.streamed).containsOnlyKeys("shop.orders");
+    }
+
+    @Test
+    void readsAManifestWithoutDroppedColumns() {
+        Manifest manifest = Manifest.parse("""
+            {"version":1,"name":"b","takenAt":"2026-01-31T02:00:00Z","cassandra":"5.0.9","hostId":"a","members":[],
+             "schema":[{"keyspace":"shop","kind":"table","name":"orders",
+             "cql":"CREATE TABLE shop.orders (id int PRIMARY KEY)"}],"files":[]}""".getBytes(StandardCharsets.UTF_8));
+
+        assertThat(manifest.schema()).containsExactly(ORDERS);
+        assertThat(manifest.dropped()).isEmpty();
     }
 }

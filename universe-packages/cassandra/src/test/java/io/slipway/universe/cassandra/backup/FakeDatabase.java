@@ -21,6 +21,7 @@ final class FakeDatabase implements Database {
     static final class Cluster {
         final List<Member> members = new ArrayList<>();
         final List<Definition> schema = new ArrayList<>();
+        final List<DroppedColumn> dropped = new ArrayList<>();
         boolean agreed = true;
         String version = "5.0.9";
         /** Rows that were sent to their owners, by table. */
@@ -82,6 +83,13 @@ final class FakeDatabase implements Database {
     @Override
     public List<Definition> schema(String keyspace) {
         return cluster.schema.stream()
+                .filter(each -> each.keyspace().equals(keyspace))
+                .toList();
+    }
+
+    @Override
+    public List<DroppedColumn> droppedColumns(String keyspace) {
+        return cluster.dropped.stream()
                 .filter(each -> each.keyspace().equals(keyspace))
                 .toList();
     }
