@@ -17,6 +17,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.IntegerSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -129,8 +130,20 @@ class ServicePlansSystemTest {
         run("package", "install", "kafka", "--wait", "--set", "node.heap=128", "--set", "node.mem=384");
         assertThat(voters()).isEqualTo("dynamic [0]");
 
-        run("package", "update", "kafka", "--wait", "--set", "node.count=3");
+        run("service", "kafka", "topic", "create", "kept", "--partitions", "1");
+        assertThat(slipway.cli("package", "update", "kafka", "--set=node.mem=99000000")
+                        .err())
+                .contains("would not fit where its data is");
+
+        run("package", "update", "kafka", "--wait", "--set=node.count=3", "--set=node.mem=416", "--set=node.disk=4100");
         assertThat(voters()).isEqualTo("dynamic [0, 1, 2]");
+        assertThat(slipway.json("/mesos/tasks").path("tasks"))
+                .filteredOn(task -> task.path("name").asText().equals("kafka")
+                        && task.path("state").asText().equals("TASK_RUNNING"))
+                .extracting(task -> task.at("/resources/mem").asInt() + " "
+                        + task.at("/resources/disk").asInt())
+                .containsOnly("416 4100");
+        run("service kafka plan start topic-replicas -p topic=kept -p replicas=3 -p throttle=1 --wait".split(" "));
 
         run("service", "kafka", "replace", "kafka-2", "--yes", "--wait");
         assertThat(voters()).isEqualTo("dynamic [0, 1, 2]");
@@ -147,6 +160,12 @@ class ServicePlansSystemTest {
         try (Admin admin = Admin.create(config);
                 KafkaProducer<Integer, Integer> producer =
                         new KafkaProducer<>(config, new IntegerSerializer(), new IntegerSerializer())) {
+            var kept = List.of(new ConfigResource(ConfigResource.Type.TOPIC, "kept"));
+            assertThat(admin.describeConfigs(kept).all().get().values())
+                    .as("the throttle ends with the move")
+                    .allMatch(topic -> topic.get("leader.replication.throttled.replicas")
+                            .value()
+                            .isEmpty());
             admin.createTopics(List.of(new NewTopic("orders", 2, (short) 1)))
                     .all()
                     .get();

@@ -119,6 +119,13 @@ class KafkaSystemTest {
                 assertAll(send("t", producer, 1000, 1100));
             }
             assertThat(stored("t", bootstrap(nodes), 1100)).hasSize(1100);
+            assertThat(cluster.run(node, "topic-create", Map.of("topic", "t", "partitions", "3")))
+                    .isEqualTo("the topic t exists");
+            assertThat(cluster.run(
+                            node,
+                            "topic-create",
+                            Map.of("topic", "t", "partitions", "6", "config", "cleanup.policy=compact")))
+                    .contains("exists with cleanup.policy=delete instead of compact, partitions=3 instead of 6");
             assertThat(node.stop()).isEqualTo(143);
             PackagedNode stranger =
                     cluster.withDataOf("kafka", "{'node':{" + SMALL + "},'service':{'name':'other'}}", 0);

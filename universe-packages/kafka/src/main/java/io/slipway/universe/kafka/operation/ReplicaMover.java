@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.LogDirDescription;
@@ -28,7 +28,7 @@ import org.apache.kafka.common.TopicPartition;
  */
 final class ReplicaMover {
     private static final int BATCH = 5;
-    private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final Duration POLL = Duration.ofSeconds(1);
 
     private final KafkaAdmin admin;
 
@@ -37,11 +37,13 @@ final class ReplicaMover {
     }
 
     String run(Map<String, String> parameters, NodeOperation.Progress progress) throws InterruptedException {
-        return admin.call(client -> spread(client, progress));
+        MoveThrottle throttle = MoveThrottle.of(parameters);
+        return admin.call(client -> spread(client, throttle, progress));
     }
 
-    private static String spread(Admin admin, NodeOperation.Progress progress) throws InterruptedException {
-        awaitNone(admin);
+    private static String spread(Admin admin, MoveThrottle throttle, NodeOperation.Progress progress)
+            throws InterruptedException {
+        awaitNone(admin, throttle);
         Map<String, TopicPartition> names = new HashMap<>();
         Map<Integer, String> racks = new HashMap<>();
         for (Node node : get(admin.describeCluster().nodes())) {
@@ -50,33 +52,49 @@ final class ReplicaMover {
         Map<TopicPartition, List<Integer>> moves = new LinkedHashMap<>();
         ReplicaSpread.moves(partitions(admin, racks.keySet(), names), racks)
                 .forEach((name, brokers) -> moves.put(Objects.requireNonNull(names.get(name)), brokers));
-        move(admin, moves, progress);
+        move(admin, moves, throttle, progress);
         return moves.isEmpty()
                 ? "all brokers have as many replicas"
                 : "moved a replica of " + moves.size() + (moves.size() == 1 ? " partition" : " partitions");
     }
 
     /** Gives partitions their new brokers, a few at a time, and waits until these have all records. */
-    static void move(Admin admin, Map<TopicPartition, List<Integer>> moves, NodeOperation.Progress progress)
+    static void move(
+            Admin admin,
+            Map<TopicPartition, List<Integer>> moves,
+            MoveThrottle throttle,
+            NodeOperation.Progress progress)
             throws InterruptedException {
         List<Map.Entry<TopicPartition, List<Integer>>> all = List.copyOf(moves.entrySet());
-        for (int done = 0; done < all.size(); done += BATCH) {
-            progress.report(done, all.size(), "partitions");
-            Map<TopicPartition, Optional<NewPartitionReassignment>> batch = new HashMap<>();
-            all.subList(done, Math.min(all.size(), done + BATCH))
-                    .forEach(move ->
-                            batch.put(move.getKey(), Optional.of(new NewPartitionReassignment(move.getValue()))));
-            get(admin.alterPartitionReassignments(batch).all());
-            awaitNone(admin);
+        try {
+            for (int done = 0; done < all.size(); done += BATCH) {
+                progress.report(done, all.size(), "partitions");
+                Map<TopicPartition, Optional<NewPartitionReassignment>> batch = new HashMap<>();
+                all.subList(done, Math.min(all.size(), done + BATCH))
+                        .forEach(move ->
+                                batch.put(move.getKey(), Optional.of(new NewPartitionReassignment(move.getValue()))));
+                throttle.apply(admin, topics(batch.keySet()), throttle.bytesPerSecond(Duration.ZERO));
+                get(admin.alterPartitionReassignments(batch).all());
+                awaitNone(admin, throttle);
+            }
+        } finally {
+            throttle.remove(admin);
         }
     }
 
+    private static Set<String> topics(Set<TopicPartition> partitions) {
+        return partitions.stream().map(TopicPartition::topic).collect(Collectors.toSet());
+    }
+
     /** Waits until no replica moves. */
-    static void awaitNone(Admin admin) throws InterruptedException {
+    static void awaitNone(Admin admin, MoveThrottle throttle) throws InterruptedException {
+        Duration waited = Duration.ZERO;
         while (!get(admin.listPartitionReassignments().reassignments()).isEmpty()) {
-            Pause.unlessInterrupted(Duration.ofNanos(POLL_NANOS));
-            if (Thread.interrupted()) {
-                throw new InterruptedException();
+            long rate = throttle.bytesPerSecond(waited);
+            Pause.sleep(POLL);
+            waited = waited.plus(POLL);
+            if (throttle.bytesPerSecond(waited) > rate) {
+                throttle.apply(admin, Set.of(), throttle.bytesPerSecond(waited));
             }
         }
     }

@@ -8,13 +8,16 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
 
 /**
@@ -41,12 +44,43 @@ final class TopicOperations {
         Optional<Integer> replicas = number(parameters, "replicas");
         Map<String, String> settings = settings(parameters.getOrDefault("config", ""));
         if (get(admin.listTopics().names()).contains(topic)) {
+            refuseDifferences(admin, topic, parameters);
             return "the topic " + topic + " exists"; // created by an earlier attempt of the same step, or before
         }
         get(admin.createTopics(
                         List.of(new NewTopic(topic, partitions, replicas.map(Integer::shortValue)).configs(settings)))
                 .all());
         return "created the topic " + topic;
+    }
+
+    private static void refuseDifferences(Admin admin, String topic, Map<String, String> parameters)
+            throws InterruptedException {
+        List<TopicPartitionInfo> present = Objects.requireNonNull(
+                        get(admin.describeTopics(List.of(topic)).allTopicNames())
+                                .get(topic))
+                .partitions();
+        ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+        Map<String, String> has = new HashMap<>();
+        Objects.requireNonNull(
+                        get(admin.describeConfigs(List.of(resource)).all()).get(resource))
+                .entries()
+                .forEach(entry -> has.put(entry.name(), String.valueOf(entry.value())));
+        has.put("partitions", Integer.toString(present.size()));
+        has.put("replicas", Integer.toString(present.get(0).replicas().size()));
+        Map<String, String> wanted = new TreeMap<>(settings(parameters.getOrDefault("config", "")));
+        for (String name : List.of("partitions", "replicas")) {
+            number(parameters, name).ifPresent(number -> wanted.put(name, number.toString()));
+        }
+        List<String> differences = new ArrayList<>();
+        wanted.forEach((name, value) -> {
+            if (!value.isEmpty() && !value.replace(" ", "").equalsIgnoreCase(has.get(name))) {
+                differences.add(name + "=" + has.getOrDefault(name, "") + " instead of " + value);
+            }
+        });
+        if (!differences.isEmpty()) {
+            throw new IllegalArgumentException("the topic " + topic + " exists with " + String.join(", ", differences)
+                    + ": change it with the plans topic-partitions, topic-replicas or configure, or delete it first");
+        }
     }
 
     private static String delete(Admin admin, Map<String, String> parameters) throws InterruptedException {

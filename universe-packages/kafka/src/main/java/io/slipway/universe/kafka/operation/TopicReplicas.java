@@ -31,10 +31,12 @@ final class TopicReplicas {
         String topic = TopicOperations.required(parameters, "topic");
         int wanted = TopicOperations.number(parameters, "replicas")
                 .orElseThrow(() -> new IllegalArgumentException("set the parameter 'replicas' to the new number"));
-        return admin.call(client -> change(client, topic, wanted, progress));
+        MoveThrottle throttle = MoveThrottle.of(parameters);
+        return admin.call(client -> change(client, topic, wanted, throttle, progress));
     }
 
-    private static String change(Admin admin, String topic, int wanted, NodeOperation.Progress progress)
+    private static String change(
+            Admin admin, String topic, int wanted, MoveThrottle throttle, NodeOperation.Progress progress)
             throws InterruptedException {
         Set<String> names =
                 get(admin.listTopics(new ListTopicsOptions().listInternal(true)).names());
@@ -42,7 +44,7 @@ final class TopicReplicas {
             throw new IllegalArgumentException("there is no topic '" + topic + "'");
         }
         refuseFewerThanInSync(admin, topic, wanted);
-        ReplicaMover.awaitNone(admin);
+        ReplicaMover.awaitNone(admin, throttle);
         Map<Integer, String> racks = new HashMap<>();
         for (Node node : get(admin.describeCluster().nodes())) {
             racks.put(node.id(), Objects.requireNonNullElse(node.rack(), node.host()));
@@ -56,7 +58,7 @@ final class TopicReplicas {
         Map<TopicPartition, List<Integer>> moves = new HashMap<>();
         ReplicaCount.change(partitions, wanted, load(admin, topics, racks.keySet()), racks)
                 .forEach((partition, brokers) -> moves.put(new TopicPartition(topic, partition), brokers));
-        ReplicaMover.move(admin, moves, progress);
+        ReplicaMover.move(admin, moves, throttle, progress);
         return "each partition of the topic " + topic + " has " + wanted + (wanted == 1 ? " replica" : " replicas");
     }
 
