@@ -11,6 +11,7 @@ import io.slipway.packages.render.Rendering;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
 
 /** Installs, lists, updates and deletes the apps and groups of packages, through the scheduler. Thread-safe. */
 public final class Services {
@@ -53,7 +54,10 @@ public final class Services {
                                 .with("appId", id))));
     }
 
-    /** Updates an installed package to a newly rendered app or group, and returns the deployment id. */
+    /**
+     * Updates an installed package to a newly rendered app or group, and returns the deployment id. It replaces
+     * deployments that only change this package: the update may be the correction of one that cannot end.
+     */
     public CompletableFuture<String> update(Caller caller, Installed installed, ObjectNode rendered) {
         String id = absolute(rendered.path("id").asText());
         if (!id.equals(installed.id()) || Rendering.isGroup(rendered) != installed.group()) {
@@ -65,8 +69,32 @@ public final class Services {
                     .with("oldAppId", installed.id())
                     .with("newAppId", id));
         }
-        return marathon.send(caller, "PUT", installed.path() + "?partialUpdate=false", rendered)
+        String path = installed.path() + "?partialUpdate=false";
+        return marathon.send(caller, "PUT", path, rendered)
+                .exceptionallyCompose(failure -> Upstream.statusOf(failure) != 409
+                        ? CompletableFuture.failedFuture(failure)
+                        : marathon.get(caller, "/v2/deployments").thenCompose(deployments -> {
+                            deployments.forEach(deployment -> refuseShared(deployment, id));
+                            return marathon.send(caller, "PUT", path + "&force=true", rendered);
+                        }))
                 .thenApply(answer -> answer.path("deploymentId").asText());
+    }
+
+    private static void refuseShared(JsonNode deployment, String id) {
+        List<String> affected = Stream.of("affectedApps", "affectedPods")
+                .flatMap(field -> deployment.path(field).valueStream())
+                .map(JsonNode::asText)
+                .toList();
+        List<String> others = affected.stream()
+                .filter(app -> !(app + "/").startsWith(id + "/"))
+                .toList();
+        if (!others.isEmpty() && others.size() < affected.size()) {
+            throw new CosmosException(CosmosError.of(
+                    "MarathonBadResponse",
+                    "Service [" + id + "] is locked by a deployment that also changes " + others
+                            + "; wait for it, or end it with 'slipway deployment cancel --keep "
+                            + deployment.path("id").asText() + "'"));
+        }
     }
 
     /** Starts the removal of a service that has to release its resources first. */

@@ -11,6 +11,7 @@ import io.slipway.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -91,6 +92,17 @@ class EarlierDefinitionTest {
                 json(update("'packageVersion':'" + version + "','options':{'security':{'tls':'kafka/tls'}}"));
         assertThat(refusal.at("/data/errors/0/message").asText()).contains("'security.tls'", "cannot be changed");
         assertThat(app().path("cmd").asText()).isEqualTo("earlier");
+    }
+
+    @Test
+    void anUpdateReplacesADeploymentThatOnlyChangesThisPackage() {
+        marathon.deploying = List.of("/kafka", "/kafka2");
+        assertThat(update("'options':{'node':{'count':5}}").text()).contains("also changes [/kafka2]", "--keep d-0");
+        assertThat(app().path("instances").asInt()).isEqualTo(3);
+
+        marathon.deploying = List.of("/kafka");
+        assertThat(update("'options':{'node':{'count':5}}").status()).isEqualTo(200);
+        assertThat(app().path("instances").asInt()).isEqualTo(5);
     }
 
     private String offeredUpdate() {

@@ -28,6 +28,9 @@ final class FakeMarathon implements HttpHandler {
 
     HttpResponse next;
 
+    /** The apps of a deployment that does not end. */
+    List<String> deploying = List.of();
+
     @Override
     public synchronized CompletionStage<? extends HttpResponse> handle(HttpRequest request) {
         asked.add(request);
@@ -46,6 +49,17 @@ final class FakeMarathon implements HttpHandler {
     }
 
     private HttpResponse answer(HttpRequest request) {
+        if (request.path().equals("/v2/deployments")) {
+            return HttpResponse.json(
+                    200,
+                    MAPPER.valueToTree(List.of(Map.of("id", "d-0", "affectedApps", deploying)))
+                            .toString());
+        }
+        if (request.method().equals("PUT")
+                && !deploying.isEmpty()
+                && !request.query().flag("force", false)) {
+            return HttpResponse.json(409, "{\"message\":\"App is locked by one or more deployments.\"}");
+        }
         return switch (request.method()) {
             case "GET" -> list(request);
             case "POST" -> create(json(request), request.path().equals("/v2/groups"));
