@@ -12,6 +12,7 @@ import io.slipway.agent.http.DcosMetrics;
 import io.slipway.agent.http.DiskApi;
 import io.slipway.agent.http.ExecutorApi;
 import io.slipway.agent.http.FilesApi;
+import io.slipway.agent.http.ImagePullApi;
 import io.slipway.agent.http.ImagesApi;
 import io.slipway.agent.http.JavaApi;
 import io.slipway.agent.identity.AgentEvents;
@@ -134,6 +135,7 @@ public final class Agent {
                 .handler(List.of(
                         usage::register,
                         disk::register,
+                        new ImagePullApi(tasks, loop)::register,
                         new JavaApi(services.jdks(), services.fetcher().java(), threads.executor())::register,
                         new ImagesApi(services.containerizers().catalog())::register));
     }

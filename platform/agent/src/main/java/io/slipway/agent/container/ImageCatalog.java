@@ -1,5 +1,6 @@
 package io.slipway.agent.container;
 
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -35,4 +36,7 @@ public interface ImageCatalog {
      * @param logins a Docker configuration to try before that of the agent; null for none
      */
     CompletableFuture<Check> check(String image, @Nullable String logins);
+
+    /** Gets an image as the start of a task with this sandbox would. */
+    CompletableFuture<Void> pull(String image, boolean force, Path sandbox, ImageSource source);
 }

@@ -11,6 +11,7 @@ import io.slipway.artifacts.cache.Sha256;
 import io.slipway.artifacts.image.ImageArchive;
 import java.net.URI;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -50,7 +51,11 @@ final class TaskFetch {
     void start(TaskContainer container, Listener listener) {
         FetchLog log = new FetchLog(record.sandbox(), services.loop().clock());
         TaskFetcher.Order order = new TaskFetcher.Order(
-                record.task().command().uris(), record.sandbox(), lockFilesUrl(), record.token(), container::asUser);
+                record.task().command().uris(),
+                record.sandbox(),
+                lockFilesUrl(record),
+                record.token(),
+                container::asUser);
         Consumer<String> progress = message -> {
             log.progress(message);
             threads.onLoop(() -> listener.progress(message));
@@ -64,7 +69,10 @@ final class TaskFetch {
             } else if (cancelled || ContainerKind.of(record.task()) == ContainerKind.PROCESS) {
                 listener.fetched();
             } else {
-                provideImage(container.provideImage(bundled(order), progress), log, listener);
+                provideImage(
+                        container.provideImage(bundled(record.task().labels(), record, services), progress),
+                        log,
+                        listener);
             }
         };
         if (order.uris().isEmpty()) {
@@ -101,8 +109,11 @@ final class TaskFetch {
         });
     }
 
-    private ImageSource.@Nullable Bundled bundled(TaskFetcher.Order order) {
-        String sha256 = record.task().labels().get(ImageArchive.LABEL);
+    /** The image that the labels name in a bundle. It is downloaded in the name of the task of {@code record}. */
+    static ImageSource.@Nullable Bundled bundled(Map<String, String> labels, TaskRecord record, TaskServices services) {
+        String sha256 = labels.get(ImageArchive.LABEL);
+        TaskFetcher.Order order =
+                new TaskFetcher.Order(List.of(), record.sandbox(), lockFilesUrl(record), record.token(), List::of);
         return sha256 == null || !Sha256.isOne(sha256)
                 ? null
                 : new ImageSource.Bundled(sha256, progress -> services.fetcher().bundled(sha256, order, progress));
@@ -120,7 +131,7 @@ final class TaskFetch {
     }
 
     /** Lock files are served below the URL of the front door that the task has in its environment. */
-    private @Nullable URI lockFilesUrl() {
+    private static @Nullable URI lockFilesUrl(TaskRecord record) {
         String url = record.task().command().environment().get("SLIPWAY_URL");
         try {
             return url == null ? null : URI.create((url.endsWith("/") ? url : url + "/") + "package/locks/");

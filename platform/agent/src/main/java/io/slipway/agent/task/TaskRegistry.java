@@ -2,6 +2,8 @@ package io.slipway.agent.task;
 
 import io.slipway.agent.checkpoint.ReportRecord;
 import io.slipway.agent.checkpoint.TaskRecord;
+import io.slipway.agent.container.ImageCatalog;
+import io.slipway.agent.container.ImageSource;
 import io.slipway.agent.status.Reports;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.ContainerId;
@@ -258,5 +260,29 @@ public final class TaskRegistry {
         public void finished(FrameworkId frameworkId, TaskId taskId) {
             find(frameworkId, taskId).filter(run -> !run.active()).ifPresent(TaskRegistry.this::forget);
         }
+    }
+
+    /**
+     * Gets the image for the successor of a task, with the logins that this task has fetched. Does nothing if the task
+     * has gone.
+     *
+     * @param logins a Docker configuration to try first; null for none
+     * @param labels of the successor
+     */
+    public CompletableFuture<Void> pullNext(
+            TaskId task, String image, boolean force, @Nullable String logins, Map<String, String> labels) {
+        ImageCatalog images = services.containerizers()
+                .catalog()
+                .orElseThrow(() -> new IllegalStateException("the agent has no container engine for " + image));
+        return tasks.values().stream()
+                .map(TaskRun::record)
+                .filter(record -> record.task().taskId().equals(task))
+                .findFirst()
+                .map(record -> images.pull(
+                        image,
+                        force,
+                        record.sandbox(),
+                        new ImageSource(logins, TaskFetch.bundled(labels, record, services))))
+                .orElseGet(() -> CompletableFuture.completedFuture(null));
     }
 }

@@ -24,7 +24,9 @@ import io.slipway.runtime.metrics.Metrics;
 import io.slipway.scheduler.analysis.ReleaseObserver;
 import io.slipway.scheduler.decision.DecisionBuilder;
 import io.slipway.scheduler.decision.Effect;
+import io.slipway.scheduler.inplace.ImagePulls;
 import io.slipway.scheduler.inplace.InPlaceChanges;
+import io.slipway.scheduler.instance.Failure;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.journal.Entry;
 import io.slipway.scheduler.launch.LaunchPlan;
@@ -109,6 +111,7 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
     private final SnapshotPublisher published;
     private final Proxies proxies;
     private final InPlaceChanges inPlace;
+    private final ImagePulls imagePulls;
     private final ReleaseObserver observer;
     private final ReleaseLoop releaseLoop;
     private Instant subscribedAt = Instant.EPOCH;
@@ -132,7 +135,8 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
         this.publishing = new Throttle(loop, this::publish);
         this.events = new HeldEvents(listeners, publishing::soon);
         this.proxies = new Proxies(loop.clock()::nanoTime);
-        this.inPlace = new InPlaceChanges(core, gateway, config.defaultAcceptedRoles());
+        this.imagePulls = new ImagePulls(loop, ids, this::pullFailed);
+        this.inPlace = new InPlaceChanges(core, gateway, config.defaultAcceptedRoles(), imagePulls);
         this.published =
                 new SnapshotPublisher(SchedulerSnapshot.of(core, Map.of(), Map.of(), Map.of(), gateway, loop.clock()));
         this.masterConnection = new MasterConnection(loop, gateway, ids, this);
@@ -168,6 +172,10 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
     /** What proxies have reported. Any thread. */
     Proxies proxies() {
         return proxies;
+    }
+
+    ImagePulls imagePulls() {
+        return imagePulls;
     }
 
     /** What observes releases. Any thread. */
@@ -416,9 +424,21 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
     /** No event tells that an obstacle has gone. */
     private void checkInPlaceChanges() {
         List<RunSpec> apps = leading ? inPlace.changing() : List.of();
+        inPlace.fetchImages(apps);
         if (!apps.isEmpty()) {
             reconcileLoop.run(apps.stream().map(RunSpec::id).collect(Collectors.toSet()));
             publishing.soon();
+        }
+    }
+
+    private void pullFailed(Failure failure) {
+        if (core.runSpec(failure.app()).isPresent()) {
+            decideNow(
+                    builder -> {
+                        builder.record(new Entry.TaskFailed(failure));
+                        return builder.decide(true);
+                    },
+                    false);
         }
     }
 

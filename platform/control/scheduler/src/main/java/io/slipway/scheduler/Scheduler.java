@@ -20,6 +20,7 @@ import io.slipway.scheduler.decision.Effect;
 import io.slipway.scheduler.http.SchedulerApi;
 import io.slipway.scheduler.http.SchedulerApi.Steering;
 import io.slipway.scheduler.http.Snapshot;
+import io.slipway.scheduler.inplace.ImagePuller;
 import io.slipway.scheduler.journal.Entry;
 import io.slipway.scheduler.operations.Operations;
 import io.slipway.scheduler.operations.Releases;
@@ -90,6 +91,11 @@ public final class Scheduler implements AutoCloseable {
     /** Where the checks of releases send their queries and commands. */
     public void checkWith(Probes probes) {
         engine.releases().use(probes);
+    }
+
+    /** How agents get the next image of an instance with persistent volumes before it stops. */
+    public void pullWith(ImagePuller puller) {
+        engine.imagePulls().use(puller);
     }
 
     /** What proxies have reported to this master while it leads. */

@@ -45,6 +45,7 @@ import io.slipway.overview.Sources;
 import io.slipway.packages.Packages;
 import io.slipway.packages.PackagesConfig;
 import io.slipway.packages.http.CosmosHandler;
+import io.slipway.probes.AgentImages;
 import io.slipway.probes.TaskCommands;
 import io.slipway.replication.raft.LogTls;
 import io.slipway.routing.EndpointsApi;
@@ -132,6 +133,7 @@ public final class Components {
     private static Started scheduler(Wiring.Context context) {
         Scheduler scheduler = context.shared().scheduler();
         scheduler.checkWith(new Probes(context.base().config().prometheus(), new TaskCommands(context.agents())));
+        scheduler.pullWith(new AgentImages(context.agents(), context.shared().secrets()::find));
         return Started.serving(marathon(context)).withHealth(scheduler::health).withClose(scheduler::close);
     }
 

@@ -344,6 +344,26 @@ class ContainersSystemTest {
     }
 
     @Test
+    void anAppWithAVolumeKeepsRunningUntilItsNextImageIsThere() throws IOException {
+        cli("secret", "create", "db/login", "--value-file", write("login", TestImages.LOGIN.formatted(PRIVATE)));
+        String app = """
+            {"cmd":"echo x >>$MESOS_SANDBOX/data/n; echo start $(wc -l <$MESOS_SANDBOX/data/n); sleep 1000",
+             "cpus":0.1,"mem":%d,"secrets":{"login":{"source":"db/login"}},"container":{"type":"MESOS",
+             "docker":{"image":"%s/team/web:%s","pullConfig":{"secret":"login"}},
+             "volumes":[{"containerPath":"data","mode":"RW","persistent":{"size":%1$d}}]}}""";
+        slipway.send("PUT", "/v2/apps/db/main", app.formatted(32, PRIVATE, "1"));
+        awaitOutput("db/main", "start 1");
+        JsonNode task = slipway.awaitRunning("db/main", 1, SOON).get(0).path("id");
+
+        slipway.send("PUT", "/v2/apps/db/main?force=true", app.formatted(48, PRIVATE, "mistyped"));
+        assertThat(awaitFailure("db/main")).contains("web:mistyped", "the previous version keeps running");
+        assertThat(slipway.running("db/main").get(0).path("id")).isEqualTo(task);
+
+        slipway.send("PUT", "/v2/apps/db/main?force=true", app.formatted(48, PRIVATE, "1"));
+        awaitOutput("db/main", "start 2");
+    }
+
+    @Test
     void containersAndTheirOutputSurviveAgentAndEngine() throws IOException {
         String until = "i=0; until [ -e /host/%s ]; do i=$((i+1)); echo line $i; sleep 0.2; done; echo done; exit 7";
         String container = "'container':{'docker':{" + NGINX + "},'volumes':[{'containerPath':'/host','hostPath':'"

@@ -89,7 +89,8 @@ public final class DockerContainerizer implements Containerizer {
         } catch (IllegalArgumentException e) {
             return CompletableFuture.failedFuture(new LaunchException(String.valueOf(e.getMessage()), e));
         }
-        return images.provide(spec, image(spec), source, progress);
+        return images.provide(
+                image(spec).name(), image(spec).container().forcePull(), spec.sandbox(), source, progress);
     }
 
     @Override
@@ -293,7 +294,7 @@ public final class DockerContainerizer implements Containerizer {
 
     @Override
     public Optional<ImageCatalog> catalog() {
-        return Optional.of(new EngineImages(engine, settings, cleanup));
+        return Optional.of(new EngineImages(engine, settings, cleanup, images));
     }
 
     @Override

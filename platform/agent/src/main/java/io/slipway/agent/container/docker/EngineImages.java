@@ -2,9 +2,11 @@ package io.slipway.agent.container.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.agent.container.ImageCatalog;
+import io.slipway.agent.container.ImageSource;
 import io.slipway.agent.container.LaunchException;
 import io.slipway.artifacts.image.ImageName;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -15,7 +17,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** The images of an engine, and of the registries that it reaches. */
-record EngineImages(Engine engine, DockerSettings settings, EngineCleanup cleanup) implements ImageCatalog {
+record EngineImages(Engine engine, DockerSettings settings, EngineCleanup cleanup, Images pulls)
+        implements ImageCatalog {
     /** Less than the masters wait for an agent. */
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 
@@ -57,6 +60,11 @@ record EngineImages(Engine engine, DockerSettings settings, EngineCleanup cleanu
     @Override
     public CompletableFuture<List<String>> prune() {
         return later(cleanup::deleteUnusedImages);
+    }
+
+    @Override
+    public CompletableFuture<Void> pull(String image, boolean force, Path sandbox, ImageSource source) {
+        return pulls.provide(image, force, sandbox, source, progress -> {});
     }
 
     private static List<String> names(JsonNode array) {

@@ -1,9 +1,7 @@
 package io.slipway.agent.container.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.slipway.agent.container.ContainerSpec;
 import io.slipway.agent.container.ImageSource;
-import io.slipway.agent.container.ImageSpec;
 import io.slipway.agent.container.LaunchException;
 import io.slipway.artifacts.cache.Sha256;
 import io.slipway.artifacts.image.ImageName;
@@ -72,22 +70,21 @@ final class Images {
 
     /** See {@link io.slipway.agent.container.Containerizer#provideImage}. */
     CompletableFuture<Void> provide(
-            ContainerSpec spec, ImageSpec image, ImageSource source, Consumer<String> progress) {
+            String image, boolean force, Path sandbox, ImageSource source, Consumer<String> progress) {
         CompletableFuture<Void> result = new CompletableFuture<>();
         engine.run(() -> {
             try {
                 EngineSockets.markUsed(settings);
-                ImageName name = ImageName.parse(image.name());
-                String login = Logins.find(name, source.pullConfig(), spec.sandbox(), settings.logins())
+                ImageName name = ImageName.parse(image);
+                String login = Logins.find(name, source.pullConfig(), sandbox, settings.logins())
                         .map(found -> Logins.header(found, name))
                         .orElse("");
                 ImageSource.Bundled bundled = source.bundled();
-                Wanted wanted =
-                        new Wanted(name, login, image.container().forcePull(), bundled == null ? "" : bundled.sha256());
+                Wanted wanted = new Wanted(name, login, force, bundled == null ? "" : bundled.sha256());
                 pulls.join(wanted, words -> provide(wanted, bundled, words), progress, result);
             } catch (IOException | RuntimeException e) {
                 String why = e instanceof IllegalArgumentException ? e.getMessage() : e.toString();
-                result.completeExceptionally(new LaunchException("cannot pull " + image.name() + ": " + why, e));
+                result.completeExceptionally(new LaunchException("cannot pull " + image + ": " + why, e));
             }
         });
         return result;

@@ -1,7 +1,10 @@
 package io.slipway.scheduler.inplace;
 
+import io.slipway.marathonapi.AppDefinition;
+import io.slipway.marathonapi.Fetch;
 import io.slipway.marathonapi.GroupChanges;
 import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.PodDefinition;
 import io.slipway.marathonapi.PortRequest;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.ValidationFailure;
@@ -19,6 +22,7 @@ import io.slipway.scheduler.instance.InstanceId;
 import io.slipway.scheduler.instance.Run;
 import io.slipway.scheduler.state.SchedulerCore;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,9 +39,11 @@ public final class InPlaceChanges {
     private final SchedulerCore core;
     private final SchedulerGateway master;
     private final Set<String> defaultRoles;
+    private final ImagePulls images;
 
     /** @param defaultRoles the resource roles accepted by apps that list none */
-    public InPlaceChanges(SchedulerCore core, SchedulerGateway master, Set<String> defaultRoles) {
+    public InPlaceChanges(SchedulerCore core, SchedulerGateway master, Set<String> defaultRoles, ImagePulls images) {
+        this.images = images;
         this.core = core;
         this.master = master;
         this.defaultRoles = defaultRoles;
@@ -132,9 +138,7 @@ public final class InPlaceChanges {
 
     /** Whether {@code app} needs other resources than the version that the instance runs. */
     public boolean resizes(RunSpec app, Instance instance) {
-        return core.trees().versions(app.id()).stream()
-                .noneMatch(own ->
-                        own.version().equals(instance.version()) && needs(own).equals(needs(app)));
+        return version(instance).filter(own -> needs(own).equals(needs(app))).isEmpty();
     }
 
     /** Whether the instance works, and will be restarted for {@code app}. A broken one has nothing to lose. */
@@ -156,7 +160,40 @@ public final class InPlaceChanges {
                 .flatMap(headroom -> headroom.agents().containsKey(run.agentId())
                         ? shortage(afterRestarted(headroom, app), app, instance)
                         : Optional.of("agent " + run.hostname() + " has not reported its resources yet"))
+                .or(() -> fetchesNewLogin(app, instance) ? Optional.empty() : images.missing(app, instance))
                 .map(why -> "instance " + instance.index() + " keeps running until its new version can start: " + why);
+    }
+
+    /** Makes agents fetch the images of these versions for their running instances, and no others. */
+    public void fetchImages(List<RunSpec> apps) {
+        Map<Instance, RunSpec> next = new LinkedHashMap<>();
+        for (RunSpec app : apps) {
+            core.instances(app.id()).stream()
+                    .filter(instance -> isAtStake(app, instance) && !fetchesNewLogin(app, instance))
+                    .forEach(instance -> next.put(instance, app));
+        }
+        images.keep(next);
+    }
+
+    /** A file such as {@code docker.tar.gz} has a login for the registry, which only the next task's sandbox gets. */
+    private boolean fetchesNewLogin(RunSpec app, Instance instance) {
+        List<Fetch> had = version(instance).map(InPlaceChanges::files).orElse(List.of());
+        return files(app).stream()
+                .anyMatch(file -> !had.contains(file) && (file.uri() + file.destPath()).contains("docker"));
+    }
+
+    private static List<Fetch> files(RunSpec app) {
+        return app instanceof PodDefinition pod
+                ? pod.containers().stream()
+                        .flatMap(container -> container.artifacts().stream())
+                        .toList()
+                : ((AppDefinition) app).fetch();
+    }
+
+    private Optional<RunSpec> version(Instance instance) {
+        return core.trees().versions(instance.app()).stream()
+                .filter(own -> own.versionInfo().lastConfigChangeAt().equals(instance.configVersion()))
+                .findFirst();
     }
 
     /** The headroom may be from before the launch of the instance that was restarted last. */
