@@ -214,4 +214,28 @@ class SparkTest {
         assertThat(run.exitCode()).isEqualTo(1);
         assertThat(run.err()).contains("no Spark service 'other'", "slipway package install spark");
     }
+
+    @Test
+    void takesTheOptionsOfSparkSubmit() throws IOException {
+        CommandRun run = CommandRun.of(
+                door,
+                "spark",
+                "submit",
+                "--class=com.example.Words",
+                "--deploy-mode=cluster",
+                "--files=s3a://b/c," + jar,
+                "--archives=" + jar + "#env",
+                "--exclude-packages=a:b",
+                "--driver-java-options",
+                "-Da=b -Dc=d",
+                "--conf=spark.app.name=other",
+                "--name=mine",
+                jar.toString());
+        assertThat(run.exitCode()).as(run.err()).isZero();
+        assertThat(submitted().path("sparkProperties")).isEqualTo(new ObjectMapper().readTree("""
+    {"spark.files":"s3a://b/c,%1$s","spark.archives":"%1$s#env","spark.jars.excludes":"a:b",
+     "spark.driver.extraJavaOptions":"-Da=b -Dc=d","spark.app.name":"mine"}
+    """.formatted(
+                                submitted().path("appResource").asText())));
+    }
 }

@@ -44,7 +44,7 @@ final class SizeOptions {
         }
     }
 
-    private static void add(Map<String, String> properties, String name, @Nullable String value) {
+    static void add(Map<String, String> properties, String name, @Nullable String value) {
         if (value != null) {
             properties.put(name, value);
         }

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Properties;
 import java.util.Stack;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -28,7 +29,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "submit",
         description = {
-            "Runs a program on the cluster, driver included. The options are those of spark-submit.",
+            "Runs a program on the cluster, driver included. Options mean the same as in spark-submit.",
             "Files of this machine are uploaded. Everything after FILE is passed to the program."
         },
         preprocessor = SparkSubmit.StopAtFile.class,
@@ -84,11 +85,22 @@ final class SparkSubmit extends ServiceCommand {
     @Option(names = "--jars", paramLabel = "FILE", split = ",", description = "More jars for driver and executors.")
     private List<String> jars = new ArrayList<>();
 
+    @Mixin
+    private LaunchOptions launch = new LaunchOptions();
+
     @Option(
-            names = "--packages",
-            paramLabel = "COORDINATES",
-            description = "Libraries by their Maven coordinates, with commas in between.")
-    private @Nullable String packages;
+            names = "--files",
+            paramLabel = "FILE",
+            split = ",",
+            description = "Files for driver and executors; SparkFiles.get finds them.")
+    private List<String> files = new ArrayList<>();
+
+    @Option(
+            names = "--archives",
+            paramLabel = "FILE",
+            split = ",",
+            description = "The same for archives, which are unpacked. FILE#NAME names the folder.")
+    private List<String> archives = new ArrayList<>();
 
     @Option(names = "--py-files", paramLabel = "FILE", split = ",", description = "More Python files or archives.")
     private List<String> pythonFiles = new ArrayList<>();
@@ -110,8 +122,13 @@ final class SparkSubmit extends ServiceCommand {
     void run(Spark spark) {
         Map<String, String> properties = properties();
         boolean python = file.endsWith(".py");
-        List<String> pythonArchives =
-                python ? PySpark.with(pythonFiles, context().environment()) : pythonFiles;
+        List<String> given = pythonFiles.isEmpty()
+                ? Stream.of(properties.getOrDefault("spark.submit.pyFiles", "").split(","))
+                        .map(String::strip)
+                        .filter(one -> !one.isEmpty())
+                        .toList()
+                : pythonFiles;
+        List<String> pythonArchives = python ? PySpark.with(given, context().environment()) : given;
         List<String> own = new ArrayList<>(List.of(file));
         own.addAll(jars);
         List<Path> local = own.stream()
@@ -120,14 +137,18 @@ final class SparkSubmit extends ServiceCommand {
                 .toList();
         pythonArchives.stream().filter(one -> !Upload.isAddress(one)).forEach(Upload::local);
         PySpark.version(pythonArchives).ifPresent(version -> properties.put(PySpark.VERSION_PROPERTY, version));
-        boolean complete = local.size() == own.size() && packages == null;
+        boolean complete = local.size() == own.size()
+                && Stream.of("spark.jars", "spark.jars.packages", "spark.driver.extraClassPath")
+                        .noneMatch(properties::containsKey);
         String main = python ? PySpark.RUNNER : MainClass.of(mainClass, local, complete);
 
         Upload upload = new Upload(spark, terminal());
         List<String> addresses = upload.addresses(own);
         put(properties, "spark.jars", addresses.subList(1, addresses.size()));
         put(properties, "spark.submit.pyFiles", upload.addresses(pythonArchives));
-        properties.putIfAbsent("spark.app.name", name == null ? (python ? file.replaceFirst(".*/", "") : main) : name);
+        put(properties, "spark.files", upload.forSpark(files));
+        put(properties, "spark.archives", upload.forSpark(archives));
+        properties.putIfAbsent("spark.app.name", python ? file.replaceFirst(".*/", "") : main);
         String id = spark.submit(Json.object()
                 .with("action", "CreateSubmissionRequest")
                 .with("appResource", addresses.get(0))
@@ -182,9 +203,8 @@ final class SparkSubmit extends ServiceCommand {
             }
         }
         size.addTo(all);
-        if (packages != null) {
-            all.put("spark.jars.packages", packages);
-        }
+        launch.addTo(all);
+        SizeOptions.add(all, "spark.app.name", name);
         if (supervise) {
             all.put("spark.driver.supervise", "true");
         }

@@ -50,6 +50,18 @@ record Upload(Spark spark, Terminal terminal) {
                 .toList();
     }
 
+    /** The same for files that Spark fetches itself: with any scheme, and possibly with {@code #NAME} at the end. */
+    List<String> forSpark(List<String> files) {
+        return files.stream()
+                .map(file -> {
+                    String path = file.replaceFirst("#[^/#]*$", "");
+                    return file.matches("[A-Za-z][A-Za-z0-9+.-]*:/.*")
+                            ? file
+                            : send(local(path)) + file.substring(path.length());
+                })
+                .toList();
+    }
+
     private String send(Path path) {
         try (Progress progress = terminal.progress()) {
             long size = Files.size(path);
@@ -60,13 +72,13 @@ record Upload(Spark spark, Terminal terminal) {
                 try (InputStream in = Files.newInputStream(path)) {
                     in.skipNBytes(offset);
                     byte[] piece = in.readNBytes(PIECE_BYTES);
-                    while (piece.length > 0) {
+                    do { // an empty file has one piece
                         spark.upload(hash, offset, size, piece);
                         offset += piece.length;
                         progress.show("Uploading " + path.getFileName() + ": " + Format.mebibytes(offset / MEBIBYTE)
                                 + " of " + Format.mebibytes(size / MEBIBYTE));
                         piece = in.readNBytes(PIECE_BYTES);
-                    }
+                    } while (piece.length > 0);
                 }
             }
             String name = URLEncoder.encode(String.valueOf(path.getFileName()), StandardCharsets.UTF_8);

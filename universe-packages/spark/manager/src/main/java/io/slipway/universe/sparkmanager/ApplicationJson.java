@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Collection;
 import java.util.Map;
+import java.util.TreeMap;
 import org.apache.spark.SecurityManager;
 import org.apache.spark.SparkConf;
 import org.apache.spark.SparkContext;
@@ -20,17 +21,17 @@ import scala.jdk.javaapi.CollectionConverters;
 
 /** Describes an application and the executors that it wants, as the Spark service expects it. */
 final class ApplicationJson {
-    private static final long OVERHEAD_MB = 384;
-    private static final double OVERHEAD_PART = 0.1;
 
     private ApplicationJson() {}
 
-    /** The part that stays the same. */
+    /** The part that stays the same. Must be called while {@code context} is created. */
     static ObjectNode description(SparkContext context) {
         SparkConf conf = context.conf();
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         json.put("name", context.appName());
         json.put("user", context.sparkUser());
+        json.put("sparkVersion", context.version());
+        json.put("python", PySparkFiles.isCalledFromPython());
         json.put(
                 "driver",
                 new RpcEndpointAddress(
@@ -43,13 +44,27 @@ final class ApplicationJson {
         json.put("maxCores", maxCores(conf));
         javaOptions(conf, json.putArray("javaOptions"));
         ObjectNode environment = json.putObject("environment");
-        CollectionConverters.asJava(conf.getExecutorEnv()).forEach(one -> environment.put(one._1(), one._2()));
+        environment(conf).forEach(environment::put);
         SecurityManager security = context.env().securityManager();
         if (security.isAuthenticationEnabled()) {
             environment.put(SecurityManager.ENV_AUTH_SECRET(), security.getSecretKey());
         }
         json.set("attributes", attributes(conf.get("spark.slipway.executor.attributes", "")));
         return json;
+    }
+
+    /** The variables of executors, with the paths that must be set before their JVM starts. */
+    static Map<String, String> environment(SparkConf conf) {
+        Map<String, String> environment = new TreeMap<>();
+        CollectionConverters.asJava(conf.getExecutorEnv()).forEach(one -> environment.put(one._1(), one._2()));
+        Map.of("extraClassPath", "SLIPWAY_SPARK_CLASS_PATH", "extraLibraryPath", "LD_LIBRARY_PATH")
+                .forEach((setting, variable) -> {
+                    String path = conf.get("spark.executor." + setting, "");
+                    if (!path.isEmpty()) {
+                        environment.merge(variable, path, (given, extra) -> extra + ":" + given);
+                    }
+                });
+        return environment;
     }
 
     private static int maxCores(SparkConf conf) {
@@ -91,26 +106,31 @@ final class ApplicationJson {
             ObjectNode description, SparkConf conf, Map<ResourceProfile, Integer> wanted, Collection<String> released) {
         ObjectNode json = description.deepCopy();
         ArrayNode executors = json.putArray("executors");
-        wanted.forEach((profile, count) -> executors.add(executor(profile, conf).put("count", count)));
+        boolean python = description.path("python").asBoolean();
+        wanted.forEach((profile, count) ->
+                executors.add(executor(profile, conf, python).put("count", count)));
         ArrayNode ids = json.putArray("released");
         released.forEach(id -> ids.add(Integer.parseInt(id)));
         return json;
     }
 
-    private static ObjectNode executor(ResourceProfile profile, SparkConf conf) {
+    static ObjectNode executor(ResourceProfile profile, SparkConf conf, boolean python) {
         ResourceProfile.ExecutorResourcesOrDefaults size = ResourceProfile$.MODULE$.getResourcesForClusterManager(
                 profile.id(),
                 profile.executorResources(),
-                OVERHEAD_MB,
-                OVERHEAD_PART,
+                conf.getSizeAsMb("spark.executor.minMemoryOverhead", "384m"),
+                conf.getDouble("spark.executor.memoryOverheadFactor", 0.1),
                 conf,
-                false,
+                python,
                 Map$.MODULE$.<String, String>empty());
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         json.put("profile", profile.id());
         json.put("cores", size.cores().isDefined() ? ((Number) size.cores().get()).intValue() : 1);
         json.put("heapMb", size.executorMemoryMiB());
         json.put("memoryMb", size.totalMemMiB());
+        ObjectNode others = json.putObject("resources");
+        CollectionConverters.asJava(size.customResources())
+                .forEach((name, request) -> others.put(name, request.amount()));
         return json;
     }
 }

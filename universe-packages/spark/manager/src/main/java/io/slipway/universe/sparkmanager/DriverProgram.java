@@ -2,19 +2,24 @@ package io.slipway.universe.sparkmanager;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.net.URI;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.spark.SparkContext;
 import org.apache.spark.SparkContext$;
+import org.apache.spark.util.ChildFirstURLClassLoader;
 import scala.Option;
 
 /**
@@ -35,10 +40,18 @@ public final class DriverProgram {
         for (Map.Entry<String, JsonNode> one : new ObjectMapper().readTree(json).properties()) {
             System.setProperty(one.getKey(), one.getValue().asText());
         }
-        String jars = files(Path.of("jars"), ".jar") + "," + files(Path.of("packages"), ".jar");
-        System.setProperty("spark.jars", jars.replaceAll("^,|,$", ""));
+        List<File> jars = new ArrayList<>(files(System.getProperty("spark.jars", "")));
+        Stream.ofNullable(new File("packages").listFiles())
+                .flatMap(Stream::of)
+                .filter(file -> file.getName().endsWith(".jar"))
+                .sorted()
+                .forEach(jars::add);
+        System.setProperty("spark.jars", addresses(jars));
+        if (Boolean.getBoolean("spark.driver.userClassPathFirst")) {
+            prefer(jars);
+        }
         if (args[0].equals(PYTHON)) {
-            setPythonFiles();
+            setPythonFiles(new File(args[1]), files(args[2]));
         }
         createLogFolder(System.getProperty("spark.eventLog.dir", ""));
         createLogFolder(System.getProperty("spark.history.fs.logDirectory", ""));
@@ -52,32 +65,38 @@ public final class DriverProgram {
         }
     }
 
-    /** The files of a folder as addresses, which Spark passes on to executors. */
-    static String files(Path folder, String ending) throws IOException {
-        if (!Files.isDirectory(folder)) {
-            return "";
+    private static List<File> files(String paths) {
+        return Stream.of(paths.split(","))
+                .filter(path -> !path.isEmpty())
+                .map(File::new)
+                .toList();
+    }
+
+    /** Spark passes the files at such addresses on to executors. */
+    private static String addresses(List<File> files) {
+        return files.stream().map(file -> file.toPath().toUri().toString()).collect(Collectors.joining(","));
+    }
+
+    /** The program gets the classes of these jars where Spark has the same; Spark keeps its own. */
+    private static void prefer(List<File> jars) throws IOException {
+        URL[] addresses = new URL[jars.size()];
+        for (int i = 0; i < addresses.length; i++) {
+            addresses[i] = jars.get(i).toURI().toURL();
         }
-        try (Stream<Path> all = Files.list(folder)) {
-            return all.filter(file -> file.toString().endsWith(ending))
-                    .sorted()
-                    .map(file -> file.toAbsolutePath().toUri().toString())
-                    .collect(Collectors.joining(","));
-        }
+        Thread.currentThread()
+                .setContextClassLoader(new ChildFirstURLClassLoader(addresses, DriverProgram.class.getClassLoader()));
     }
 
     /** Executors get the Python files, too. They start Python with the archives among them, such as PySpark itself. */
-    private static void setPythonFiles() throws IOException {
-        Path folder = Path.of("python");
-        String archives = files(folder, ".zip");
-        String all = archives + "," + files(folder, ".py");
-        String files = System.getProperty("spark.files", "");
-        System.setProperty("spark.files", (files + "," + all).replaceAll("^,+|,+$", ""));
-        System.setProperty("spark.submit.pyFiles", archives);
-        System.setProperty(
-                "spark.executorEnv.PYTHONPATH",
-                Stream.of(archives.split(","))
-                        .map(address -> address.substring(address.lastIndexOf('/') + 1))
-                        .collect(Collectors.joining(":")));
+    private static void setPythonFiles(File script, List<File> others) {
+        List<File> archives =
+                others.stream().filter(file -> !file.getName().endsWith(".py")).toList();
+        String all = addresses(
+                Stream.concat(Stream.of(script), others.stream()).distinct().toList());
+        String given = System.getProperty("spark.files", "");
+        System.setProperty("spark.files", given.isEmpty() ? all : given + "," + all);
+        System.setProperty("spark.submit.pyFiles", addresses(archives));
+        System.setProperty(PySparkFiles.PATH, PySparkFiles.with(archives, System.getProperty(PySparkFiles.PATH, "")));
     }
 
     private static int run(String name, String[] args) {

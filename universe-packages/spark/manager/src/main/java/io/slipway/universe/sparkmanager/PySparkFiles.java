@@ -10,20 +10,25 @@ import org.apache.spark.SparkContext;
  * each machine, and the Spark of agents has only jars.
  */
 final class PySparkFiles {
-    private static final String PATH = "spark.executorEnv.PYTHONPATH";
+    static final String PATH = "spark.executorEnv.PYTHONPATH";
 
     private PySparkFiles() {}
 
     /** Must be called while {@code context} is created: Python reads the settings right after that. */
     static void send(SparkContext context) {
-        boolean fromPython = StackWalker.getInstance()
-                .walk(frames -> frames.anyMatch(frame -> frame.getClassName().startsWith("py4j.")));
+
         String path = context.conf().get(PATH, "");
-        List<File> archives = fromPython ? missing(System.getenv().getOrDefault("SPARK_HOME", ""), path) : List.of();
+        List<File> archives =
+                isCalledFromPython() ? missing(System.getenv().getOrDefault("SPARK_HOME", ""), path) : List.of();
         if (!archives.isEmpty()) {
             archives.forEach(archive -> context.addFile(archive.toURI().toString()));
             context.conf().set(PATH, with(archives, path));
         }
+    }
+
+    static boolean isCalledFromPython() {
+        return StackWalker.getInstance()
+                .walk(frames -> frames.anyMatch(frame -> frame.getClassName().startsWith("py4j.")));
     }
 
     /** The archives of a Spark's folder, unless the executors' path has PySpark already. */

@@ -85,6 +85,7 @@ final class SlipwayBackend extends CoarseGrainedSchedulerBackend {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while the application was registered", e);
         }
+        description.remove("sparkVersion"); // an update of the service must not end a running application
         sender = start("slipway-requests", this::sendChanges);
         watcher = start("slipway-executors", this::watch);
     }

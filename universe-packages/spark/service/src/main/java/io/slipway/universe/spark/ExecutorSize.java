@@ -7,7 +7,6 @@ import java.util.Map;
 
 /** The size that a driver will request for its executors, to refuse an impossible one before the driver starts. */
 final class ExecutorSize {
-    private static final int OVERHEAD_MB = 384;
 
     /** Settings with a number of cores or executors. Zero is allowed, because executors can be added later. */
     private static final List<String> NUMBERS = List.of(
@@ -33,8 +32,7 @@ final class ExecutorSize {
             }
         }
         int heap = Memory.mebibytes(properties, "spark.executor.memory", "1g");
-        int overhead = Memory.mebibytes(
-                properties, "spark.executor.memoryOverhead", String.valueOf(Math.max(OVERHEAD_MB, heap / 10)));
-        return new Profile(0, Integer.parseInt(cores), heap, heap + overhead);
+
+        return new Profile(0, Integer.parseInt(cores), heap, Memory.withOverhead(properties, "spark.executor", heap));
     }
 }

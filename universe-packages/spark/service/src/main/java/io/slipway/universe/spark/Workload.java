@@ -82,20 +82,21 @@ final class Workload {
         }
     }
 
-    private static PendingTask pending(String key, DriverSize size, Map<String, String> attributes) {
-        return new PendingTask(key, new Size(size.cpus(), size.memoryMb(), 0), attributes, ExecutorTask.JDK);
+    private PendingTask pending(String key, DriverSize size, Map<String, String> attributes) {
+        return new PendingTask(key, new Size(size.cpus(), size.memoryMb(), 0), attributes, ExecutorTask.jdk(service));
     }
 
-    private static PendingTask pending(String key, Profile profile, Map<String, String> attributes) {
-        return new PendingTask(key, new Size(profile.cores(), profile.memoryMb(), 0), attributes, ExecutorTask.JDK);
+    private PendingTask pending(String key, Profile profile, Map<String, String> attributes) {
+        return new PendingTask(
+                key, new Size(profile.cores(), profile.memoryMb(), 0), attributes, ExecutorTask.jdk(service));
     }
 
-    private static PendingTask pending(Driver driver) {
+    private PendingTask pending(Driver driver) {
         return pending(
                 driver.id(), driver.size(), Attributes.parse(driver.submission().properties(), Attributes.DRIVER));
     }
 
-    private static PendingTask pending(PendingExecutor executor) {
+    private PendingTask pending(PendingExecutor executor) {
         return pending(
                 executor.key(), executor.profile(), executor.application().attributes());
     }

@@ -28,6 +28,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class WorkloadTest {
     private static final Offer OFFER = new Offer(
@@ -99,7 +101,7 @@ class WorkloadTest {
                     {"spark.master":"slipway://h:31000","spark.slipway.service":"http://h:31000",
                      "spark.slipway.submission":"d","spark.submit.deployMode":"client",
                      "spark.driver.host":"node-1","spark.app.name":"a.Main","spark.ui.port":"0",
-                     "spark.driver.memory":"2g","spark.sql.shuffle.partitions":"8"}
+                     "spark.driver.memory":"2g","spark.jars":"jars/it's.jar","spark.sql.shuffle.partitions":"8"}
                     """));
     }
 
@@ -131,8 +133,8 @@ class WorkloadTest {
                                 "d",
                                 0,
                                 0,
-                                List.of("-Dx=y z"),
-                                Map.of("K", "v"),
+                                List.of("-Dx=y z", "-Did={{APP_ID}}-{{EXECUTOR_ID}}"),
+                                Map.of("K", "v", "SLIPWAY_SPARK_CLASS_PATH", "/a"),
                                 Map.of()),
                         List.of(new Wanted(new Profile(2, 3, 1024, 1408), 1)),
                         List.of(),
@@ -142,7 +144,7 @@ class WorkloadTest {
 
         assertThat(executor.command().value())
                 .contains("'-Dx=y z'", "--driver-url spark://s@node-1:5 --executor-id 1 --hostname node-1 --cores 3")
-                .contains("--resourceProfileId 2");
+                .contains("--resourceProfileId 2", "-Did=app-1", "-cp '/a:spark/*'");
         assertThat(executor.command().environment()).containsEntry("K", "v").containsEntry("SPARK_USER", "ann");
         assertThat(workload.tasks()).containsExactlyInAnyOrder("app.1", "d.1");
         assertThat(workload.taskOf("d", Optional.of(1))).contains("app.1");
@@ -164,5 +166,48 @@ class WorkloadTest {
         assertThatThrownBy(() -> submit(Map.of("spark.driver.extraJavaOptions", "-Da='b")))
                 .hasMessageContaining("spark.driver.extraJavaOptions has a quote ' that is not closed");
         assertThat(workload.drivers().all()).isEmpty();
+    }
+
+    @Test
+    void aDriverHasSparksOrderAndSettings() {
+        Map<String, String> settings = Map.of(
+                "spark.jars",
+                "local:/opt/b.jar,file:/a.jar",
+                "spark.jars.packages",
+                "a:b:1",
+                "spark.jars.excludes",
+                "c:d, e:*",
+                "spark.driver.extraClassPath",
+                "/conf",
+                "spark.driver.extraLibraryPath",
+                "/native",
+                "spark.driver.defaultJavaOptions",
+                "-Da=1",
+                "spark.driver.extraJavaOptions",
+                "-Da=2",
+                "spark.driver.memoryOverheadFactor",
+                "0.5");
+        Driver driver = workload.submit("d", new Submission("file:/z.jar", "a.Main", List.of(), settings, Map.of()), 0);
+        CommandInfo command = launch().command();
+        assertThat(driver.size().memoryMb()).isEqualTo(1536);
+        assertThat(command.value())
+                .contains("-Da=1 -Da=2", "'/conf:spark/*:manager/*:jars/z.jar:/opt/b.jar:jars/a.jar:packages/*'");
+        assertThat(command.uris().get(4).value()).endsWith(",c:d,e:*");
+        assertThat(command.environment()).containsEntry("LD_LIBRARY_PATH", "/native");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "spark.jars.repositories, https://example.com, settings.xml",
+        "spark.jars.excludes, a:b:1, expected group:artifact",
+        "spark.executor.resource.gpu.amount, 1, only CPUs and memory",
+        "spark.mesos.role, a, service.role",
+        "spark.executor.memoryOverheadFactor, 40%, expected a number above 0",
+        "spark.jars, 'file:/a/x.jar,file:/b/x.jar', the same file name"
+    })
+    void refusesWhatItCannotHonour(String name, String value, String message) {
+        assertThatThrownBy(() -> submit(Map.of(name, value)))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining(message);
     }
 }

@@ -12,10 +12,8 @@ public record DriverSize(double cpus, int heapMb, int memoryMb) {
     /** Most drivers wait for their executors, so half a CPU is enough; they can use idle ones, too. */
     private static final String CPUS = "0.5";
 
-    private static final int OVERHEAD_MB = 384;
-
     /**
-     * Reads {@code spark.driver.cores}, {@code spark.driver.memory} and {@code spark.driver.memoryOverhead}.
+     * Reads {@code spark.driver.cores}, {@code spark.driver.memory} and the settings of the overhead.
      *
      * @throws IllegalArgumentException if one of them is invalid
      */
@@ -26,8 +24,7 @@ public record DriverSize(double cpus, int heapMb, int memoryMb) {
                     "spark.driver.cores is '" + cores + "', expected a number of CPUs such as 1 or 0.5");
         }
         int heap = Memory.mebibytes(properties, "spark.driver.memory", "1g");
-        int overhead = Memory.mebibytes(
-                properties, "spark.driver.memoryOverhead", String.valueOf(Math.max(OVERHEAD_MB, heap / 10)));
-        return new DriverSize(Double.parseDouble(cores), heap, heap + overhead);
+
+        return new DriverSize(Double.parseDouble(cores), heap, Memory.withOverhead(properties, "spark.driver", heap));
     }
 }

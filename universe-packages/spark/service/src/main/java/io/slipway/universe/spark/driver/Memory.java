@@ -29,4 +29,24 @@ public final class Memory {
         }
         return (int) amount;
     }
+
+    /**
+     * The heap and what Java needs besides, in mebibytes.
+     *
+     * @param process {@code spark.driver} or {@code spark.executor}
+     * @throws IllegalArgumentException if a setting of the overhead is invalid
+     */
+    public static int withOverhead(Map<String, String> properties, String process, int heap) {
+        String factor = properties
+                .getOrDefault(process + ".memoryOverheadFactor", "0.1")
+                .strip();
+        if (!factor.matches("\\d*\\.?\\d+") || Double.parseDouble(factor) == 0) {
+            throw new IllegalArgumentException(
+                    process + ".memoryOverheadFactor is '" + factor + "', expected a number above 0 such as 0.4");
+        }
+        int least = mebibytes(properties, process + ".minMemoryOverhead", "384m");
+        int usual = Math.max(least, (int) (heap * Double.parseDouble(factor)));
+        long overhead = mebibytes(properties, process + ".memoryOverhead", String.valueOf(usual));
+        return (int) Math.min(Integer.MAX_VALUE, heap + overhead);
+    }
 }

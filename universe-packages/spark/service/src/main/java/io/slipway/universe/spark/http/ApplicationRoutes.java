@@ -20,16 +20,18 @@ import java.util.concurrent.CompletionStage;
  */
 final class ApplicationRoutes {
     private final SparkAccess spark;
+    private final String sparkVersion;
     private final boolean history;
 
-    private ApplicationRoutes(SparkAccess spark, boolean history) {
+    private ApplicationRoutes(SparkAccess spark, String sparkVersion, boolean history) {
         this.spark = spark;
+        this.sparkVersion = sparkVersion;
         this.history = history;
     }
 
     /** @param history whether there is a history server */
-    static void add(Router router, SparkAccess spark, boolean history) {
-        ApplicationRoutes routes = new ApplicationRoutes(spark, history);
+    static void add(Router router, SparkAccess spark, String sparkVersion, boolean history) {
+        ApplicationRoutes routes = new ApplicationRoutes(spark, sparkVersion, history);
         router.on("GET", "/v1/applications", (request, parameters) -> routes.list())
                 .on("GET", "/v1/applications/{id}", routes::watch)
                 .on("PUT", "/v1/applications/{id}", routes::update)
@@ -62,6 +64,7 @@ final class ApplicationRoutes {
         List<Integer> released = new ArrayList<>();
         try {
             JsonNode json = Json.parse(request.text());
+            SparkVersion.check("Spark", json.path("sparkVersion").textValue(), sparkVersion);
             spec = ApplicationJson.spec(id, json);
             wanted = ApplicationJson.wanted(json.path("executors"));
             json.path("released").forEach(one -> released.add(one.asInt()));

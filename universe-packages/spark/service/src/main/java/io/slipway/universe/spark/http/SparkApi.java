@@ -73,7 +73,7 @@ public final class SparkApi {
                         "/v1/slipway-spark.jar",
                         (request, parameters) -> Replies.done(new HttpResponse.File(
                                 200, Headers.of("Content-Type", "application/java-archive"), content.manager())));
-        ApplicationRoutes.add(router, spark, content.history());
+        ApplicationRoutes.add(router, spark, content.version(), content.history());
         SubmissionRoutes.add(router, spark, content.version());
         FileRoutes.add(router, uploads, content.address());
         UiRelay ui = new UiRelay(spark);

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Spark's REST submission protocol, which an unmodified {@code spark-submit --deploy-mode cluster} speaks, and a list
@@ -69,7 +68,7 @@ final class SubmissionRoutes {
         Submission submission;
         try {
             submission = submission(Json.parse(request.text()));
-            checkPython(submission.properties().get("spark.slipway.pysparkVersion"));
+            SparkVersion.check("PySpark", submission.properties().get("spark.slipway.pysparkVersion"), version);
         } catch (RuntimeException e) {
             return Replies.done(error(400, Replies.message(e)));
         }
@@ -84,15 +83,6 @@ final class SubmissionRoutes {
                     Throwable cause = Replies.cause(failure);
                     return error(cause instanceof IllegalArgumentException ? 400 : 503, Replies.message(cause));
                 });
-    }
-
-    /** Python workers of another release speak another protocol, and then both sides wait for ever. */
-    private void checkPython(@Nullable String pyspark) {
-        String release = version.replaceFirst("^([0-9]+\\.[0-9]+).*", "$1");
-        if (pyspark != null && !(pyspark + ".").startsWith(release + ".")) {
-            throw new IllegalArgumentException("the program has PySpark " + pyspark + ", and this service runs Spark "
-                    + version + "; set SPARK_HOME to a Spark or PySpark " + release);
-        }
     }
 
     private static Submission submission(JsonNode json) {

@@ -5,7 +5,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The files of a driver. Addresses with {@code local:} name files that all machines have; the others are fetched into
@@ -13,8 +16,11 @@ import java.util.Set;
  */
 public final class DriverFiles {
     /** What every driver has; packages must not bring another version. */
-    static final String PROVIDED =
-            "org.apache.spark:spark-core_2.13,org.apache.spark:spark-sql_2.13," + "org.scala-lang:scala-library";
+    private static final List<String> PROVIDED = Stream.concat(
+                    Stream.of("catalyst", "core", "graphx", "mllib", "sql", "streaming", "tags")
+                            .map(module -> "org.apache.spark:spark-" + module + "_2.13"),
+                    Stream.of("org.scala-lang:scala-library"))
+            .toList();
 
     private static final String LOCAL = "local:";
 
@@ -31,7 +37,7 @@ public final class DriverFiles {
         return all;
     }
 
-    private static List<String> addresses(String... lists) {
+    static List<String> addresses(String... lists) {
         return Arrays.stream(lists)
                 .flatMap(list -> Arrays.stream(list.split(",")))
                 .map(String::strip)
@@ -39,20 +45,30 @@ public final class DriverFiles {
                 .toList();
     }
 
-    /** The class path of a driver: its own files come first. */
-    static List<String> classPath(String resource, String jars, String extra) {
-        List<String> path = new ArrayList<>();
-        if (!extra.isEmpty()) {
-            path.add(extra);
-        }
-        path.add("jars/*");
-        for (String address : addresses(resource, jars)) {
-            if (address.startsWith(LOCAL) && address.endsWith(".jar")) {
-                path.add(address.substring(LOCAL.length()).replaceFirst("^//+", "/"));
-            }
-        }
-        path.addAll(List.of("packages/*", "manager/*", ExecutorTask.SPARK + "/*"));
-        return path;
+    /**
+     * Where a driver finds these files, in their order.
+     *
+     * @param folder the one in its sandbox into which they are fetched
+     */
+    static List<String> paths(String folder, String... lists) {
+        return addresses(lists).stream()
+                .map(address -> address.startsWith(LOCAL)
+                        ? address.substring(LOCAL.length()).replaceFirst("^//+", "/")
+                        : folder + "/" + name(address))
+                .distinct()
+                .toList();
+    }
+
+    /** The address of the libraries in {@code spark.jars.packages}; empty if there are none. */
+    static Optional<String> packages(Map<String, String> properties) {
+        List<String> packages = addresses(properties.getOrDefault("spark.jars.packages", ""));
+        List<String> excluded = new ArrayList<>(PROVIDED);
+        addresses(properties.getOrDefault("spark.jars.excludes", "")).stream()
+                .filter(one -> one.matches(SubmissionRules.EXCLUSION)) // a stored submission may have others
+                .forEach(excluded::add);
+        return packages.isEmpty()
+                ? Optional.empty()
+                : Optional.of("mvn:" + String.join(",", packages) + "?exclude=" + String.join(",", excluded));
     }
 
     /** The name of the file at an address. */

@@ -19,7 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Describes the tasks of drivers. The program runs in a small main class of the cluster manager, which sets its
@@ -32,8 +33,10 @@ public final class DriverTask {
     /** The variable with the Spark configuration of a driver, as JSON. */
     private static final String PROPERTIES = "SLIPWAY_SPARK_PROPERTIES";
 
+    private static final Logger LOG = LoggerFactory.getLogger(DriverTask.class);
     private static final String MAIN = "io.slipway.universe.sparkmanager.DriverProgram";
     private static final String JAVA_OPTIONS = "spark.driver.extraJavaOptions";
+    private static final String DEFAULT_OPTIONS = "spark.driver.defaultJavaOptions";
     private static final String PYTHON_FILES = "spark.submit.pyFiles";
     private static final String PYTHON_FOLDER = "python";
     private static final Duration GRACE = Duration.ofSeconds(10);
@@ -57,14 +60,26 @@ public final class DriverTask {
     /**
      * Checks what {@link #of} will need.
      *
-     * @throws IllegalArgumentException if the Java options of the driver cannot be read
+     * @throws IllegalArgumentException if a setting cannot be read or honoured
      */
     public static void check(Submission submission) {
-        List<String> unused = javaOptions(submission);
+        SubmissionRules.check(submission);
+        for (String name : List.of(DEFAULT_OPTIONS, JAVA_OPTIONS)) {
+            List<String> unused = javaOptions(submission, name);
+        }
     }
 
-    private static List<String> javaOptions(Submission submission) {
-        return JavaOptions.split(JAVA_OPTIONS, submission.properties().getOrDefault(JAVA_OPTIONS, ""));
+    private static List<String> javaOptions(Submission submission, String name) {
+        return JavaOptions.split(name, submission.properties().getOrDefault(name, ""));
+    }
+
+    /** The paths of the program's own jars, the main one first. */
+    private static List<String> jars(Submission submission) {
+        return DriverFiles.paths(
+                        "jars", submission.resource(), submission.properties().getOrDefault("spark.jars", ""))
+                .stream()
+                .filter(path -> !isPython(path))
+                .toList();
     }
 
     /** The task of a driver that is launched with an offer. */
@@ -89,7 +104,13 @@ public final class DriverTask {
                 null,
                 new KillPolicy(GRACE),
                 null,
-                Map.of(TaskInfo.JDK_LABEL, ExecutorTask.JDK, TaskInfo.DOOR_LABEL, "agent", "SPARK_DRIVER", driver.id()),
+                Map.of(
+                        TaskInfo.JDK_LABEL,
+                        ExecutorTask.jdk(service),
+                        TaskInfo.DOOR_LABEL,
+                        "agent",
+                        "SPARK_DRIVER",
+                        driver.id()),
                 offer.role());
     }
 
@@ -102,11 +123,8 @@ public final class DriverTask {
         jars.forEach(jar -> files.add(file(jar, isPython(jar) ? PYTHON_FOLDER : "jars")));
         DriverFiles.fetched(properties.getOrDefault(PYTHON_FILES, ""))
                 .forEach(one -> files.add(file(one, PYTHON_FOLDER)));
-        String packages = properties.getOrDefault("spark.jars.packages", "").replaceAll("\\s", "");
-        if (!packages.isEmpty()) {
-            files.add(new CommandInfo.Uri(
-                    "mvn:" + packages + "?exclude=" + DriverFiles.PROVIDED, false, false, true, "packages", null));
-        }
+        DriverFiles.packages(properties)
+                .ifPresent(packages -> files.add(new CommandInfo.Uri(packages, false, false, true, "packages", null)));
         return files;
     }
 
@@ -130,6 +148,7 @@ public final class DriverTask {
         properties.put("spark.slipway.service", service.api());
         properties.put("spark.slipway.submission", driver.id());
         properties.put("spark.submit.deployMode", "client");
+        properties.put("spark.jars", String.join(",", jars(submission)));
         properties.put("spark.driver.host", driver.host());
         properties.put("spark.app.name", submission.name());
         properties.putIfAbsent("spark.ui.port", "0");
@@ -143,6 +162,10 @@ public final class DriverTask {
                 environment.put(name, value);
             }
         });
+        String libraries = properties.getOrDefault("spark.driver.extraLibraryPath", "");
+        if (!libraries.isEmpty()) {
+            environment.merge("LD_LIBRARY_PATH", libraries, (given, extra) -> extra + ":" + given);
+        }
         environment.put("SLIPWAY_URL", service.frontDoor());
         environment.put(PROPERTIES, Json.object().setAll(json(properties)).toString());
         return environment;
@@ -159,23 +182,26 @@ public final class DriverTask {
         Map<String, String> properties = submission.properties();
         List<String> java = new ArrayList<>(JavaOptions.SPARK);
         java.add("-Xmx" + driver.size().heapMb() + "m");
-        java.addAll(javaOptions(submission));
+        try {
+            java.addAll(javaOptions(submission, DEFAULT_OPTIONS));
+        } catch (IllegalArgumentException e) { // 0.1.0 has stored submissions without reading this setting
+            LOG.warn("Driver {} starts without its default options: {}", driver.id(), e.getMessage());
+        }
+        java.addAll(javaOptions(submission, JAVA_OPTIONS));
         List<String> arguments = new ArrayList<>();
         arguments.add(MAIN);
         arguments.add(submission.mainClass());
         if (submission.mainClass().equals(Submission.PYTHON)) {
-            arguments.add(PYTHON_FOLDER + "/" + DriverFiles.name(submission.resource()));
-            arguments.add(DriverFiles.fetched(properties.getOrDefault(PYTHON_FILES, "")).stream()
-                    .map(file -> PYTHON_FOLDER + "/" + DriverFiles.name(file))
-                    .collect(Collectors.joining(",")));
+            for (String files : List.of(submission.resource(), properties.getOrDefault(PYTHON_FILES, ""))) {
+                arguments.add(String.join(",", DriverFiles.paths(PYTHON_FOLDER, files)));
+            }
         }
         arguments.addAll(submission.arguments());
-        String classPath = String.join(
-                ":",
-                DriverFiles.classPath(
-                        submission.resource(),
-                        properties.getOrDefault("spark.jars", ""),
-                        properties.getOrDefault("spark.driver.extraClassPath", "")));
-        return ExecutorTask.start(java, Shell.quoted(classPath), arguments);
+        List<String> classPath =
+                new ArrayList<>(ExecutorTask.classPath(properties.getOrDefault("spark.driver.extraClassPath", "")));
+        classPath.add("manager/*");
+        classPath.addAll(jars(submission));
+        classPath.add("packages/*");
+        return ExecutorTask.start(java, classPath, arguments);
     }
 }

@@ -14,8 +14,6 @@ import java.util.Map;
 
 /** Describes the tasks of executors. The agent fetches Spark, so machines only need Java. */
 public final class ExecutorTask {
-    /** The Java versions that Spark runs on. */
-    public static final String JDK = "17-";
 
     static final String SPARK = "spark";
 
@@ -23,6 +21,9 @@ public final class ExecutorTask {
     private static final String ERRORS = "-XX:+DisplayVMOutputToStderr";
 
     private static final String MAIN = "org.apache.spark.executor.CoarseGrainedExecutorBackend";
+
+    /** The variable in which the cluster manager passes on {@code spark.executor.extraClassPath}. */
+    private static final String EXTRA_CLASS_PATH = "SLIPWAY_SPARK_CLASS_PATH";
 
     private ExecutorTask() {}
 
@@ -51,7 +52,7 @@ public final class ExecutorTask {
                 null,
                 Map.of(
                         TaskInfo.JDK_LABEL,
-                        JDK,
+                        jdk(service),
                         TaskInfo.DOOR_LABEL,
                         "agent",
                         "SPARK_APPLICATION",
@@ -61,10 +62,18 @@ public final class ExecutorTask {
                 offer.role());
     }
 
+    /** The Java versions that the service's Spark runs on. */
+    public static String jdk(ServiceAddress service) {
+        return service.libraries().contains(":spark-sql_2.13:4.1.") ? "17-21" : "17-";
+    }
+
     private static String command(ApplicationSpec application, Executor executor) {
         List<String> java = new ArrayList<>(JavaOptions.SPARK);
         java.add("-Xmx" + executor.profile().heapMb() + "m");
-        java.addAll(application.javaOptions());
+        for (String option : application.javaOptions()) {
+            java.add(option.replace("{{APP_ID}}", application.id())
+                    .replace("{{EXECUTOR_ID}}", String.valueOf(executor.id())));
+        }
         List<String> arguments = List.of(
                 MAIN,
                 "--driver-url",
@@ -79,15 +88,20 @@ public final class ExecutorTask {
                 application.id(),
                 "--resourceProfileId",
                 String.valueOf(executor.profile().id()));
-        return start(java, "'" + SPARK + "/*'", arguments);
+        return start(java, classPath(application.environment().getOrDefault(EXTRA_CLASS_PATH, "")), arguments);
+    }
+
+    /** As in Apache's distribution, only the {@code extraClassPath} comes before Spark's libraries. */
+    static List<String> classPath(String extra) {
+        return extra.isEmpty() ? List.of(SPARK + "/*") : List.of(extra, SPARK + "/*");
     }
 
     /** Starts Java with the sandbox as the place for temporary data. */
-    static String start(List<String> java, String classPath, List<String> arguments) {
+    static String start(List<String> java, List<String> classPath, List<String> arguments) {
         return String.join(
                 "\n",
                 "mkdir -p local && SPARK_LOCAL_DIRS=\"$PWD/local\" && export SPARK_LOCAL_DIRS || exit 1",
-                "exec \"${JAVA_HOME:+$JAVA_HOME/bin/}java\" " + Shell.words(java) + " " + ERRORS + " -cp " + classPath
-                        + " " + Shell.words(arguments));
+                "exec \"${JAVA_HOME:+$JAVA_HOME/bin/}java\" " + Shell.words(java) + " " + ERRORS + " -cp "
+                        + Shell.quoted(String.join(":", classPath)) + " " + Shell.words(arguments));
     }
 }

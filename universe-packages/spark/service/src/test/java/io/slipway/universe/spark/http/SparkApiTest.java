@@ -126,7 +126,12 @@ class SparkApiTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"'\"cores\":1', '\"cores\":0', cores is 0", "spark://C, http://C, driver is 'http://C"})
+    @CsvSource({
+        "'\"cores\":1', '\"cores\":0', cores is 0",
+        "'\"cores\":1', '\"cores\":1,\"resources\":{\"gpu\":1}', spark.executor.resource.gpu is not supported",
+        "'\"driver\"', '\"sparkVersion\":\"4.1.2\",\"driver\"', the program has Spark 4.1.2",
+        "spark://C, http://C, driver is 'http://C"
+    })
     void namesWhatIsWrongWithAnApplication(String part, String replacement, String message) {
         HttpResponse refused =
                 send(HttpRequest.json("PUT", "/v1/applications/app-1", APPLICATION.replace(part, replacement)));
