@@ -38,6 +38,10 @@ jobs:
             /root/.cache/slipway
           key: maven-${{ hashFiles('**/pom.xml') }}
           restore-keys: maven-
+      - uses: mamba-org/setup-micromamba@v2 # .ci/run installs PySpark with it
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
       - run: .ci/run
       - if: failure()
         uses: actions/upload-artifact@v4

@@ -36,6 +36,9 @@ public enum Need {
     PEBBLE("Pebble (apt-get install pebble)", programs("pebble")),
     PODMAN("Podman (apt-get install podman catatonit)", programs("podman", "catatonit")),
     PROMETHEUS("Prometheus (apt-get install prometheus)", programs("/usr/bin/prometheus", "promtool")),
+    PYSPARK(
+            "PySpark (micromamba create -p ~/.cache/pyspark-4.1.2 --override-channels -c conda-forge pyspark=4.1.2)",
+            "[ -x \"$HOME/.cache/pyspark-4.1.2/bin/spark-submit\" ]"),
     SSH("OpenSSH's client (apt-get install openssh-client)", programs("ssh", "ssh-keygen", "ssh-agent"));
 
     private static final Map<Need, Boolean> PROBED = new ConcurrentHashMap<>();
