@@ -11,11 +11,12 @@ class CommandLine implements Serializable {
      * {@code slipway deploy}.
      *
      * @param options file; optional: vars (a map), varFile, artifact (a file) or artifactSha256, timeout,
-     *     autoRollback (default: true), force, strategy, steps and checks (lists), keepOld, holdTimeout, approve
+     *     autoRollback (default: true), force, strategy, steps and checks (lists), keepOld, holdTimeout, approve,
+     *     agent, stash
      */
     static String deploy(Map options) {
         check(options, ['file', 'vars', 'varFile', 'artifact', 'artifactSha256', 'timeout', 'autoRollback', 'force',
-                'strategy', 'steps', 'checks', 'keepOld', 'holdTimeout', 'approve'])
+                'strategy', 'steps', 'checks', 'keepOld', 'holdTimeout', 'approve', 'agent', 'stash'])
         if (!options.file) {
             throw new IllegalArgumentException("slipwayDeploy needs a file, such as file: 'app.json'")
         }
@@ -47,10 +48,29 @@ class CommandLine implements Serializable {
         return quoted(words)
     }
 
-    /** {@code slipway release}, for the release that the JSON of {@code slipway deploy} names. */
-    static String release(String verb, String result, List more = []) {
-        int end = result.indexOf('"release"') + '"release"'.length()
-        return quoted(['slipway', 'release', verb, result.substring(end).tokenize('"')[1]] + more)
+    /** A script that prints the command's exit code after its output: the step sh returns only one of them. */
+    static String printingCode(String command) {
+        return command + ' && echo 0 || echo $?'
+    }
+
+    /** Reads what such a script printed for {@code slipway deploy}: its code, and its release if that is held. */
+    static Map result(String output) {
+        int code = Integer.parseInt(output.trim().tokenize('\n')[-1].trim())
+        if (code != HELD) {
+            return [code: code]
+        }
+        String key = '"release"'
+        return [code: code, release: output.substring(output.lastIndexOf(key) + key.length()).tokenize('"')[1]]
+    }
+
+    /** Whether an exit code of {@code slipway release wait} proves an end. It also exits with 1 without a cluster. */
+    static boolean hasEnded(int code) {
+        return code == 0 || code == 3 || code == 4
+    }
+
+    /** {@code slipway release}. */
+    static String release(String verb, String id, List more = []) {
+        return quoted(['slipway', 'release', verb, id] + more)
     }
 
     /** {@code slipway app rollback}. Options: app; optional: to (a version), timeout. */

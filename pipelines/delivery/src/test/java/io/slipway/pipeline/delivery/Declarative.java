@@ -45,7 +45,7 @@ public final class Declarative extends GroovyObjectSupport {
 
     /** The stages. */
     public void stages(Closure<?> body) {
-        in(this, body);
+        script.build().onNode("agent", () -> in(this, body));
     }
 
     /** A stage with its steps and post actions. */

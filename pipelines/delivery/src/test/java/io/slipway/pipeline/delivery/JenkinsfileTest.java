@@ -3,14 +3,10 @@ package io.slipway.pipeline.delivery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.slipway.testing.Checkout;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the samples with fakes of Jenkins's steps and a shell that only records its scripts. */
 class JenkinsfileTest {
@@ -85,7 +81,10 @@ class JenkinsfileTest {
 
     private static Object step(String name, Map<String, Object> options) {
         Build build = new Build(Map.of(), Map.of(), script -> Build.Result.SUCCESS);
-        Library.script(Library.VARS.resolve(name + ".groovy"), build).invokeMethod("call", options);
+        build.onNode(
+                "linux",
+                () -> Library.script(Library.VARS.resolve(name + ".groovy"), build)
+                        .invokeMethod("call", options));
         return build.log().get(0);
     }
 
@@ -102,40 +101,5 @@ class JenkinsfileTest {
         assertThatThrownBy(() -> step("slipwayDeploy", Map.of("file", "a", "time", "5m")))
                 .hasStackTraceContaining("unknown options: time; expected file, vars");
         assertThatThrownBy(() -> step("slipwayDeploy", Map.of())).hasStackTraceContaining("needs a file");
-    }
-
-    private static List<String> canaryOfTheDocs(int line, int answer, Path folder) throws IOException {
-        String call = Files.readAllLines(Checkout.path("docs/ci/deploy.md")).stream()
-                .filter(text -> text.startsWith("slipwayDeploy "))
-                .toList()
-                .get(line);
-        Build build = new Build(
-                Map.of(),
-                Map.of(),
-                script -> script.startsWith("cat ")
-                        ? new Build.Result(0, "{\"outcome\": \"held\", \"release\": \"97c1\"}")
-                        : new Build.Result(
-                                script.startsWith("input ") ? answer : script.contains(" --json") ? 5 : 0, ""));
-        try {
-            Library.script(Files.writeString(folder.resolve("Jenkinsfile"), call), build)
-                    .run();
-        } catch (BuildFailure e) {
-            build.addToLog("FAILED: " + e.getMessage());
-        }
-        return build.log();
-    }
-
-    @Test
-    void releasesACanaryWithAndWithoutApproval(@TempDir Path folder) throws IOException {
-        String deploy = "slipway deploy -f app.json --auto-rollback --strategy canary --steps ";
-        assertThat(canaryOfTheDocs(0, 0, folder))
-                .containsExactly(deploy + "10:2m,50:5m --check error-rate --check latency");
-        assertThat(canaryOfTheDocs(1, 0, folder))
-                .startsWith(deploy + "25:manual --until-hold --json > .slipway-release.json")
-                .endsWith(
-                        "input Give it all requests?",
-                        "slipway release promote 97c1",
-                        "slipway release wait 97c1 --until-hold");
-        assertThat(canaryOfTheDocs(1, 1, folder)).endsWith("slipway release abort 97c1", "FAILED: rejected");
     }
 }

@@ -6,8 +6,11 @@ import groovy.lang.MissingMethodException;
 import groovy.lang.Script;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 
 /**
  * The environment of a Jenkinsfile: the steps that the sample uses, and those of the shared library. Unknown steps
@@ -62,7 +65,9 @@ public abstract class PipelineScript extends Script {
 
     /** The environment of the build, as {@code env}. */
     public Map<String, Object> getEnv() {
-        return build().environment();
+        Map<String, Object> variables = new HashMap<>(build().environment());
+        variables.put("NODE_NAME", build().node.get());
+        return variables;
     }
 
     /** The parameters, as {@code params}. */
@@ -81,7 +86,9 @@ public abstract class PipelineScript extends Script {
                 throw new BuildFailure("no such step: " + name + " " + List.of((Object[]) arguments));
             }
         }
-        return Library.script(step, build()).invokeMethod("call", arguments);
+        return build().steps
+                .computeIfAbsent(name, key -> Library.script(step, build()))
+                .invokeMethod("call", arguments);
     }
 
     /** Converts templates to plain text, as Jenkins does. */
@@ -89,15 +96,56 @@ public abstract class PipelineScript extends Script {
         return value instanceof GString text ? text.toString() : value;
     }
 
-    /** A file of the workspace, which the build's shell has. */
-    public String readFile(String file) {
-        return build().sh("cat " + file).out();
+    /** Asks a person. */
+    public void input(Map<String, Object> options) {
+        String message = options.get("message").toString();
+        build().addToLog("input " + message);
+        if (!build().person.test(options.getOrDefault("id", message).toString(), message)) {
+            throw new BuildFailure("rejected");
+        }
     }
 
-    /** Asks a person, whose answer is the exit code of the script {@code input MESSAGE}. */
-    public void input(Map<String, Object> options) {
-        if (build().sh("input " + options.get("message")).status() != 0) {
-            throw new BuildFailure("rejected");
+    /** Writes to the log. */
+    public void echo(CharSequence text) {
+        build().addToLog(text.toString());
+    }
+
+    /** Occupies a node while the body runs. */
+    public Object node(String label, Closure<?> body) {
+        return build().onNode(label, body::call);
+    }
+
+    /** Runs the body; no step of this model hangs. */
+    public Object timeout(Map<String, Object> limit, Closure<?> body) {
+        return body.call();
+    }
+
+    /** Restores files into the workspace. */
+    public void unstash(String name) {
+        build().requireWorkspace();
+        echo("unstash " + name);
+    }
+
+    /** Checks a repository out into the workspace. */
+    public void checkout(String repository) {
+        build().requireWorkspace();
+        echo("checkout " + repository);
+    }
+
+    /** The build's repository, as {@code scm}. */
+    public String getScm() {
+        return "scm";
+    }
+
+    /** Runs each branch on a thread, and fails after all have ended if one has failed. */
+    public void parallel(Map<String, Closure<?>> branches) {
+        try {
+            CompletableFuture.allOf(branches.values().stream()
+                            .map(branch -> CompletableFuture.runAsync(branch, task -> new Thread(task).start()))
+                            .toArray(CompletableFuture<?>[]::new))
+                    .join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof BuildFailure failure ? failure : e;
         }
     }
 }
