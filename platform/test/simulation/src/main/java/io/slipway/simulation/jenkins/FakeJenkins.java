@@ -2,8 +2,6 @@ package io.slipway.simulation.jenkins;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
@@ -32,22 +30,21 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fake of current Jenkins: it responds to the pool's requests like Jenkins, runs builds on connected agents, and
+ * A fake of Jenkins 2.568.2: it responds to the pool's requests like Jenkins, runs builds on connected agents, and
  * records every other request as a mistake. Responses are delayed, lost or invalid, depending on {@link #faults}.
  */
 public final class FakeJenkins implements HttpTransport {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final String TOKEN = "11aa22bb";
-    private static final String NODE_TREE =
-            "displayName,offline,temporarilyOffline,offlineCause[timestamp],offlineCauseReason,"
-                    + "executors[idle,currentExecutable[url]]";
-    private static final String QUEUE_TREE =
-            "items[id,why,buildable,pending,inQueueSince,buildableStartMilliseconds,task[url,labelExpression]]";
+    private static final Headers VERSION = Headers.of("X-Hudson", "1.395", "X-Jenkins", "2.568.2");
+    private static final int REASONS_SHOWN = 5;
+
+    /** How long a pipeline waits for its agent to come back. */
+    private static final Duration AGENT_TIMEOUT = Duration.ofMinutes(5);
 
     private final EventLoop loop;
     private final RandomGenerator random;
     private final BiPredicate<String, Set<String>> fits;
-    private final Map<String, Node> nodes = new LinkedHashMap<>();
+    private final Map<String, FakeNode> nodes = new LinkedHashMap<>();
     private final Set<String> foreign = new HashSet<>();
     private final List<Item> queue = new ArrayList<>();
     /** Requests that a controller does not get from a pool. */
@@ -68,35 +65,27 @@ public final class FakeJenkins implements HttpTransport {
 
     private long lastId;
 
-    private static final class Node {
-        final Set<String> labels;
-        final int executors;
-        final boolean exclusive;
-        boolean connected;
-        boolean temporarilyOffline;
-        /** Why a monitor took it offline; empty if none did. */
-        String offlineReason = "";
+    /** The API token that it accepts. */
+    public String token = FakeJenkinsServer.TOKEN;
 
-        int started;
-        /** Called by a build, which waits for the result before it can end; null for none. */
-        @Nullable
-        Supplier<CompletableFuture<Boolean>> guard;
+    /** Jobs that no node takes, as if a plugin restricted them. */
+    public final Set<String> restricted = new HashSet<>();
 
-        final List<Build> builds = new ArrayList<>();
+    /** The pipelines that a restart has interrupted, as they are queued again. */
+    private final Set<Item> resuming = new HashSet<>();
 
-        Node(Set<String> labels, int executors, boolean exclusive) {
-            this.labels = labels;
-            this.executors = executors;
-            this.exclusive = exclusive;
-        }
+    /** What a build is. */
+    public enum Kind {
+        /** Fails when its agent disconnects. */
+        FREESTYLE,
+        /** A {@code node} step: its label is only in a message, and it survives lost connections and restarts. */
+        PIPELINE,
+        /** Runs on a one-off executor. */
+        MATRIX_PARENT
     }
 
-    /**
-     * A build in the queue.
-     *
-     * @param pipeline whether it is a step of a pipeline: the API only has its label in a message
-     */
-    public record Item(long id, String job, String label, Duration duration, Instant since, boolean pipeline) {}
+    /** A build in the queue. */
+    public record Item(long id, String job, String label, Duration duration, Instant since, Kind kind) {}
 
     /** A build that runs or ran. */
     public record Build(Item item, String node, Instant started) {
@@ -129,13 +118,70 @@ public final class FakeJenkins implements HttpTransport {
      * @param pipeline whether it is a step of a pipeline
      */
     public void build(String job, String label, Duration duration, boolean pipeline) {
-        queue.add(new Item(++lastId, job, label, duration, loop.clock().now(), pipeline));
+        build(job, label, duration, pipeline ? Kind.PIPELINE : Kind.FREESTYLE);
+    }
+
+    /** Queues a build of a kind. */
+    public void build(String job, String label, Duration duration, Kind kind) {
+        queue.add(new Item(++lastId, job, label, duration, loop.clock().now(), kind));
         assignBuilds();
+    }
+
+    /**
+     * Restarts: agents are disconnected, and pipelines are queued again for their node by name. Other builds are lost.
+     *
+     * @param outage how long it does not answer
+     * @param loading from its first answer until the pipelines are in the queue
+     */
+    public void restart(Duration outage, Duration loading) {
+        down = true;
+        EventLoop.Timer unused = loop.schedule(outage, () -> down = false);
+        nodes.forEach((name, node) -> {
+            disconnect(name);
+            node.builds.forEach(build -> requeue(build, outage.plus(loading)));
+            node.builds.clear();
+            node.connected = foreign.contains(name) && !node.labels.isEmpty();
+        });
+    }
+
+    private void requeue(Build build, Duration delay) {
+        Instant then = loop.clock().now().plus(delay);
+        Duration rest = Duration.between(then, build.started.plus(build.item.duration));
+        Item again = new Item(
+                build.item.id,
+                build.item.job,
+                build.node,
+                rest.isNegative() ? Duration.ZERO : rest,
+                then,
+                Kind.PIPELINE);
+        resuming.add(again);
+        EventLoop.Timer unused = loop.schedule(delay, () -> {
+            queue.add(0, again); // resumed steps have priority on their node
+            assignBuilds();
+        });
+        EventLoop.Timer unusedLimit = loop.schedule(delay.plus(AGENT_TIMEOUT), () -> {
+            if (resuming.remove(again)) {
+                queue.remove(again);
+                lostBuilds.add(build.name());
+            }
+        });
+    }
+
+    /** Adds a node that does not belong to a pool and never connects. */
+    public void offline(String name) {
+        foreign.add(name);
+        nodes.put(name, new FakeNode(Set.of(), 1, false));
+    }
+
+    /** Whether a build runs on a node or is going to resume there. */
+    public boolean hasWork(String name) {
+        FakeNode node = nodes.get(name);
+        return (node != null && !node.builds.isEmpty()) || resuming.stream().anyMatch(item -> item.label.equals(name));
     }
 
     /** Adds a node with one executor that does not belong to a pool. */
     public void foreign(String name, String... labels) {
-        Node node = new Node(Set.of(labels), 1, true);
+        FakeNode node = new FakeNode(Set.of(labels), 1, true);
         node.connected = true;
         foreign.add(name);
         nodes.put(name, node);
@@ -174,6 +220,7 @@ public final class FakeJenkins implements HttpTransport {
     public void offlineReason(String node, String reason) {
         Objects.requireNonNull(nodes.get(node)).temporarilyOffline = true;
         nodes.get(node).offlineReason = reason;
+        nodes.get(node).closedByMonitor = true;
     }
 
     /**
@@ -192,13 +239,24 @@ public final class FakeJenkins implements HttpTransport {
         return true;
     }
 
-    /** An agent disconnects, and its builds are lost. */
+    /** An agent disconnects, and its builds are lost. Pipelines keep their executor and wait for it first. */
     public void disconnect(String name) {
-        Node node = nodes.get(name);
+        FakeNode node = nodes.get(name);
         if (node != null) {
             node.connected = false;
-            node.builds.forEach(build -> lostBuilds.add(build.name()));
-            node.builds.clear();
+            for (Build build : List.copyOf(node.builds)) {
+                if (build.item.kind == Kind.PIPELINE) {
+                    EventLoop.Timer unused = loop.schedule(AGENT_TIMEOUT, () -> loseIfDisconnected(build, node));
+                } else {
+                    loseIfDisconnected(build, node);
+                }
+            }
+        }
+    }
+
+    private void loseIfDisconnected(Build build, FakeNode node) {
+        if (!node.connected && node.builds.remove(build)) {
+            lostBuilds.add(build.name());
         }
     }
 
@@ -209,7 +267,7 @@ public final class FakeJenkins implements HttpTransport {
     private void assignBuilds() {
         for (Item item : List.copyOf(queue)) {
             nodes.entrySet().stream()
-                    .filter(entry -> isFree(entry.getValue()))
+                    .filter(entry -> !down && isFree(entry.getValue()) && !restricted.contains(item.job))
                     .filter(entry -> item.label.isBlank()
                             ? !entry.getValue().exclusive
                             : fits.test(item.label, withName(entry.getKey(), entry.getValue())))
@@ -218,20 +276,24 @@ public final class FakeJenkins implements HttpTransport {
         }
     }
 
-    private static boolean isFree(Node node) {
-        return node.connected && !node.temporarilyOffline && node.builds.size() < node.executors;
+    private static boolean isFree(FakeNode node) {
+        return node.isOnline() && node.hasIdleExecutor();
     }
 
-    private static Set<String> withName(String name, Node node) {
+    private static Set<String> withName(String name, FakeNode node) {
         Set<String> all = new HashSet<>(node.labels);
         all.add(name);
         return all;
     }
 
-    private void startBuild(Item item, String name, Node node) {
+    private void startBuild(Item item, String name, FakeNode node) {
         queue.remove(item);
         Build build = new Build(item, name, loop.clock().now());
         node.builds.add(build);
+        if (resuming.remove(item)) {
+            end(build, node);
+            return;
+        }
         if (node.guard != null && ++node.started > 1) {
             mistakes.add(name + " is for one build and got a second one, " + build.name());
         }
@@ -242,10 +304,10 @@ public final class FakeJenkins implements HttpTransport {
         }
     }
 
-    private void awaitGuard(Build build, Node node, Supplier<CompletableFuture<Boolean>> guard) {
+    private void awaitGuard(Build build, FakeNode node, Supplier<CompletableFuture<Boolean>> guard) {
         guard.get().whenComplete((closed, failure) -> {
             if (failure == null) {
-                expectClosed(build, closed);
+                expectClosed(build, closed || !node.builds.contains(build));
                 end(build, node);
             } else if (node.builds.contains(build)) {
                 EventLoop.Timer unused = loop.schedule(Duration.ofSeconds(1), () -> awaitGuard(build, node, guard));
@@ -259,9 +321,15 @@ public final class FakeJenkins implements HttpTransport {
         }
     }
 
-    private void end(Build build, Node node) {
-        EventLoop.Timer unused = loop.schedule(build.item.duration, () -> {
-            if (node.builds.remove(build)) {
+    private void end(Build build, FakeNode node) {
+        endAfter(build.item.duration, build, node);
+    }
+
+    private void endAfter(Duration time, Build build, FakeNode node) {
+        EventLoop.Timer unused = loop.schedule(time, () -> {
+            if (!node.connected && node.builds.contains(build)) {
+                endAfter(Duration.ofSeconds(5), build, node);
+            } else if (node.builds.remove(build)) {
                 done.add(build);
                 assignBuilds();
             }
@@ -301,22 +369,29 @@ public final class FakeJenkins implements HttpTransport {
     }
 
     private HttpResponse.Full answer(HttpRequest request) {
-        String basic = Base64.getEncoder().encodeToString(("pool:" + TOKEN).getBytes(StandardCharsets.UTF_8));
-        expect(request.headers().first("Authorization").orElse("").equals("Basic " + basic), "no token", request);
+        String basic = Base64.getEncoder().encodeToString(("pool:" + token).getBytes(StandardCharsets.UTF_8));
+        String login = request.headers().first("Authorization").orElse("");
+        if (login.isEmpty()) {
+            return page(403, "Authentication required");
+        }
+        if (!login.equals("Basic " + basic)) {
+            return HttpResponse.json(
+                    401,
+                    JSON.createObjectNode()
+                            .put("servlet", "Stapler")
+                            .put("message", "Unauthorized")
+                            .put("url", JenkinsJson.PREFIX + request.path())
+                            .put("status", "401")
+                            .toString());
+        }
         expect(request.headers().first("Accept-Language").orElse("").equals("en"), "no language", request);
         String tree = request.query().first("tree").orElse("");
         String path = request.path();
         if (request.method().equals("GET") && path.equals("/queue/api/json")) {
-            expect(tree.equals(QUEUE_TREE), "tree", request);
-            return json(queueJson());
+            return json(JenkinsJson.pruned(JenkinsJson.queue(queue, this::why), tree));
         }
         if (request.method().equals("GET") && path.equals("/computer/api/json")) {
-            expect(tree.equals("computer[" + NODE_TREE + "]"), "tree", request);
-            ObjectNode json = JSON.createObjectNode();
-            ArrayNode all = json.putArray("computer");
-            all.add(JSON.createObjectNode().put("displayName", "Built-In Node").put("offline", false));
-            nodes.forEach((name, node) -> all.add(nodeJson(name, node)));
-            return json(json);
+            return json(JenkinsJson.pruned(JenkinsJson.nodes(nodes), tree));
         }
         if (request.method().equals("POST") && path.equals("/computer/doCreateItem")) {
             return create(request);
@@ -332,27 +407,48 @@ public final class FakeJenkins implements HttpTransport {
     }
 
     private HttpResponse.Full node(HttpRequest request, String name, String what, String tree) {
-        Node node = nodes.get(name);
+        FakeNode node = nodes.get(name);
         if (node == null) {
-            return page(404, "no such node");
+            return page(404, "Not Found");
         }
         switch (request.method() + " " + what) {
             case "GET api/json":
-                expect(tree.equals(NODE_TREE), "tree", request);
-                return json(nodeJson(name, node));
+                return json(JenkinsJson.pruned(JenkinsJson.node(name, node), tree));
+            case "GET config.xml":
+                return page(
+                        200,
+                        "<slave><name>%s</name><mode>%s</mode><label>%s</label></slave>"
+                                .formatted(
+                                        name, node.exclusive ? "EXCLUSIVE" : "NORMAL", String.join(" ", node.labels)));
+            case "POST config.xml":
+                expect(
+                        request.headers().first("Content-Type").orElse("").startsWith("application/xml"),
+                        "type",
+                        request);
+                node.labels = Set.of(
+                        request.text().replaceAll(".*<label>|</label>.*", "").split(" "));
+                node.exclusive = request.text().contains("<mode>EXCLUSIVE</mode>");
+                return page(200, "");
             case "GET jenkins-agent.jnlp":
                 return page(
                         200,
                         "<jnlp><application-desc><argument>" + secret(name) + "</argument><argument>" + name
-                                + "</argument><argument>-webSocket</argument></application-desc></jnlp>");
+                                + "</argument><argument>-webSocket</argument><argument>-workDir</argument>"
+                                + "<argument>work</argument><argument>-internalDir</argument>"
+                                + "<argument>remoting</argument><argument>-url</argument>"
+                                + "<argument>http://ci.example/service/jenkins/</argument></application-desc></jnlp>");
             case "POST toggleOffline":
                 expect(request.query().first("offlineMessage").isPresent(), "no message", request);
                 node.temporarilyOffline = !node.temporarilyOffline;
+                node.offlineReason = request.query().first("offlineMessage").orElse("");
+                node.closedByMonitor = false;
                 assignBuilds();
                 return redirect("/computer/" + name + "/");
             case "POST doDelete":
                 nodes.remove(name);
-                node.builds.forEach(build -> lostBuilds.add(build.name() + " deleted with its node"));
+                node.builds.forEach(
+                        build -> lostBuilds.add(build.name() + (node.connected ? " deleted with its node" : "")));
+                node.builds.clear();
                 return redirect("/computer/");
             default:
                 return mistake("no such call", request);
@@ -367,7 +463,7 @@ public final class FakeJenkins implements HttpTransport {
         }
         String name = form.getOrDefault("name", "");
         if (nodes.containsKey(name)) {
-            return page(400, "Agent called '" + name + "' already exists");
+            return page(400, "Agent called ‘" + name + "’ already exists");
         }
         try {
             JsonNode json = JSON.readTree(form.getOrDefault("json", ""));
@@ -376,7 +472,7 @@ public final class FakeJenkins implements HttpTransport {
             expect(json.path("launcher").path("webSocket").asBoolean(), "web socket", request);
             nodes.put(
                     name,
-                    new Node(
+                    new FakeNode(
                             Set.of(json.path("labelString").asText().split(" ")),
                             Integer.parseInt(json.path("numExecutors").asText()),
                             json.path("mode").asText().equals("EXCLUSIVE")));
@@ -386,36 +482,15 @@ public final class FakeJenkins implements HttpTransport {
         return redirect("/computer/");
     }
 
-    private ObjectNode queueJson() {
-        ObjectNode json = JSON.createObjectNode();
-        ArrayNode items = json.putArray("items");
-        for (Item item : queue) {
-            ObjectNode one = items.addObject();
-            one.put("id", item.id).put("why", why(item)).put("buildable", true).put("pending", false);
-            one.put("inQueueSince", item.since.toEpochMilli());
-            one.put("buildableStartMilliseconds", item.since.toEpochMilli());
-            ObjectNode task = one.putObject("task");
-            if (item.pipeline) {
-                task.put("url", "job/" + item.job + "/" + item.id + "/");
-            } else {
-                task.put("url", "http://ci/job/" + item.job + "/");
-                task.put("labelExpression", item.label.isEmpty() ? null : item.label);
-            }
-        }
-        return json;
-    }
-
     /**
      * The messages of {@code Queue.BuildableItem}: they name no label if there are no nodes, and the node instead of
      * the label if only one matches.
      */
     private String why(Item item) {
         if (nodes.isEmpty() || item.label.isBlank()) {
-            String idle = nodes.entrySet().stream()
-                    .filter(entry -> isFree(entry.getValue()))
-                    .map(entry -> "‘" + entry.getKey() + "’ is reserved for jobs with matching label expression")
-                    .collect(Collectors.joining("; "));
-            return idle.isEmpty() ? "Waiting for next available executor" : idle;
+            return nodes.values().stream().anyMatch(FakeJenkins::isFree)
+                    ? reasonsOfNodes()
+                    : "Waiting for next available executor";
         }
         List<String> suitable = nodes.entrySet().stream()
                 .filter(entry -> fits.test(item.label, withName(entry.getKey(), entry.getValue())))
@@ -435,30 +510,17 @@ public final class FakeJenkins implements HttpTransport {
         return "Waiting for next available executor on ‘" + (only != null ? only : item.label) + "’";
     }
 
-    private static ObjectNode nodeJson(String name, Node node) {
-        ObjectNode json = JSON.createObjectNode();
-        json.put("displayName", name);
-        json.put("offline", !node.connected || node.temporarilyOffline);
-        json.put("temporarilyOffline", node.temporarilyOffline);
-        if (node.temporarilyOffline) {
-            String cause = node.offlineReason.isEmpty()
-                    ? "hudson.slaves.OfflineCause$UserCause"
-                    : "hudson.node_monitors.DiskSpaceMonitorDescriptor$DiskSpace";
-            json.putObject("offlineCause").put("_class", cause);
-        } else {
-            json.putNull("offlineCause");
-        }
-        json.put("offlineCauseReason", node.offlineReason);
-        ArrayNode executors = json.putArray("executors");
-        for (int i = 0; i < node.executors; i++) {
-            @Nullable Build build = i < node.builds.size() ? node.builds.get(i) : null;
-            ObjectNode executor = executors.addObject().put("idle", build == null);
-            if (build != null) {
-                executor.putObject("currentExecutable")
-                        .put("url", "http://ci/job/" + build.item.job + "/" + build.item.id + "/");
-            }
-        }
-        return json;
+    /** Why each node with an idle executor refuses a build without a label. */
+    private String reasonsOfNodes() {
+        List<String> reasons = nodes.entrySet().stream()
+                .filter(entry -> entry.getValue().hasIdleExecutor())
+                .map(entry -> "‘" + entry.getKey() + "’ is "
+                        + (entry.getValue().exclusive ? "reserved for jobs with matching label expression" : "offline"))
+                .sorted()
+                .toList();
+        int more = reasons.size() - REASONS_SHOWN;
+        return reasons.stream().limit(REASONS_SHOWN).collect(Collectors.joining("; "))
+                + (more > 0 ? "; ... and " + more + " more" : "");
     }
 
     private void expect(boolean right, String what, HttpRequest request) {
@@ -475,16 +537,15 @@ public final class FakeJenkins implements HttpTransport {
 
     private static HttpResponse.Full json(JsonNode json) {
         HttpResponse.Full answer = HttpResponse.json(200, json.toString());
-        return new HttpResponse.Full(
-                200, answer.headers().with("X-Hudson", "1.395").with("X-Jenkins", "2.528"), answer.body());
+        return new HttpResponse.Full(200, answer.headers().with("X-Jenkins", "2.568.2"), answer.body());
     }
 
     private static HttpResponse.Full redirect(String to) {
-        return new HttpResponse.Full(302, Headers.of("Location", "http://ci" + to), new byte[0]);
+        return new HttpResponse.Full(302, Headers.of("Location", JenkinsJson.PREFIX + to), new byte[0]);
     }
 
     private static HttpResponse.Full page(int status, String text) {
         return new HttpResponse.Full(
-                status, Headers.of("Content-Type", "text/html"), text.getBytes(StandardCharsets.UTF_8));
+                status, VERSION.with("Content-Type", "text/html;charset=utf-8"), text.getBytes(StandardCharsets.UTF_8));
     }
 }

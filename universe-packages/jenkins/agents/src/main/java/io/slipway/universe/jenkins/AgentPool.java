@@ -127,7 +127,7 @@ final class AgentPool implements Framework.Owner, ControllerPoller.Listener, Poo
                     controller.name(),
                     new ControllerPoller(
                             controller,
-                            new ControllerLookup(network.frontDoor()),
+                            new ControllerLookup(network.frontDoor(), app),
                             network::to,
                             loop,
                             this,
@@ -239,8 +239,8 @@ final class AgentPool implements Framework.Owner, ControllerPoller.Listener, Poo
 
     private void act(Action action) {
         if (action instanceof Action.KillTask kill) {
-            LOG.info("killing task {}", kill.task());
-            framework.kill(kill.task());
+            LOG.info("killing task {}", kill.node());
+            framework.kill(kill.node());
             return;
         }
         CompletableFuture<Action.Outcome> answer;
@@ -271,6 +271,14 @@ final class AgentPool implements Framework.Owner, ControllerPoller.Listener, Poo
         if (action instanceof Action.RetireNode retire) {
             LOG.info("draining node {} at {}", retire.node(), retire.controller());
             return client(retire.controller()).retire(retire.node());
+        }
+        if (action instanceof Action.CloseNode close) {
+            LOG.info("closing node {} at {} to new builds", close.node(), close.controller());
+            return client(close.controller()).close(close.node());
+        }
+        if (action instanceof Action.OpenNode open) {
+            LOG.info("opening node {} at {} for a build that waits for it", open.node(), open.controller());
+            return client(open.controller()).open(open.node());
         }
         Action.DeleteNode delete = (Action.DeleteNode) action;
         LOG.info("deleting node {} at {}", delete.node(), delete.controller());

@@ -17,6 +17,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Polls one controller: its queue every second, so that new builds are seen at once, and its nodes more often while a
@@ -28,6 +30,8 @@ final class ControllerPoller {
 
     static final Duration NODES_INTERVAL_EXPECTING = Duration.ofMillis(1250);
     static final Duration NODES_INTERVAL = Duration.ofMillis(2500);
+    private static final Logger LOG = LoggerFactory.getLogger(ControllerPoller.class);
+    private static final Duration TOKEN_INTERVAL = Duration.ofSeconds(30);
     private static final Duration TICK = Duration.ofMillis(125);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(10);
 
@@ -53,6 +57,8 @@ final class ControllerPoller {
     private final Poll queue = new Poll();
     private final Poll nodes = new Poll();
     private final Poll address = new Poll();
+    private final Poll secret = new Poll();
+    private String token;
     private @Nullable URI url;
     private @Nullable ControllerClient client;
     private int failures;
@@ -80,6 +86,7 @@ final class ControllerPoller {
             BooleanSupplier expecting) {
         this.settings = settings;
         this.apps = apps;
+        this.token = settings.token();
         this.transports = transports;
         this.loop = loop;
         this.listener = listener;
@@ -109,7 +116,7 @@ final class ControllerPoller {
                     transports.apply(found),
                     settings.dialect(),
                     settings.user(),
-                    settings.token(),
+                    token,
                     settings.webSocket(),
                     signposts);
         }
@@ -135,12 +142,33 @@ final class ControllerPoller {
         if (present == null) {
             return;
         }
+        if (present.isTokenRefused() && secret.isDue(now, TOKEN_INTERVAL)) {
+            secret.asked = now;
+            readToken();
+        }
         if (nodes.isDue(now, expecting.getAsBoolean() ? NODES_INTERVAL_EXPECTING : NODES_INTERVAL)) {
             ask(nodes, present.nodes(), (seen, asked) -> listener.nodes(settings.name(), seen, asked));
         }
         if (queue.isDue(now, QUEUE_INTERVAL)) {
             ask(queue, present.queue(), (items, asked) -> listener.queue(settings.name(), items, asked));
         }
+    }
+
+    /** A task gets its secrets only at its start, and the controller's token may have been changed since. */
+    private void readToken() {
+        apps.token(settings.name())
+                .whenComplete((found, failure) -> loop.execute(() -> {
+                    if (failure != null) {
+                        LOG.warn(
+                                "cannot look for a new token of {}: {}; restart the pool if it has changed",
+                                settings,
+                                message(failure));
+                    } else if (!found.isEmpty() && !found.equals(token) && client != null) {
+                        LOG.info("using the changed token of {}", settings);
+                        token = found;
+                        client.useToken(found);
+                    }
+                }));
     }
 
     private interface ResponseHandler<T> {

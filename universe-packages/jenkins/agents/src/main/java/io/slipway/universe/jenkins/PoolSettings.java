@@ -83,8 +83,12 @@ record PoolSettings(
      * cannot convert it.
      */
     private static String token(Environment environment, String controller) {
-        String variable = "JENKINS_TOKEN_" + controller.replace('-', '_');
+        String variable = tokenVariable(controller);
         return environment.text(variable.toUpperCase(Locale.ROOT), environment.text(variable, ""));
+    }
+
+    static String tokenVariable(String controller) {
+        return "JENKINS_TOKEN_" + controller.replace('-', '_');
     }
 
     private static @Nullable ControllerType dialect(String text, String where, Problems problems) {

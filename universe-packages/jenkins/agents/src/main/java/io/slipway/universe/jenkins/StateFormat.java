@@ -1,15 +1,9 @@
 package io.slipway.universe.jenkins;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.slipway.json.Json;
+import io.slipway.json.JsonCodec;
 import io.slipway.universe.framework.StateFile;
 import io.slipway.universe.jenkins.pool.SavedState;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -43,82 +37,25 @@ final class StateFormat implements StateFile.Format<StateFormat.State> {
 
     @Override
     public State read(byte[] bytes) {
-        return state(Json.parse(bytes));
+        Stored stored = JsonCodec.PLAIN.read(bytes, Stored.class);
+        if (stored.version != VERSION) {
+            throw new IllegalArgumentException("unknown version " + stored.version + ", expected " + VERSION);
+        }
+        return new State(stored.framework, stored.mark, new SavedState(stored.agents, stored.bounds, stored.jobs));
     }
 
     @Override
     public byte[] bytes(State state) {
-        return Json.bytes(json(state));
+        SavedState pool = state.pool;
+        return JsonCodec.PLAIN.bytes(
+                new Stored(VERSION, state.framework, state.mark, pool.agents(), pool.limits(), pool.jobs()));
     }
 
-    private static ObjectNode json(State state) {
-        ObjectNode json = Json.object();
-        json.put("version", VERSION);
-        json.put("framework", state.framework());
-        json.put("mark", state.mark());
-        ArrayNode agents = json.putArray("agents");
-        for (SavedState.SavedAgent agent : state.pool().agents()) {
-            agents.addObject()
-                    .put("name", agent.name())
-                    .put("controller", agent.controller())
-                    .put("template", agent.template())
-                    .put("made", agent.created().toString())
-                    .put("agentId", agent.agentId())
-                    .put("host", agent.host())
-                    .put("slot", agent.slot())
-                    .put("wasOnline", agent.wasOnline())
-                    .put("leaving", agent.removalReason());
-        }
-        ObjectNode bounds = json.putObject("bounds");
-        state.pool()
-                .limits()
-                .forEach((name, kept) ->
-                        bounds.putObject(name).put("minimum", kept.minimum()).put("maximum", kept.maximum()));
-        ObjectNode jobs = json.putObject("jobs");
-        state.pool()
-                .jobs()
-                .forEach((name, usage) ->
-                        jobs.putObject(name).put("builds", usage.builds()).put("cpuSeconds", usage.cpuSeconds()));
-        return json;
-    }
-
-    private static State state(JsonNode json) {
-        if (json.path("version").asInt() != VERSION) {
-            throw new IllegalArgumentException("unknown version " + json.path("version") + ", expected " + VERSION);
-        }
-        List<SavedState.SavedAgent> agents = new ArrayList<>();
-        for (JsonNode agent : json.path("agents")) {
-            agents.add(new SavedState.SavedAgent(
-                    agent.path("name").asText(),
-                    agent.path("controller").asText(),
-                    agent.path("template").asText(),
-                    Instant.parse(agent.path("made").asText()),
-                    text(agent, "agentId"),
-                    text(agent, "host"),
-                    agent.path("slot").asInt(),
-                    agent.path("wasOnline").asBoolean(),
-                    text(agent, "leaving")));
-        }
-        Map<String, SavedState.Limits> bounds = new HashMap<>();
-        json.path("bounds")
-                .properties()
-                .forEach(entry -> bounds.put(
-                        entry.getKey(),
-                        new SavedState.Limits(
-                                entry.getValue().path("minimum").asInt(),
-                                entry.getValue().path("maximum").asInt())));
-        Map<String, SavedState.Usage> jobs = new HashMap<>();
-        json.path("jobs")
-                .properties()
-                .forEach(entry -> jobs.put(
-                        entry.getKey(),
-                        new SavedState.Usage(
-                                entry.getValue().path("builds").asLong(),
-                                entry.getValue().path("cpuSeconds").asDouble())));
-        return new State(text(json, "framework"), text(json, "mark"), new SavedState(agents, bounds, jobs));
-    }
-
-    private static @Nullable String text(JsonNode json, String name) {
-        return json.path(name).isTextual() ? json.path(name).asText() : null;
-    }
+    private record Stored(
+            int version,
+            @Nullable String framework,
+            @Nullable String mark,
+            List<SavedState.SavedAgent> agents,
+            Map<String, SavedState.Limits> bounds,
+            Map<String, SavedState.Usage> jobs) {}
 }

@@ -59,6 +59,9 @@ final class FakeCluster implements SchedulerGateway {
     /** How many of a thousand agents never connect. */
     int failingAgents;
 
+    /** Whether agents cannot reach their controllers. */
+    boolean cutOff;
+
     private @Nullable Connection connection;
     /** Whether the framework was removed. */
     private boolean isRemoved;
@@ -227,6 +230,9 @@ final class FakeCluster implements SchedulerGateway {
                 if (task == null) {
                     reconcile(kill.taskId());
                 } else {
+                    if (controller(task).hasWork(kill.taskId().value())) {
+                        mistakes.add("killed " + kill.taskId().value() + ", which a build needs");
+                    }
                     end(task, TaskState.TASK_KILLED);
                 }
             } else if (call instanceof Call.Teardown) {
@@ -344,7 +350,9 @@ final class FakeCluster implements SchedulerGateway {
     private void connectRepeatedly(Running task, String credential, Duration pause) {
         SimulatedTime.Event unused = time.after(pause, () -> {
             if (tasks.containsValue(task)) {
-                controller(task).connect(task.info.taskId().value(), credential, guard(task));
+                if (!cutOff) {
+                    controller(task).connect(task.info.taskId().value(), credential, guard(task));
+                }
                 connectRepeatedly(task, credential, Duration.ofSeconds(10));
             }
         });

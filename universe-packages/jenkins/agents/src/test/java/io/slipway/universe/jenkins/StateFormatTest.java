@@ -23,9 +23,29 @@ class StateFormatTest {
             new SavedState(
                     List.of(
                             new SavedState.SavedAgent(
-                                    "slipway-a-1", "ci", "a", Instant.ofEpochSecond(7), "m-1", "host", 2, true, "idle"),
+                                    "slipway-a-1",
+                                    "ci",
+                                    "a",
+                                    Instant.ofEpochSecond(7),
+                                    "m-1",
+                                    "host",
+                                    2,
+                                    true,
+                                    "idle",
+                                    null,
+                                    List.of()),
                             new SavedState.SavedAgent(
-                                    "slipway-a-2", "ci", "a", Instant.EPOCH, null, null, 0, false, null)),
+                                    "slipway-a-2",
+                                    "ci",
+                                    "a",
+                                    Instant.EPOCH,
+                                    null,
+                                    null,
+                                    0,
+                                    false,
+                                    null,
+                                    null,
+                                    List.of())),
                     Map.of("a", new SavedState.Limits(1, 9)),
                     Map.of("shop", new SavedState.Usage(3, 12.5))));
 

@@ -1,5 +1,6 @@
 package io.slipway.universe.jenkins.controller;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.HttpTransport;
@@ -25,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public final class ControllerClient {
+    private static final String CLOSED_MESSAGE = "removed by Slipway's agent pool";
+
     private final URI address;
     private final Login login;
     private final boolean webSocket;
@@ -63,6 +66,16 @@ public final class ControllerClient {
     /** The number of requests sent. */
     public long requests() {
         return requests.get();
+    }
+
+    /** Whether the controller refused the token of the last request. */
+    public boolean isTokenRefused() {
+        return login.isRefused();
+    }
+
+    /** Sends another token from now on. */
+    public void useToken(String token) {
+        login.useToken(token);
     }
 
     /** The builds in the queue. */
@@ -151,27 +164,70 @@ public final class ControllerClient {
 
     /** Takes a node offline for new builds, and deletes it if it has none. */
     public CompletableFuture<Outcome> retire(String node) {
-        return node(node).thenCompose(requireType -> {
-            if (requireType.isEmpty()) {
-                return CompletableFuture.completedFuture(Outcome.DONE);
+        return setOffline(node, true)
+                .thenCompose(now -> now.isPresent() && now.get().builds().isEmpty()
+                        ? delete(node)
+                        : CompletableFuture.completedFuture(outcome(now)));
+    }
+
+    /** Takes a node offline for new builds. */
+    public CompletableFuture<Outcome> close(String node) {
+        return setOffline(node, true).thenApply(ControllerClient::outcome);
+    }
+
+    /** Puts a node online for builds that name it. It stays offline if a user or a monitor has closed it. */
+    public CompletableFuture<Outcome> open(String node) {
+        return get(nodePath(node)).thenCompose(answer -> {
+            JsonNode json = ControllerResponses.json(answer);
+            if (!ControllerResponses.offlineMessage(json).contains(CLOSED_MESSAGE)) {
+                return CompletableFuture.completedFuture(outcome(Optional.of(ControllerResponses.node(json))));
             }
-            // The API can only toggle the state, so it is read before and after.
-            CompletableFuture<Optional<NodeStatus>> held = requireType.get().temporarilyOffline()
-                    ? CompletableFuture.completedFuture(requireType)
-                    : post(
-                                    "/computer/" + node + "/toggleOffline?offlineMessage="
-                                            + encoded("removed by Slipway's agent pool"),
-                                    "")
-                            .thenCompose(answer -> node(node));
-            return held.thenCompose(now -> {
-                if (now.isPresent() && !now.get().temporarilyOffline()) {
-                    throw new ControllerException("node " + node + " could not be taken offline");
-                }
-                return now.isPresent() && !now.get().builds().isEmpty()
-                        ? CompletableFuture.completedFuture(Outcome.BUSY)
-                        : delete(node);
-            });
+            return removeLabels(node)
+                    .thenCompose(removed -> setOffline(node, false))
+                    .thenApply(ControllerClient::outcome);
         });
+    }
+
+    /**
+     * Keeps other builds off a node that is opened again. A refusal is accepted: a second build on the node is better
+     * than a pipeline that cannot resume.
+     */
+    private CompletableFuture<HttpResponse.Full> removeLabels(String node) {
+        String path = "/computer/" + node + "/config.xml";
+        requests.addAndGet(2);
+        return login.get(path).thenCompose(answer -> {
+            if (answer.status() != 200) {
+                return CompletableFuture.completedFuture(answer);
+            }
+            if (!answer.text().contains(node)) {
+                throw failure("return " + path, answer);
+            }
+            String changed = answer.text()
+                    .replaceFirst("<label>[^<]*</label>", "<label></label>")
+                    .replace("<mode>NORMAL</mode>", "<mode>EXCLUSIVE</mode>");
+            return login.post(path, "application/xml; charset=UTF-8", changed);
+        });
+    }
+
+    /** The API can only toggle the state, so it is read before and after. Empty if the node does not exist. */
+    private CompletableFuture<Optional<NodeStatus>> setOffline(String node, boolean offline) {
+        String toggle = "/computer/" + node + "/toggleOffline?offlineMessage=" + encoded(CLOSED_MESSAGE);
+        return node(node)
+                .thenCompose(before -> before.isEmpty() || before.get().temporarilyOffline() == offline
+                        ? CompletableFuture.completedFuture(before)
+                        : post(toggle, "").thenCompose(answer -> node(node)))
+                .thenApply(after -> {
+                    if (after.isPresent() && after.get().temporarilyOffline() != offline) {
+                        throw new ControllerException(
+                                "node " + node + " could not be " + (offline ? "taken offline" : "put online"));
+                    }
+                    return after;
+                });
+    }
+
+    private static Outcome outcome(Optional<NodeStatus> node) {
+        return node.map(found -> found.temporarilyOffline() ? Outcome.BUSY : Outcome.OPEN)
+                .orElse(Outcome.DONE);
     }
 
     /** Deletes a node. Succeeds if it does not exist. */
@@ -228,16 +284,19 @@ public final class ControllerClient {
     /** One node; empty if it does not exist. */
     public CompletableFuture<Optional<NodeStatus>> node(String name) {
         requests.incrementAndGet();
-        return login.get("/computer/" + name + "/api/json?tree=" + ControllerResponses.NODE)
-                .thenApply(answer -> {
-                    if (answer.status() == 404) {
-                        return Optional.empty();
-                    }
-                    if (answer.status() != 200) {
-                        throw failure("show node " + name, answer);
-                    }
-                    return Optional.of(ControllerResponses.node(ControllerResponses.json(answer)));
-                });
+        return login.get(nodePath(name)).thenApply(answer -> {
+            if (answer.status() == 404) {
+                return Optional.empty();
+            }
+            if (answer.status() != 200) {
+                throw failure("show node " + name, answer);
+            }
+            return Optional.of(ControllerResponses.node(ControllerResponses.json(answer)));
+        });
+    }
+
+    private static String nodePath(String name) {
+        return "/computer/" + name + "/api/json?tree=" + ControllerResponses.NODE;
     }
 
     private CompletableFuture<HttpResponse.Full> get(String path) {
@@ -252,7 +311,7 @@ public final class ControllerClient {
 
     private CompletableFuture<HttpResponse.Full> post(String path, String body) {
         requests.incrementAndGet();
-        return login.post(path, body);
+        return login.post(path, "application/x-www-form-urlencoded", body);
     }
 
     /** After a change the response redirects to its page; without permission, to the login page. */

@@ -22,7 +22,7 @@ final class ControllerResponses {
 
     /** The requested fields of a node. */
     static final String NODE = "displayName,offline,temporarilyOffline,offlineCause[timestamp],offlineCauseReason,"
-            + "executors[idle,currentExecutable[url]]";
+            + "idle,executors[idle,currentExecutable[url]],oneOffExecutors[idle,currentExecutable[url]]";
 
     /** The package of Jenkins's node monitors, which take nodes offline because of disks, clocks and so on. */
     private static final String MONITORS = "hudson.node_monitors.";
@@ -56,6 +56,12 @@ final class ControllerResponses {
                     .asLong(item.path("inQueueSince").asLong());
             boolean waits =
                     item.path("buildable").asBoolean() && !item.path("pending").asBoolean();
+            if (label == null
+                    && waits
+                    && hasPlaceholders
+                    && item.at("/task/labelExpression").isNull()) {
+                label = ""; // only after the reason, because a parameter can give a label to a job that has none
+            }
             boolean needsNode = waits || (label != null && QueueReason.isQuietPeriodEnding(why));
             items.add(new QueueItem(
                     item.path("id").asLong(),
@@ -77,17 +83,38 @@ final class ControllerResponses {
     /** Parses one node. A node that is temporarily offline may still run a build. */
     static NodeStatus node(JsonNode computer) {
         List<String> builds = new ArrayList<>();
-        for (JsonNode executor : computer.path("executors")) {
-            JsonNode build = executor.path("currentExecutable");
-            if (!executor.path("idle").asBoolean(true) || build.isObject()) {
-                builds.add(name(build, true));
+        List<String> pipelines = new ArrayList<>();
+        // One-off executors run what takes no slot, such as the parent of a matrix build.
+        for (String kind : List.of("executors", "oneOffExecutors")) {
+            for (JsonNode executor : computer.path(kind)) {
+                JsonNode build = executor.path("currentExecutable");
+                if (!executor.path("idle").asBoolean(true) || build.isObject()) {
+                    builds.add(name(build, true));
+                }
+                if (build.path("_class").asText().endsWith("$PlaceholderExecutable")) {
+                    pipelines.add(name(build, true));
+                }
             }
+        }
+        if (builds.isEmpty() && !computer.path("idle").asBoolean(true)) {
+            builds.add("an unnamed build");
         }
         boolean held = computer.path("temporarilyOffline").asBoolean();
         boolean online = !computer.path("offline").asBoolean(true) || (held && !builds.isEmpty());
         boolean byMonitor = computer.at("/offlineCause/_class").asText().startsWith(MONITORS);
-        String unfit = held && byMonitor ? computer.path("offlineCauseReason").asText("its node monitors") : "";
-        return new NodeStatus(computer.path("displayName").asText(), online, held, unfit, builds);
+        String unfit = held && byMonitor ? offlineMessage(computer) : "";
+        return new NodeStatus(computer.path("displayName").asText(), online, held, unfit, builds, pipelines);
+    }
+
+    /** Why a node is offline. Jenkins escapes it for HTML. */
+    static String offlineMessage(JsonNode computer) {
+        return computer.path("offlineCauseReason")
+                .asText("no reason given")
+                .replace("&#039;", "'")
+                .replace("&quot;", "\"")
+                .replace("&lt;", "<")
+                .replace("&gt;", ">")
+                .replace("&amp;", "&");
     }
 
     /**

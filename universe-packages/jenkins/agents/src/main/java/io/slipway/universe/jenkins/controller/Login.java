@@ -19,26 +19,45 @@ final class Login {
     private static final Headers ENGLISH = Headers.of("Accept-Language", "en", "Accept", "application/json, */*");
 
     private final HttpTransport transport;
-    private final Headers common;
-    private final boolean needsCrumb;
+    private final String user;
+    private volatile String token;
+    private volatile boolean refused;
     private final AtomicReference<@Nullable CompletableFuture<Headers>> crumb = new AtomicReference<>();
 
     /** @param token empty if the controller needs no login */
     Login(HttpTransport transport, String user, String token) {
         this.transport = transport;
-        this.needsCrumb = token.isEmpty();
+        this.user = user;
+        this.token = token;
+    }
+
+    void useToken(String changed) {
+        token = changed;
+    }
+
+    /** Whether the controller refused the token of the last request. */
+    boolean isRefused() {
+        return refused;
+    }
+
+    private Headers common() {
         String basic = Base64.getEncoder().encodeToString((user + ":" + token).getBytes(StandardCharsets.UTF_8));
-        this.common = token.isEmpty() ? ENGLISH : ENGLISH.with("Authorization", "Basic " + basic);
+        return token.isEmpty() ? ENGLISH : ENGLISH.with("Authorization", "Basic " + basic);
     }
 
     CompletableFuture<HttpResponse.Full> get(String pathAndQuery) {
-        return transport.send(HttpRequest.of("GET", pathAndQuery, common, new byte[0]));
+        return transport
+                .send(HttpRequest.of("GET", pathAndQuery, common(), new byte[0]))
+                .thenApply(answer -> {
+                    refused = answer.status() == 401;
+                    return answer;
+                });
     }
 
-    /** @param form {@code name=value&name=value}, encoded */
-    CompletableFuture<HttpResponse.Full> post(String pathAndQuery, String form) {
+    CompletableFuture<HttpResponse.Full> post(String pathAndQuery, String type, String body) {
         return crumb().thenCompose(fields -> transport
-                .send(HttpRequest.of("POST", pathAndQuery, fields, form.getBytes(StandardCharsets.UTF_8)))
+                .send(HttpRequest.of(
+                        "POST", pathAndQuery, fields.with("Content-Type", type), body.getBytes(StandardCharsets.UTF_8)))
                 .thenApply(answer -> {
                     if (answer.status() == 403) {
                         crumb.set(null); // the session may have expired: the next request gets a new crumb
@@ -48,8 +67,8 @@ final class Login {
     }
 
     private CompletableFuture<Headers> crumb() {
-        Headers form = common.with("Content-Type", "application/x-www-form-urlencoded");
-        if (!needsCrumb) {
+        Headers form = common();
+        if (!token.isEmpty()) {
             return CompletableFuture.completedFuture(form);
         }
         CompletableFuture<Headers> known = crumb.get();

@@ -32,7 +32,10 @@ final class QueueReason {
                 return matcher.group(1);
             }
         }
-        return why.contains("Waiting for next available executor") || why.contains("is reserved for jobs with matching")
+        // A list of reasons, one for each node, is cut after five. A node that lacks the label would name it.
+        return why.contains(" is offline; ")
+                        || why.contains("Waiting for next available executor")
+                        || why.contains("is reserved for jobs with matching")
                 ? ""
                 : null;
     }

@@ -3,6 +3,7 @@ package io.slipway.universe.jenkins.pool;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,6 +67,14 @@ final class Agent {
     @Nullable
     Removal removal;
 
+    /** What it was launched with; null before its launch, or if an earlier version of the pool launched it. */
+    Template.@Nullable Version version;
+
+    /** Whether its template has changed since its launch. */
+    boolean outdated;
+
+    final ResumingBuilds resuming = new ResumingBuilds();
+
     boolean wasOnline;
     boolean online;
     Instant onlineChanged;
@@ -80,7 +89,7 @@ final class Agent {
     Instant buildsSince;
 
     /** When the newest response about its node was requested. */
-    private Instant seenAt = Instant.MIN;
+    Instant seenAt;
 
     /** Whether a call to the controller about this node is pending. */
     boolean calling;
@@ -102,6 +111,7 @@ final class Agent {
         this.nodeSince = created;
         this.onlineChanged = created;
         this.buildsSince = created;
+        this.seenAt = created;
     }
 
     boolean isLive() {
@@ -115,6 +125,20 @@ final class Agent {
     /** Whether it can get builds. */
     boolean isUsable() {
         return isKept() && isLive() && !temporarilyOffline;
+    }
+
+    /** Whether stopping it could fail a build. The pool neither deletes the node nor kills the task of such an agent. */
+    boolean hasWork(Instant now) {
+        return !builds.isEmpty() || resuming.isExpected(now);
+    }
+
+    /** Its running builds, and the pipelines that are expected to resume on it. */
+    List<String> unfinishedBuilds() {
+        return Stream.concat(builds.stream(), resuming.interrupted().stream()).toList();
+    }
+
+    String endReason() {
+        return "its task ended" + (endMessage.isEmpty() ? "" : ": " + endMessage);
     }
 
     boolean isRemoved() {
@@ -170,7 +194,7 @@ final class Agent {
     }
 
     PoolStatus.State state() {
-        if (removal != null && removal.graceful()) {
+        if (removal != null && removal.graceful() && task != Task.UNREACHABLE) {
             return builds.isEmpty() ? PoolStatus.State.DRAINING : PoolStatus.State.BUSY;
         }
         if (removal != null || task == Task.ENDED || task == Task.UNREACHABLE) {

@@ -15,20 +15,6 @@ import org.jspecify.annotations.Nullable;
 record AgentLifecycle(Timeouts timeouts) {
     private static final Duration KILL_INTERVAL = Duration.ofSeconds(10);
 
-    /** The node or task of an action. */
-    static String node(Action action) {
-        if (action instanceof Action.CreateNode create) {
-            return create.node();
-        }
-        if (action instanceof Action.RetireNode retire) {
-            return retire.node();
-        }
-        if (action instanceof Action.DeleteNode delete) {
-            return delete.node();
-        }
-        return ((Action.KillTask) action).task();
-    }
-
     /**
      * Starts the removal of an agent if it has to be removed.
      *
@@ -42,24 +28,29 @@ record AgentLifecycle(Timeouts timeouts) {
         } else if (!agent.isKept()) {
             return;
         } else if (agent.task == Task.ENDED) {
-            agent.remove(
-                    "its task ended" + (agent.endMessage.isEmpty() ? "" : ": " + agent.endMessage),
-                    false,
-                    !agent.wasOnline,
-                    now);
+            agent.remove(agent.endReason(), false, !agent.wasOnline, now);
         } else if (agent.node == NodeState.GONE) {
             agent.remove("its node was deleted at the controller", false, false, now);
         } else if (!agent.offlineReason.isEmpty()) {
             agent.remove("its controller took it offline: " + agent.offlineReason, true, agent.builds.isEmpty(), now);
-        } else if (agent.task == Task.LAUNCHED && isElapsed(agent.taskSince, timeouts.start(), now)) {
-            agent.remove("it did not start within " + text(timeouts.start()), false, !agent.wasOnline, now);
+        } else if (agent.task == Task.LAUNCHED
+                && !agent.wasOnline
+                && isElapsed(agent.taskSince, timeouts.start(), now)) {
+            agent.remove("it did not start within " + text(timeouts.start()), true, true, now);
+        } else if (agent.outdated && agent.node != NodeState.UNKNOWN && !agent.temporarilyOffline) {
+            agent.remove(
+                    "template '" + agent.template + (template == null ? "' no longer exists" : "' has changed"),
+                    true,
+                    false,
+                    now);
+        } else if (template != null && template.oneShot() && !agent.builds.isEmpty()) {
+            agent.remove("it has run its only build", true, false, now);
         } else if (!agent.online
                 && !agent.temporarilyOffline
                 && agent.task != Task.WANTED
+                && !agent.hasWork(now)
                 && isFresh(controller, now)) {
             reviewOffline(agent, latest(agent.taskSince, controller.reachableSince), now);
-        } else if (template != null && template.oneShot() && !agent.builds.isEmpty()) {
-            agent.remove("it has run its only build", true, false, now);
         }
     }
 
@@ -70,14 +61,14 @@ record AgentLifecycle(Timeouts timeouts) {
     private void reviewOffline(Agent agent, Instant since, Instant now) {
         if (agent.task == Task.UNREACHABLE
                 && isElapsed(latest(since, agent.onlineChanged), timeouts.unreachable(), now)) {
-            agent.remove("its machine is unreachable", false, false, now);
+            agent.remove("its machine is unreachable", true, false, now);
         } else if (!agent.wasOnline && agent.task == Task.RUNNING && isElapsed(since, timeouts.connect(), now)) {
             String why = agent.callProblem.isEmpty() ? "" : " (" + agent.callProblem + ")";
-            agent.remove("it did not connect within " + text(timeouts.connect()) + why, false, true, now);
+            agent.remove("it did not connect within " + text(timeouts.connect()) + why, true, true, now);
         } else if (agent.wasOnline && isElapsed(latest(since, agent.onlineChanged), timeouts.reconnect(), now)) {
             agent.remove(
                     "it lost the connection to its controller " + text(timeouts.reconnect()) + " ago",
-                    false,
+                    true,
                     false,
                     now);
         }
@@ -104,18 +95,30 @@ record AgentLifecycle(Timeouts timeouts) {
         if (agent.task == Task.WANTED) {
             agent.task(Task.ENDED, now);
         }
-        boolean isDraining = removal.graceful() && agent.temporarilyOffline && !agent.builds.isEmpty();
-        if (agent.node == NodeState.PRESENT && mayCall && !isDraining) {
+        Action call = agent.node == NodeState.PRESENT && mayCall ? removalCall(agent, removal, now) : null;
+        if (call != null) {
             agent.calling = true;
-            actions.add(
-                    removal.graceful() && agent.online
-                            ? new Action.RetireNode(agent.controller, agent.name)
-                            : new Action.DeleteNode(agent.controller, agent.name));
+            actions.add(call);
         }
         boolean mayKill = !removal.graceful() || (agent.node != NodeState.PRESENT && agent.node != NodeState.UNKNOWN);
         if (mayKill && agent.isLive() && !agent.calling && agent.mayKill(now, KILL_INTERVAL)) {
             actions.add(new Action.KillTask(agent.name));
         }
+    }
+
+    /** The next step towards deleting a node; null while its builds finish. */
+    private static @Nullable Action removalCall(Agent agent, Agent.Removal removal, Instant now) {
+        if (!removal.graceful()) {
+            return new Action.DeleteNode(agent.controller, agent.name);
+        }
+        if (!agent.hasWork(now)) {
+            return new Action.RetireNode(agent.controller, agent.name);
+        }
+        if (agent.resuming.isAwaited()
+                && (agent.builds.isEmpty() || !agent.resuming.interrupted().isEmpty())) {
+            return agent.temporarilyOffline ? new Action.OpenNode(agent.controller, agent.name) : null;
+        }
+        return agent.temporarilyOffline ? null : new Action.CloseNode(agent.controller, agent.name);
     }
 
     private static Instant latest(Instant one, Instant other) {

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides how many agents are needed: adds agents for waiting builds and removes those that no build needs. It only
@@ -18,6 +19,9 @@ import java.util.function.UnaryOperator;
 final class AgentPlanner {
     /** After this time without resources for a waiting build, idle agents are removed to free theirs. */
     private static final Duration RELEASE_DELAY = Duration.ofSeconds(5);
+
+    /** A controller gives a build to a suitable idle agent well within this time. */
+    private static final Duration TAKE_TIMEOUT = Duration.ofSeconds(30);
 
     private final Map<String, Template> templates;
     private final Map<String, Agent> agents;
@@ -82,7 +86,7 @@ final class AgentPlanner {
         controller.queue.stream()
                 .filter(QueueItem::needsNode)
                 .sorted(Comparator.comparing(QueueItem::since).thenComparing(QueueItem::id))
-                .forEach(item -> matcher.assign(item, controller.label(item)));
+                .forEach(item -> assign(controller, matcher, item, now));
         matcher.newAgents.forEach(template -> matcher.needed.add(add(controller, template, now)));
         for (Template template : templates.values()) {
             long present = kept(controller.name, template.name());
@@ -93,13 +97,50 @@ final class AgentPlanner {
         matchers.put(controller.name, matcher);
     }
 
+    private void assign(Controller controller, BuildMatcher matcher, QueueItem item, Instant now) {
+        LabelExpression label = controller.label(item);
+        String tied = label == null ? null : tiedToNode(label.text());
+        if (tied != null) {
+            matcher.reasons.put(item.id(), tied);
+            return;
+        }
+        matcher.assign(item, label);
+        Agent agent = agents.get(matcher.assigned.getOrDefault(item.id(), ""));
+        boolean idle = agent != null
+                && agent.online
+                && agent.builds.isEmpty()
+                && agent.buildsSince.plus(TAKE_TIMEOUT).isBefore(controller.nodesAt);
+        if (agent != null && idle && controller.hasWaited(item, TAKE_TIMEOUT)) {
+            matcher.reasons.put(
+                    item.id(), "the controller does not give it to the idle agent " + agent.name + ": " + item.why());
+            if (controller.retried.add(item.id())) { // once: if a new agent does not help, the job is the cause
+                agent.remove("it did not take the waiting build of " + item.job(), true, false, now);
+            }
+        }
+    }
+
+    /** Why no new agent helps a build that waits for one certain node; null for other labels. */
+    private @Nullable String tiedToNode(String label) {
+        if (agents.containsKey(label)) {
+            return "it waits for its agent " + label;
+        }
+        if (PlaceholderNodes.isPlaceholder(label)) {
+            return "only the node " + label + " of another pool has its label; if that pool is gone, delete the node";
+        }
+        boolean isLabel = templates.values().stream()
+                .anyMatch(template -> template.labels().contains(label));
+        return isLabel || NodeNames.template(label).isEmpty()
+                ? null
+                : "it waits for the agent " + label + ", which has ended or belongs to another pool";
+    }
+
     /**
      * How many builds of a queue an agent covers: those that it can run, and those that it started after the queue was
      * requested, which are still listed in it.
      */
     private static int slots(Agent agent, Template template, Instant queueAsked) {
         boolean startedSince = agent.buildsSince.isAfter(queueAsked);
-        if (!agent.isUsable()) {
+        if (!agent.isUsable() || agent.resuming.isAwaited()) {
             return startedSince ? agent.builds.size() : 0;
         }
         return Math.max(0, template.executors() - (startedSince ? 0 : agent.builds.size()));
@@ -155,7 +196,7 @@ final class AgentPlanner {
         for (BuildMatcher matcher : matchers.values()) {
             matcher.unserved.forEach((template, builds) -> unserved.merge(template, builds, Integer::sum));
         }
-        for (Agent agent : unneeded()) {
+        for (Agent agent : unneeded(now)) {
             Duration idle = Duration.between(agent.buildsSince, now);
             Template template = templates.get(agent.template);
             if (template != null && kept(agent.controller, agent.template) <= template.minimum()) {
@@ -179,9 +220,9 @@ final class AgentPlanner {
     }
 
     /** The agents that no build needs, the longest idle first. */
-    private List<Agent> unneeded() {
+    private List<Agent> unneeded(Instant now) {
         return agents.values().stream()
-                .filter(agent -> agent.isKept() && agent.isLive() && agent.builds.isEmpty())
+                .filter(agent -> agent.isKept() && agent.isLive() && !agent.hasWork(now))
                 .filter(agent -> {
                     BuildMatcher matcher = matchers.get(agent.controller);
                     return matcher != null && !matcher.needed.contains(agent.name);

@@ -62,9 +62,10 @@ final class BuildStats {
         }
         for (String build : agent.builds) {
             Instant begun = now.contains(build) ? null : running.remove(agent.name + " " + build);
-            if (begun != null && template != null) {
+            Template.Version version = agent.version == null && template != null ? template.version() : agent.version;
+            if (begun != null && version != null) {
                 double seconds = Duration.between(begun, asked).toMillis() / 1000.0;
-                ended(job(build), seconds * template.size().cpus() / template.executors());
+                ended(job(build), seconds * version.cpusPerBuild());
             }
         }
     }
@@ -89,13 +90,13 @@ final class BuildStats {
      * here.
      */
     void taskEnded(Agent agent, Instant now) {
-        if (agent.removal != null || agent.builds.isEmpty()) {
+        if (agent.node == Agent.NodeState.GONE || agent.unfinishedBuilds().isEmpty()) {
             return;
         }
         broken.addFirst(new PoolStatus.Broken(
                 agent.name,
                 agent.template,
-                List.copyOf(agent.builds),
+                agent.unfinishedBuilds(),
                 now,
                 agent.location == null ? null : agent.location.agentId(),
                 agent.endMessage));

@@ -3,13 +3,18 @@ package io.slipway.universe.jenkins.pool;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The known state of one controller. */
 final class Controller {
+    /** A build whose label is still unknown after this time is treated like one without a label. */
+    private static final Duration LABEL_TIMEOUT = Duration.ofSeconds(10);
+
     final String name;
     List<QueueItem> queue = List.of();
     Instant queueAt = Instant.MIN;
@@ -23,6 +28,14 @@ final class Controller {
 
     /** By waiting build: the last known label expression. */
     private final Map<Long, LabelExpression> labels = new HashMap<>();
+
+    /** By build: since when it waits for a node, by the pool's clock. */
+    private final Map<Long, Instant> waitingSince = new HashMap<>();
+
+    private Set<String> awaited = Set.of();
+
+    /** The waiting builds for which an agent was replaced because it did not take them. */
+    final Set<Long> retried = new HashSet<>();
 
     Controller(String name) {
         this.name = name;
@@ -40,6 +53,10 @@ final class Controller {
         problemSince = now;
     }
 
+    boolean hasFailedSince(Instant then) {
+        return !problemSince.isBefore(then);
+    }
+
     /** After a failure, it is reachable again when both the queue and the nodes were read. */
     void responded(Instant asked) {
         if (problem != null && !queueAt.isBefore(problemSince) && !nodesAt.isBefore(problemSince)) {
@@ -48,18 +65,39 @@ final class Controller {
         }
     }
 
-    /** Applies the queue. {@code nodes} returns the template of a node of the pool, null for other nodes. */
+    /** Applies the queue. {@code nodes} returns the template of a placeholder node, null for other nodes. */
     void queue(List<QueueItem> items, Instant asked, java.util.function.Function<String, @Nullable String> nodes) {
         queue = List.copyOf(items);
         queueAt = asked;
-        labels.keySet().retainAll(items.stream().map(QueueItem::id).collect(Collectors.toSet()));
+        Set<Long> ids = items.stream().map(QueueItem::id).collect(Collectors.toSet());
+        labels.keySet().retainAll(ids);
+        waitingSince.keySet().retainAll(ids);
+        retried.retainAll(ids);
         for (QueueItem item : items) {
+            if (item.needsNode()) {
+                waitingSince.putIfAbsent(item.id(), asked);
+            } else {
+                waitingSince.remove(item.id());
+            }
             String label = item.label();
             if (label != null) {
                 String template = nodes.apply(label);
                 labels.put(item.id(), LabelExpression.of(template == null ? label : template));
+            } else if (hasWaited(item, LABEL_TIMEOUT)) {
+                labels.putIfAbsent(item.id(), LabelExpression.of(""));
             }
         }
+        awaited = labels.values().stream().map(LabelExpression::text).collect(Collectors.toSet());
+    }
+
+    /** Whether a build has waited for a node for longer than that. */
+    boolean hasWaited(QueueItem item, Duration time) {
+        return waitingSince.getOrDefault(item.id(), queueAt).plus(time).isBefore(queueAt);
+    }
+
+    /** Whether a build waits for this node by name. */
+    boolean awaits(String node) {
+        return awaited.contains(node);
     }
 
     /** The label expression of a build; null if unknown. */

@@ -54,6 +54,11 @@ public final class PlaceholderNodes {
         return node.matches("\\Q" + PREFIX + "\\E.*\\." + mark + "[0-9a-f]{8}");
     }
 
+    /** Whether the node is a placeholder of any pool. */
+    static boolean isPlaceholder(String node) {
+        return node.startsWith(PREFIX);
+    }
+
     /** The template of a placeholder node; null for other nodes. */
     @Nullable
     String template(String node) {

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -29,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Pool {
     private static final Duration BUSY_RETRY = Duration.ofSeconds(2);
+    /** A controller that was silent for less than this time has not restarted. */
+    private static final Duration SHORTEST_RESTART = Duration.ofSeconds(8);
+
     /** Responses requested before a node was deleted arrive within this time. */
     private static final Duration MAX_RESPONSE_AGE = Duration.ofMinutes(2);
 
@@ -78,6 +82,14 @@ public final class Pool {
         if (saved.agentId() != null) {
             agent.location = new Agent.Location(saved.agentId(), String.valueOf(saved.host()), saved.slot());
             agent.task(Task.LAUNCHED, now);
+            Template template = templates.get(saved.template());
+            agent.version = saved.version();
+            agent.outdated = template == null || !template.version().equals(saved.version());
+        }
+        agent.seenAt = now;
+        agent.resuming.restore(saved.pipelines(), now);
+        if (saved.version() == null && saved.wasOnline()) {
+            agent.resuming.outageEnded(now); // earlier versions did not save pipelines
         }
         agent.wasOnline = saved.wasOnline();
         agent.node(NodeState.UNKNOWN, now);
@@ -104,7 +116,9 @@ public final class Pool {
                 location == null ? null : location.host(),
                 location == null ? 0 : location.slot(),
                 agent.wasOnline,
-                removal == null ? null : removal.why());
+                removal == null ? null : removal.why(),
+                agent.version,
+                agent.resuming.pipelines());
     }
 
     /** Sets the limits of a template; returns empty if there is no such template. */
@@ -178,8 +192,7 @@ public final class Pool {
             return;
         }
         stats.queue(controller, items, asked);
-        controller.queue(
-                items, asked, node -> names.isOurs(node) ? NodeNames.template(node) : placeholders.template(node));
+        controller.queue(items, asked, placeholders::template);
         controller.responded(asked);
     }
 
@@ -230,7 +243,8 @@ public final class Pool {
             agent = new Agent(node.name(), controller, NodeNames.template(node.name()), asked);
             agent.task(Task.ENDED, asked);
             agent.node(NodeState.PRESENT, asked);
-            agent.remove("the pool has no record of it", node.online(), false, asked);
+            agent.remove("the pool has no record of it", true, false, asked);
+            agent.resuming.outageEnded(asked);
             agents.put(agent.name, agent);
         }
         if ((agent.node == NodeState.GONE && !asked.isAfter(agent.nodeSince)) || !agent.isNewest(asked)) {
@@ -240,15 +254,26 @@ public final class Pool {
         agent.node(NodeState.PRESENT, asked);
         boolean first = !agent.wasOnline;
         stats.builds(agent, node.builds(), templates.get(agent.template), asked);
+        trackPipelines(agent, node, asked);
         agent.update(node, asked);
         if (first && agent.wasOnline) {
             retries(agent.template).succeeded();
         }
     }
 
+    private void trackPipelines(Agent agent, NodeStatus node, Instant asked) {
+        boolean failedSince = controller(agent.controller).hasFailedSince(agent.seenAt);
+        if (failedSince && agent.seenAt.plus(SHORTEST_RESTART).isBefore(asked)) {
+            agent.resuming.outageEnded(asked);
+        }
+        boolean interrupted = failedSince || agent.seenAt.plus(timeouts.fresh()).isBefore(asked);
+        boolean disconnected = !node.online() && !node.temporarilyOffline();
+        agent.resuming.update(node.pipelines(), !interrupted && !disconnected, asked);
+    }
+
     /** Reports the result of a call to a controller. */
     public void called(Action action, Action.Outcome outcome, String problem, Instant now) {
-        Agent agent = agents.get(AgentLifecycle.node(action));
+        Agent agent = agents.get(action.node());
         if (agent == null) {
             return;
         }
@@ -257,6 +282,8 @@ public final class Pool {
         if (outcome == Action.Outcome.BUSY) {
             agent.temporarilyOffline = true;
             agent.callLater(now.plus(BUSY_RETRY));
+        } else if (outcome == Action.Outcome.OPEN) {
+            agent.temporarilyOffline = false;
         } else if (outcome == Action.Outcome.DONE) {
             agent.node(action instanceof Action.CreateNode ? NodeState.PRESENT : NodeState.GONE, now);
         }
@@ -268,10 +295,12 @@ public final class Pool {
         return agent != null && agent.node == NodeState.PRESENT;
     }
 
-    /** Whether an agent's node can get no more builds. */
+    /** Whether an agent's node can get no more builds, except those that wait for it by name. */
     public boolean isClosed(String name) {
         Agent agent = agents.get(name);
-        return agent == null || agent.node == NodeState.GONE || (agent.removal != null && agent.temporarilyOffline);
+        return agent == null
+                || agent.node == NodeState.GONE
+                || (agent.removal != null && (agent.temporarilyOffline || agent.resuming.isAwaited()));
     }
 
     /** The tasks that the cluster should know. */
@@ -305,6 +334,7 @@ public final class Pool {
             throw new IllegalStateException("agent " + name + " does not wait to be launched");
         }
         agent.location = new Agent.Location(agentId, host, freeSlot(agentId, agent.template));
+        agent.version = Objects.requireNonNull(templates.get(agent.template)).version();
         agent.task(Task.LAUNCHED, now);
     }
 
@@ -341,7 +371,7 @@ public final class Pool {
             }
             agent = new Agent(report.task(), "", NodeNames.template(report.task()), now);
             agent.node(NodeState.UNKNOWN, now);
-            agent.remove("the pool has no record of its task", false, false, now);
+            agent.remove("the pool has no record of its task", true, false, now);
             agents.put(agent.name, agent);
         }
         switch (report.state()) {
@@ -352,6 +382,9 @@ public final class Pool {
                 if (agent.task != Task.ENDED) {
                     agent.endMessage = report.message();
                     stats.taskEnded(agent, now);
+                    if (!agent.isKept()) {
+                        agent.remove(agent.endReason(), false, false, now);
+                    }
                 }
                 agent.task(Task.ENDED, now);
             }
@@ -418,8 +451,15 @@ public final class Pool {
     }
 
     private void review(Agent agent, Instant now) {
+        Controller controller = controllers.get(agent.controller);
+        if (controller == null
+                && agent.node == NodeState.UNKNOWN
+                && controllers.values().stream().anyMatch(other -> other.nodesAt.isBefore(agent.nodeSince))) {
+            return; // its node may be at a controller that has not answered yet, for example a renamed one
+        }
+        agent.resuming.setAwaited(controller != null && controller.awaits(agent.name));
         boolean wasStaying = agent.isKept();
-        lifecycle.review(agent, controllers.get(agent.controller), templates.get(agent.template), now);
+        lifecycle.review(agent, controller, templates.get(agent.template), now);
         Agent.Removal removal = agent.removal;
         if (wasStaying && removal != null && removal.failure()) {
             retries(agent.template).failed(removal.why(), now);

@@ -1,5 +1,6 @@
 package io.slipway.universe.jenkins.pool;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -31,17 +32,21 @@ public record SavedState(List<SavedAgent> agents, Map<String, Limits> limits, Ma
      * @param slot the number of its cache volume there
      * @param wasOnline whether it has ever been connected
      * @param removalReason why it is removed; null if it is not
+     * @param version of its template at its launch; null if unknown
+     * @param pipelines those that run on it or are expected to resume there
      */
     public record SavedAgent(
             String name,
             String controller,
             String template,
-            Instant created,
+            @JsonProperty("made") Instant created,
             @Nullable String agentId,
             @Nullable String host,
             int slot,
             boolean wasOnline,
-            @Nullable String removalReason) {}
+            @JsonProperty("leaving") @Nullable String removalReason,
+            Template.@Nullable Version version,
+            List<String> pipelines) {}
 
     /** The minimum and maximum number of agents of a template. */
     public record Limits(int minimum, int maximum) {}

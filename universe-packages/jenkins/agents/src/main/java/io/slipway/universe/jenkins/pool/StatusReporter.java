@@ -90,6 +90,6 @@ record StatusReporter(
                 location == null ? null : location.agentId(),
                 location == null ? null : location.host(),
                 problem.isEmpty() ? null : problem,
-                agent.builds.isEmpty() ? null : String.join(", ", agent.builds));
+                agent.unfinishedBuilds().isEmpty() ? null : String.join(", ", agent.unfinishedBuilds()));
     }
 }

@@ -2,13 +2,16 @@ package io.slipway.universe.jenkins.pool;
 
 import io.slipway.marathonapi.JdkRange;
 import io.slipway.mesosapi.TaskInfo;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.function.UnaryOperator;
 
 /**
@@ -152,6 +155,34 @@ public record Template(
         Set<String> all = new TreeSet<>(labels);
         all.add(name);
         labels = java.util.Collections.unmodifiableSet(all);
+    }
+
+    /**
+     * What an agent keeps of its template from its launch on.
+     *
+     * @param digest of all fields that shape the task or the node; limits, idle time and weight do not
+     * @param cpusPerBuild for the cost of its builds
+     */
+    public record Version(String digest, double cpusPerBuild) {}
+
+    Version version() {
+        List<Object> fields = List.of(
+                labels,
+                size.cpus,
+                size.memMb,
+                size.diskMb,
+                new TreeMap<>(setup.env),
+                setup.cacheMb,
+                setup.tools,
+                setup.jdk,
+                setup.jvmOptions,
+                setup.image,
+                new TreeMap<>(setup.machine),
+                oneShot,
+                executors,
+                exclusive);
+        UUID digest = UUID.nameUUIDFromBytes(fields.toString().getBytes(StandardCharsets.UTF_8));
+        return new Version(digest.toString(), size.cpus / executors);
     }
 
     /** Whether its agents can run builds with this label expression. */

@@ -25,10 +25,10 @@ class BuildStatsTest {
     }
 
     @Test
-    void ignoresIdleAndRemovedAgents() {
+    void ignoresAgentsThatAreIdleOrHaveNoNode() {
         stats.taskEnded(agent, NOW);
         agent.builds = List.of("shop #12");
-        agent.remove("idle", true, false, NOW);
+        agent.node(Agent.NodeState.GONE, Instant.EPOCH);
         stats.taskEnded(agent, NOW);
         assertThat(stats.broken()).isEmpty();
     }
