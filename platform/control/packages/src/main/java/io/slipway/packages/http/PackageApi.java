@@ -20,6 +20,9 @@ import io.slipway.packages.install.Installed;
 import io.slipway.packages.install.Managers;
 import io.slipway.packages.install.Removal;
 import io.slipway.packages.install.Services;
+import io.slipway.packages.options.Merging;
+import io.slipway.packages.options.OptionRules;
+import io.slipway.packages.options.OptionsSchema;
 import io.slipway.packages.render.FetchPins;
 import io.slipway.packages.render.Rendering;
 import io.slipway.packages.repository.Catalog;
@@ -275,6 +278,11 @@ final class PackageApi {
      */
     private record Requested(Catalog.Entry entry, Map<String, String> addresses) {
         ObjectNode render(InstallRequest request) {
+            ObjectNode resolved = OptionsSchema.resolve(entry.definition(), request.options());
+            entry.definition()
+                    .config()
+                    .ifPresent(config ->
+                            OptionRules.checkChange(config, Merging.defaults(config), resolved, request.options()));
             Rendering.Order order =
                     new Rendering.Order(entry.definition(), entry.source().uri(), request.options(), request.appId());
             return FetchPins.add(Rendering.render(order), addresses);

@@ -14,6 +14,7 @@ import io.slipway.packages.install.Installed;
 import io.slipway.packages.install.Services;
 import io.slipway.packages.options.FixedOptions;
 import io.slipway.packages.options.Merging;
+import io.slipway.packages.options.OptionRules;
 import io.slipway.packages.options.OptionsSchema;
 import io.slipway.packages.render.FetchPins;
 import io.slipway.packages.render.Rendering;
@@ -95,7 +96,7 @@ final class ServiceApi {
         ResourceUrls urls = ResourceUrls.of(http);
         return services.get(Caller.of(http), request.appId())
                 .thenCombine(repositories.catalog(), (installed, catalog) -> plan(installed, catalog, request))
-                .thenComposeAsync(plan -> execute(Caller.of(http), plan, urls), worker);
+                .thenComposeAsync(plan -> execute(Caller.of(http), plan, request.options(), urls), worker);
     }
 
     private record Plan(
@@ -158,14 +159,16 @@ final class ServiceApi {
                                 + " options and replace=true")));
     }
 
-    private CompletableFuture<JsonNode> execute(Caller caller, Plan plan, ResourceUrls urls) {
+    private CompletableFuture<JsonNode> execute(
+            Caller caller, Plan plan, @Nullable ObjectNode given, ResourceUrls urls) {
         ObjectNode resolved = OptionsSchema.resolve(plan.target, plan.options);
         plan.installed
                 .options()
-                .ifPresent(options -> plan.target
-                        .config()
-                        .ifPresent(
-                                config -> FixedOptions.check(config, withDefaults(plan.current, options), resolved)));
+                .ifPresent(options -> plan.target.config().ifPresent(config -> {
+                    ObjectNode before = withDefaults(plan.current, options);
+                    FixedOptions.check(config, before, resolved);
+                    OptionRules.checkChange(config, plan.replace ? Merging.defaults(config) : before, resolved, given);
+                }));
         ObjectNode rendered = FetchPins.add(
                 Rendering.render(new Rendering.Order(plan.target, plan.sourceUri, plan.options, appId(plan))),
                 plan.addresses);

@@ -19,6 +19,15 @@ final class OptionError {
 
     private OptionError() {}
 
+    /** An error of one of Slipway's own keywords. */
+    static ObjectNode of(String keyword, String pointer, String problem) {
+        ObjectNode json = JsonNodeFactory.instance.objectNode().put("level", "error");
+        json.putObject("instance").put("pointer", pointer);
+        return json.put("domain", "validation")
+                .put("keyword", keyword)
+                .put("message", "option '" + dotted(pointer) + "' " + problem);
+    }
+
     static ObjectNode describe(
             Error error, String pointer, JsonNode value, String schemaPointer, JsonNode expectation, JsonNode parent) {
         String keyword = Objects.requireNonNullElse(error.getKeyword(), "");
@@ -48,6 +57,10 @@ final class OptionError {
             JsonNode expectation,
             JsonNode parent) {
         String field = dotted(pointer);
+        if (parent.path(OptionRules.EXPECTED).isTextual()) {
+            return (field.isEmpty() ? "" : is(field, value) + ", ") + "expected "
+                    + parent.path(OptionRules.EXPECTED).asText();
+        }
         return switch (keyword) {
             case "additionalProperties" ->
                 "unknown option '" + join(field, property) + "'" + shown(value.path(property)) + ", expected "

@@ -22,15 +22,17 @@ import org.jspecify.annotations.Nullable;
 
 /** The schema of a package's options. */
 public final class OptionsSchema {
-    /** JSON schema draft 4, with the keyword of {@link FixedOptions}, which does not affect the validation. */
+    /** JSON schema draft 4, with the keywords that {@link FixedOptions} and {@link OptionRules} check. */
     private static final Dialect DIALECT = Dialect.builder(Dialects.getDraft4())
             .keyword(new NonValidationKeyword(FixedOptions.KEYWORD))
+            .keywords(
+                    OptionRules.KEYWORDS.stream().map(NonValidationKeyword::new).toList())
             .build();
 
     private final ObjectNode config;
     private final Schema schema;
 
-    private OptionsSchema(ObjectNode config) {
+    OptionsSchema(ObjectNode config) {
         this.config = config.deepCopy();
         this.config.remove("$schema"); // always draft 4, even if the schema specifies another one
         this.schema = SchemaRegistry.withDefaultDialect(DIALECT).getSchema(this.config.toString(), InputFormat.JSON);
@@ -68,7 +70,7 @@ public final class OptionsSchema {
             throw new CosmosException(notValid(definition, String.valueOf(types.get(0))));
         }
         try {
-            return new OptionsSchema(config).mismatches(merged);
+            return new OptionsSchema(config).mismatches(merged, "");
         } catch (SchemaException e) {
             throw new CosmosException(notValid(definition, reason(e)), e);
         }
@@ -88,23 +90,25 @@ public final class OptionsSchema {
                         + "] is not valid: " + why);
     }
 
-    private List<ObjectNode> mismatches(ObjectNode options) {
-        return schema.validate(options.toString(), InputFormat.JSON).stream()
-                .map(error -> mismatch(error, options))
+    /** @param base the pointer of the option whose text has this JSON; empty for all options */
+    List<ObjectNode> mismatches(JsonNode options, String base) {
+        List<ObjectNode> found = schema.validate(options.toString(), InputFormat.JSON).stream()
+                .map(error -> mismatch(error, options, base))
                 .sorted(Comparator.comparing((ObjectNode mismatch) ->
                                 mismatch.at("/instance/pointer").asText())
                         .thenComparing(mismatch -> mismatch.path("message").asText()))
                 .toList();
+        return found.isEmpty() ? OptionRules.mismatches(config, options, base) : found;
     }
 
-    private ObjectNode mismatch(Error error, ObjectNode options) {
+    private ObjectNode mismatch(Error error, JsonNode options, String base) {
         String pointer = error.getInstanceLocation().toString();
         String schemaPointer = error.getSchemaLocation().getFragment().toString();
         JsonNode value = pointer.isEmpty() ? options : options.at(JsonPointer.compile(pointer));
         JsonNode expectation = at(schemaPointer);
         JsonNode parent =
                 at(schemaPointer.contains("/") ? schemaPointer.substring(0, schemaPointer.lastIndexOf('/')) : "");
-        return OptionError.describe(error, pointer, value, schemaPointer, expectation, parent);
+        return OptionError.describe(error, base + pointer, value, schemaPointer, expectation, parent);
     }
 
     private JsonNode at(String schemaPointer) {
