@@ -45,7 +45,7 @@ int askUntilEnded(String release, String question, String label) {
     try {
         echo('Release ' + release + ' waits for approval. To end it by hand: ' + CommandLine.release('abort', release))
         if (env.NODE_NAME) {
-            echo('The question keeps ' + env.NODE_NAME + ' busy. To free it, call slipwayDeploy outside the node block.')
+            echo('The question keeps ' + env.NODE_NAME + ' busy. To free it, call slipwayDeploy outside node.')
         }
         for (int round = 1; code == CommandLine.HELD; round++) {
             // By default Jenkins derives the id from the message, which other calls may have too.

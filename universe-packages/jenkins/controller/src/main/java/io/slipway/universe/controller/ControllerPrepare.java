@@ -1,6 +1,7 @@
 package io.slipway.universe.controller;
 
 import io.slipway.runtime.config.ConfigException;
+import io.slipway.runtime.files.WholeFile;
 import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.time.Clock;
 import java.io.IOException;
@@ -61,7 +62,7 @@ public final class ControllerPrepare {
         } else if (known && !settings.backup().isEmpty()) {
             backUpBeforeNewWar(war, home, settings);
         }
-        Files.writeString(home.resolve(LAST_WAR), war.sum()); // now, so that failing starts do not repeat the backup
+        WholeFile.replace(home.resolve(LAST_WAR), war.sum()); // now, so that failing starts do not repeat the backup
         Credentials credentials = credentials(settings, known);
         String url = url(settings);
         List<String> arguments;
@@ -70,15 +71,22 @@ public final class ControllerPrepare {
             hudson.write(url, credentials, Ids.secure());
             arguments = hudson.arguments(war.file());
         } else {
+            if (credentials != null) {
+                credentials.checkForJenkins(settings.service());
+            }
             JenkinsHome jenkins = new JenkinsHome(settings, home, launch);
             Plugins folder = new Plugins(home.resolve("plugins"), settings.pluginSource(), war.version(), progress);
+            String missing = PinnedPlugins.install(settings.pinnedPlugins(), home, !known, folder);
+            if (!missing.isEmpty()) {
+                progress.println(missing);
+            }
             List<String> plugins = folder.install(settings.plugins());
             if (settings.agentPort() != 0) {
                 // needed by agents that connect by TCP; new homes do not have it by default
                 folder.installFromWar(war.file(), "instance-identity");
             }
             jenkins.check(plugins);
-            jenkins.write(url, credentials);
+            jenkins.write(url, credentials, missing);
             arguments = jenkins.arguments(war.file());
         }
         Files.writeString(launch.resolve("java.args"), quoted(arguments));

@@ -17,6 +17,7 @@ import java.util.Map;
  * @param heapMb heap of its JVM ({@code JENKINS_HEAP_MB})
  * @param jvmOptions further options of its JVM ({@code JENKINS_JVM_OPTIONS})
  * @param plugins plugins to install ({@code JENKINS_PLUGINS}), as {@code name:version}
+ * @param pinnedPlugins when to install the {@link PinnedPlugins} ({@code JENKINS_PINNED_PLUGINS})
  * @param pluginSource the source of plugins ({@code JENKINS_PLUGIN_SOURCE}): a URL or a folder
  * @param casc configuration as code, YAML ({@code JENKINS_CASC}); empty for none
  * @param url the URL for users ({@code JENKINS_URL}); empty for that of the front door
@@ -34,6 +35,7 @@ record ControllerSettings(
         int heapMb,
         List<String> jvmOptions,
         List<String> plugins,
+        String pinnedPlugins,
         String pluginSource,
         String casc,
         String url,
@@ -61,6 +63,7 @@ record ControllerSettings(
                 task.number("JENKINS_HEAP_MB", 512, 128, 1 << 20),
                 words(task.text("JENKINS_JVM_OPTIONS", "")),
                 words(task.text("JENKINS_PLUGINS", "").replace(',', ' ')),
+                task.text("JENKINS_PINNED_PLUGINS", "never"),
                 task.text("JENKINS_PLUGIN_SOURCE", ""),
                 task.text("JENKINS_CASC", ""),
                 task.text("JENKINS_URL", ""),

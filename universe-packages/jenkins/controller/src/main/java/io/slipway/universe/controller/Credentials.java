@@ -41,6 +41,15 @@ record Credentials(String password, String token) {
         return new Credentials(password, store.readOrCreate(TOKEN, token));
     }
 
+    /** @throws ControllerException if Jenkins would refuse the token */
+    void checkForJenkins(String service) {
+        if (!token.matches(TOKEN_VERSION + "[0-9a-f]{32}")) {
+            throw new ControllerException("the secret " + service + "/" + TOKEN
+                    + " is not an API token of Jenkins: expected 11 and 32 hexadecimal digits in lower case,"
+                    + " as from 'echo 11$(openssl rand -hex 16)'. Correct the secret; the next start reads it");
+        }
+    }
+
     /** Connects to the front door in the task's environment, with the token of its service account if there is one. */
     static HttpTransport frontDoor(Map<String, String> environment) {
         String url = environment.getOrDefault("SLIPWAY_URL", "");

@@ -1,5 +1,6 @@
 package io.slipway.universe.controller;
 
+import io.slipway.runtime.files.WholeFile;
 import io.slipway.runtime.time.Clock;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -13,7 +14,6 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -133,7 +133,8 @@ public final class HomeBackup {
         Path partial = folder.resolve(target.getFileName() + PARTIAL);
         try {
             write(root, partial);
-            return Files.move(partial, target, StandardCopyOption.ATOMIC_MOVE);
+            WholeFile.commit(partial, target);
+            return target;
         } finally {
             Files.deleteIfExists(partial);
         }

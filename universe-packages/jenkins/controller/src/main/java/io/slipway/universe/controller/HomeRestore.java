@@ -1,10 +1,10 @@
 package io.slipway.universe.controller;
 
+import io.slipway.runtime.files.WholeFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
 import java.util.Enumeration;
@@ -39,6 +39,7 @@ final class HomeRestore {
             }
         }
         check(backup, partial);
+        dropNodesOfPools(partial.resolve("nodes"));
         protect(partial.resolve("secrets"));
         List<Path> top;
         try (Stream<Path> files = Files.list(partial)) {
@@ -48,7 +49,7 @@ final class HomeRestore {
         }
         for (Path file : top) {
             remove(home.resolve(file.getFileName()));
-            Files.move(file, home.resolve(file.getFileName()), StandardCopyOption.ATOMIC_MOVE);
+            WholeFile.commit(file, home.resolve(file.getFileName()));
         }
         remove(partial);
     }
@@ -67,6 +68,20 @@ final class HomeRestore {
             }
         }
         Files.delete(sums);
+    }
+
+    /** Their agents belong to the earlier controller, and a pool only deletes its own nodes. Pools create new ones. */
+    private static void dropNodesOfPools(Path nodes) throws IOException {
+        if (!Files.isDirectory(nodes)) {
+            return;
+        }
+        try (Stream<Path> all = Files.list(nodes)) {
+            for (Path node : all.toList()) {
+                if (node.getFileName().toString().matches("slipway-(signpost\\..+|.+-[0-9a-f]{8})")) {
+                    remove(node);
+                }
+            }
+        }
     }
 
     /** Only Jenkins may read its keys. */

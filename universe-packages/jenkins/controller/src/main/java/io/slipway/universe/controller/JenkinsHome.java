@@ -21,8 +21,9 @@ record JenkinsHome(ControllerSettings settings, Path home, Path launch) {
      *
      * @param url the URL for users
      * @param credentials null to keep the present ones
+     * @param notice for Jenkins' first page; empty for none
      */
-    void write(String url, @Nullable Credentials credentials) throws IOException {
+    void write(String url, @Nullable Credentials credentials, String notice) throws IOException {
         Path scripts = Files.createDirectories(home.resolve("init.groovy.d"));
         try (InputStream script = JenkinsHome.class.getResourceAsStream("slipway.groovy")) {
             if (script == null) {
@@ -37,6 +38,7 @@ record JenkinsHome(ControllerSettings settings, Path home, Path launch) {
             properties.setProperty("password", credentials.password());
             properties.setProperty("token", credentials.token());
             properties.setProperty("url", url);
+            properties.setProperty("notice", notice);
             properties.setProperty("chosen", String.valueOf(!settings.url().isEmpty()));
             StringWriter text = new StringWriter();
             properties.store(text, null);

@@ -1,10 +1,11 @@
 package io.slipway.universe.controller;
 
+import io.slipway.runtime.files.WholeFile;
+import io.slipway.runtime.web.WebClient;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -32,9 +33,12 @@ import java.util.zip.ZipEntry;
  */
 final class Plugins {
     private static final String VERSION = "Plugin-Version";
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(15);
-    private static final Duration DOWNLOAD_TIMEOUT = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
+    /** By name: fetched plugins that are not installed yet. */
+    private final Map<String, Path> fetched = new HashMap<>();
+
+    private final WebClient web = new WebClient(TIMEOUT);
     private final Path folder;
     private final String source;
     private final String core;
@@ -57,13 +61,48 @@ final class Plugins {
 
     /**
      * Installs plugins, each in the highest version that another one requires. This includes optional dependencies:
-     * Jenkins does not load a plugin if an optional dependency is too old.
+     * Jenkins does not load a plugin if an optional dependency is too old. If one cannot be fetched, none is changed.
      *
      * @param plugins as {@code name:version}
      * @return the names of the plugins and their dependencies
      */
     List<String> install(List<String> plugins) throws IOException {
         Files.createDirectories(folder);
+        try {
+            List<String> names = fetchAll(plugins);
+            for (Map.Entry<String, Path> plugin : fetched.entrySet()) {
+                WholeFile.commit(plugin.getValue(), folder.resolve(plugin.getKey() + ".jpi"));
+            }
+            return names;
+        } finally {
+            for (Path file : fetched.values()) {
+                Files.deleteIfExists(file);
+            }
+            fetched.clear();
+        }
+    }
+
+    /** Those of the plugins, each as {@code name:version}, that the home lacks or has in an older version. */
+    List<String> missing(List<String> plugins) throws IOException {
+        List<String> missing = new ArrayList<>();
+        for (String plugin : plugins) {
+            String[] parts = plugin.split(":", 2);
+            if (!has(parts[0], parts[1])) {
+                missing.add(plugin);
+            }
+        }
+        return missing;
+    }
+
+    private Path file(String name) {
+        return fetched.getOrDefault(name, folder.resolve(name + ".jpi"));
+    }
+
+    private boolean has(String name, String version) throws IOException {
+        return Files.exists(file(name)) && !Versions.isOlder(attribute(file(name), VERSION), version);
+    }
+
+    private List<String> fetchAll(List<String> plugins) throws IOException {
         Map<String, String> versions = new HashMap<>();
         Map<String, String> optional = new HashMap<>();
         Deque<String> queue = new ArrayDeque<>(plugins);
@@ -75,7 +114,7 @@ final class Plugins {
             }
             String chosen = versions.get(next[0]);
             if (chosen == null || Versions.isOlder(chosen, next[1])) {
-                Path file = install(next[0], next[1]);
+                Path file = fetch(next[0], next[1]);
                 versions.put(next[0], next[1]);
                 queue.addAll(dependencies(file, false));
                 for (String each : dependencies(file, true)) {
@@ -94,7 +133,7 @@ final class Plugins {
     private List<String> outdated(Map<String, String> optional) throws IOException {
         List<String> found = new ArrayList<>();
         for (Map.Entry<String, String> named : optional.entrySet()) {
-            Path file = folder.resolve(named.getKey() + ".jpi");
+            Path file = file(named.getKey());
             if (Files.exists(file) && Versions.isOlder(attribute(file, VERSION), named.getValue())) {
                 found.add(named.getKey() + ":" + named.getValue());
             }
@@ -128,20 +167,18 @@ final class Plugins {
     }
 
     private static void copy(JarFile jar, ZipEntry entry, Path file) throws IOException {
-        Path partial = file.resolveSibling(file.getFileName() + ".partial");
         try (InputStream in = jar.getInputStream(entry)) {
-            Files.copy(in, partial, StandardCopyOption.REPLACE_EXISTING);
+            WholeFile.replace(file, null, in::transferTo);
         }
-        Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    private Path install(String name, String version) throws IOException {
-        Path file = folder.resolve(name + ".jpi");
-        if (Files.exists(file) && !Versions.isOlder(attribute(file, VERSION), version)) {
-            return file;
+    private Path fetch(String name, String version) throws IOException {
+        if (has(name, version)) {
+            return file(name);
         }
         progress.println("plugin " + name + " " + version);
         Path partial = folder.resolve(name + ".jpi.partial");
+        fetched.put(name, partial);
         if (source.matches("https?://.*")) {
             download(
                     URI.create(source.replaceFirst("/+$", "") + "/" + name + "/" + version + "/" + name + ".hpi"),
@@ -159,8 +196,7 @@ final class Plugins {
             throw new ControllerException("the plugin " + got + " needs Jenkins " + needed + " and does not load in"
                     + " " + core + "; set an older version in the option plugins.list, or use a newer war");
         }
-        Files.move(partial, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
-        return file;
+        return partial;
     }
 
     private Path local(String name, String version) {
@@ -174,26 +210,21 @@ final class Plugins {
                 + "-" + version + ".hpi or " + name + ".hpi");
     }
 
-    private static void download(URI address, Path file) throws IOException {
-        HttpClient client = HttpClient.newBuilder()
-                .followRedirects(HttpClient.Redirect.NORMAL)
-                .connectTimeout(CONNECT_TIMEOUT)
-                .build();
-        HttpRequest request =
-                HttpRequest.newBuilder(address).timeout(DOWNLOAD_TIMEOUT).build();
+    private void download(URI address, Path file) {
+        String failure = "cannot download " + WebClient.shown(address) + ": ";
         try {
-            int status =
-                    client.send(request, HttpResponse.BodyHandlers.ofFile(file)).statusCode();
-            if (status != 200) {
-                throw new ControllerException(
-                        "cannot download " + address + ": status " + status + "; check the plugin's name and version");
+            HttpResponse<InputStream> answer =
+                    web.send(HttpRequest.newBuilder(address).build());
+            try (InputStream in = answer.body()) {
+                if (answer.statusCode() != 200) {
+                    throw new ControllerException(
+                            failure + "status " + answer.statusCode() + "; check the plugin's name and version");
+                }
+                Files.copy(in, file, StandardCopyOption.REPLACE_EXISTING);
             }
         } catch (IOException e) {
-            throw new ControllerException("cannot download " + address + ": " + e
-                    + "; without internet access, set the option plugins.source to a folder");
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ControllerException("the download of " + address + " was interrupted");
+            throw new ControllerException(
+                    failure + e + "; without internet access, set the option plugins.source to a folder");
         }
     }
 

@@ -2,6 +2,7 @@ package io.slipway.universe.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.runtime.time.Clock;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -205,5 +206,77 @@ class ControllerPrepareTest {
         environment.put("JENKINS_HEAP_MB", "much");
         assertThat(prepare()).isEqualTo(2);
         assertThat(output.toString(StandardCharsets.UTF_8)).contains("HOST is not set", "JENKINS_HEAP_MB is 'much'");
+    }
+
+    @Test
+    void refusesATokenOfTheWrongFormBeforeJenkinsGetsIt() {
+        frontDoor.secrets.put("ci/jenkins/pool-token", "my-new-token");
+        assertThat(prepare()).isOne();
+        assertThat(output.toString(StandardCharsets.UTF_8))
+                .contains("ci/jenkins/pool-token", "11 and 32 hexadecimal digits")
+                .doesNotContain("my-new-token");
+        assertThat(sandbox.resolve("launch/credentials")).doesNotExist();
+    }
+
+    @Test
+    void newHomeStartsWithoutThePinnedPluginsAndGetsThemLater() throws IOException {
+        Path plugins = sandbox.resolve("home/plugins");
+        environment.put("JENKINS_PINNED_PLUGINS", "auto");
+        try (FakeFrontDoor stopped = new FakeFrontDoor()) {
+            environment.put("JENKINS_PLUGIN_SOURCE", stopped.url());
+        }
+        assertThat(prepare()).isZero();
+        assertThat(output.toString(StandardCharsets.UTF_8))
+                .contains("plugins.source")
+                .contains(PinnedPlugins.all());
+        assertThat(file("launch/credentials")).contains("notice=The plugins for pipelines are not installed");
+
+        Files.writeString(sandbox.resolve("home/config.xml"), "<hudson/>");
+        environment.put("JENKINS_PLUGIN_SOURCE", frontDoor.url() + "/plugins");
+        frontDoor.absentPlugin = "branch-api";
+        assertThat(prepare()).isZero();
+        assertThat(plugins).as("a part of the set would not load").isEmptyDirectory();
+
+        frontDoor.absentPlugin = "";
+        assertThat(prepare()).isZero();
+        assertThat(file("launch/credentials")).contains("notice=\n");
+        assertThat(List.of(
+                        "pipeline-model-definition",
+                        "pipeline-groovy-lib",
+                        "pipeline-input-step",
+                        "credentials-binding",
+                        "git",
+                        "junit"))
+                .allSatisfy(name -> assertThat(plugins.resolve(name + ".jpi")).exists());
+
+        Files.delete(plugins.resolve("junit.jpi"));
+        assertThat(prepare()).isZero();
+        assertThat(plugins.resolve("junit.jpi")).as("uninstalled by a user").doesNotExist();
+        environment.put("JENKINS_PINNED_PLUGINS", "always");
+        assertThat(prepare()).isZero();
+        assertThat(plugins.resolve("junit.jpi")).exists();
+    }
+
+    @Test
+    void earlierDefinitionsAndExistingHomesGetNoPinnedPlugins() throws IOException {
+        environment.put("JENKINS_PLUGIN_SOURCE", frontDoor.url() + "/plugins");
+        assertThat(prepare()).isZero();
+        Files.writeString(sandbox.resolve("home/config.xml"), "<hudson/>");
+        environment.put("JENKINS_PINNED_PLUGINS", "auto");
+        assertThat(prepare()).isZero();
+        assertThat(sandbox.resolve("home/plugins")).isEmptyDirectory();
+    }
+
+    @Test
+    void restoreDropsTheNodesOfPools() throws IOException {
+        Path old = sandbox.resolve("old");
+        for (String node : List.of("slipway-mac", "slipway-linux-76099862", "slipway-signpost.big.7609cff5c10e")) {
+            Files.writeString(
+                    Files.createDirectories(old.resolve("nodes/" + node)).resolve("config.xml"), "<slave/>");
+        }
+        Path backup = new HomeBackup(old, sandbox.resolve("kept"), "jenkins", Clock.system()).save();
+        environment.put("JENKINS_RESTORE", backup.toString());
+        assertThat(prepare()).isZero();
+        assertThat(sandbox.resolve("home/nodes").toFile().list()).containsExactly("slipway-mac");
     }
 }

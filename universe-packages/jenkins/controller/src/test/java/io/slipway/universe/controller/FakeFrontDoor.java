@@ -10,12 +10,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** A fake front door with only secrets and the list of masters. */
+/** A fake front door with only secrets and the list of masters. It also serves as a source of plugins. */
 final class FakeFrontDoor implements AutoCloseable {
     private static final String STORE = "/secrets/v1/secret/default/";
 
     final Map<String, String> secrets = new ConcurrentHashMap<>();
     volatile String masters = "{}";
+
+    /** The plugin that it does not have. */
+    volatile String absentPlugin = "";
+
     private final HttpServer server;
 
     FakeFrontDoor() throws IOException {
@@ -24,6 +28,13 @@ final class FakeFrontDoor implements AutoCloseable {
         server.createContext("/system/v1/masters", exchange -> {
             try (exchange) {
                 send(exchange, masters);
+            }
+        });
+        server.createContext("/plugins/", exchange -> {
+            try (exchange) {
+                String[] path = exchange.getRequestURI().getPath().split("/");
+                exchange.sendResponseHeaders(path[2].equals(absentPlugin) ? 404 : 200, 0);
+                PluginsTest.write(exchange.getResponseBody(), path[2], path[3], "");
             }
         });
         server.start();

@@ -10,7 +10,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.logging.Filter;
+import java.util.logging.Level;
+import java.util.logging.LogRecord;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -55,12 +60,17 @@ class StartScriptTest {
         return new GroovyShell(classes).evaluate(expression);
     }
 
-    @Test
-    void setsTheAdministratorsCredentials() throws IOException {
-        for (String each : List.of("hudson.model", "jenkins.security", "hudson.security", "jenkins.model")) {
+    @BeforeEach
+    void loadJenkins() throws IOException {
+        for (String each :
+                List.of("hudson.model", "jenkins.security", "hudson.security", "jenkins.model", "hudson.slaves")) {
             classes.parseClass(text("jenkins/" + each + ".groovy"), each.replace('.', '_') + ".groovy");
         }
         evaluate("jenkins.model.Jenkins.get().rootDir = new File('" + folder + "')");
+    }
+
+    @Test
+    void setsTheAdministratorsCredentials() throws IOException {
         String first = "11" + "a".repeat(32);
         String second = "11" + "b".repeat(32);
 
@@ -85,5 +95,58 @@ class StartScriptTest {
         // Without credentials nothing changes.
         new GroovyShell(classes).evaluate(text("slipway.groovy"));
         assertThat(evaluate("hudson.model.User.ALL.admin.password")).isEqualTo("two");
+    }
+
+    @Test
+    void showsANoticeUnlessAUserHasSetAMessage() throws IOException {
+        String token = "11" + "a".repeat(32);
+        String message = "jenkins.model.Jenkins.get().systemMessage";
+        assertThat(start("größe", token, "\nnotice=git is missing")).isEqualTo(List.of("größe", token));
+        assertThat(evaluate(message)).isEqualTo("[Slipway] git is missing");
+        start("one", token);
+        assertThat(evaluate(message)).isNull();
+        evaluate(message + " = 'Welcome'");
+        start("one", token, "\nnotice=git is missing");
+        assertThat(evaluate(message)).isEqualTo("Welcome");
+    }
+
+    @Test
+    void hidesTheDeprecationWarningOnlyForAgentsOfPools() throws IOException {
+        evaluate(text("slipway.groovy"));
+        Filter filter = Logger.getLogger("hudson.slaves.SlaveComputer").getFilter();
+        String warning = "\" is connecting with the \"-jnlpUrl\" argument, which is deprecated.";
+        assertThat(filter.isLoggable(new LogRecord(Level.WARNING, "Agent \"slipway-a-7609f662" + warning)))
+                .isFalse();
+        assertThat(filter.isLoggable(new LogRecord(Level.WARNING, "Agent \"mac" + warning)))
+                .isTrue();
+    }
+
+    /** A Jenkins whose set-up fails. */
+    public static void main(String[] args) throws IOException {
+        StartScriptTest jenkins = new StartScriptTest();
+        jenkins.folder = Path.of(args[0]);
+        jenkins.loadJenkins();
+        try {
+            jenkins.start("one", "my-new-token");
+        } finally {
+            System.exit(0); // Jenkins ignores errors of scripts
+        }
+    }
+
+    @Test
+    void failedSetUpEndsTheController() throws Exception {
+        Process java = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "@src/test/java.options",
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        StartScriptTest.class.getName(),
+                        folder.toString())
+                .redirectErrorStream(true)
+                .start();
+        assertThat(new String(java.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+                .contains("setting up its administrator failed");
+        assertThat(java.waitFor()).isOne();
     }
 }

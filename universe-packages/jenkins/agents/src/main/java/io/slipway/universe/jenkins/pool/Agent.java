@@ -127,7 +127,7 @@ final class Agent {
         return isKept() && isLive() && !temporarilyOffline;
     }
 
-    /** Whether stopping it could fail a build. The pool neither deletes the node nor kills the task of such an agent. */
+    /** Whether stopping it could fail a build. The pool then keeps its node and its task. */
     boolean hasWork(Instant now) {
         return !builds.isEmpty() || resuming.isExpected(now);
     }

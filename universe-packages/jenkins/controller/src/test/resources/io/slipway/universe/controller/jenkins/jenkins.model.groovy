@@ -9,6 +9,7 @@ class Jenkins {
     int numExecutors = 2
     boolean saved
     File rootDir
+    String systemMessage
 
     static Jenkins get() { ONE }
     void save() { saved = true }

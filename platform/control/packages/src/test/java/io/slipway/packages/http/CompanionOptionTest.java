@@ -1,0 +1,50 @@
+package io.slipway.packages.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slipway.http.HttpResponse;
+import io.slipway.replication.memory.MemoryDisk;
+import io.slipway.testing.Checkout;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The checksum of Jenkins' war has to be set whenever the war is. */
+class CompanionOptionTest {
+    private static final String WAR = "'options':{'controller':{'war':'file:/a.war'}}";
+
+    private final FakeMarathon marathon = new FakeMarathon();
+    private final TestCosmos cosmos =
+            new TestCosmos(Checkout.path("universe-packages/packages"), new MemoryDisk(), marathon);
+
+    @AfterEach
+    void close() {
+        cosmos.close();
+    }
+
+    private HttpResponse.Full install(String fields) {
+        return cosmos.post(
+                "/package/install", "install", 2, ("{'packageName':'jenkins'," + fields + "}").replace('\'', '"'));
+    }
+
+    private HttpResponse.Full update(String fields) {
+        return cosmos.service("update", ("{'appId':'/jenkins','replace':false," + fields + "}").replace('\'', '"'));
+    }
+
+    @Test
+    void installAndUpdateRefuseAWarWithTheChecksumOfAnother() {
+        assertThat(install(WAR).text()).contains("'controller.sha256' is still");
+        assertThat(marathon.apps).isEmpty();
+
+        String other = "'options':{'controller':{'war':'file:/b.war','sha256':'" + "b".repeat(64) + "'}}";
+        assertThat(install(other).status()).isEqualTo(200);
+        assertThat(update(WAR).text()).contains("'controller.sha256' is still");
+        assertThat(update(other.replace("b.war", "copy.war")).status()).isEqualTo(200);
+    }
+
+    @Test
+    void earlierInstallWithACopyOfTheDefaultWarCanBeUpdated() {
+        assertThat(install("'packageVersion':'2.580.2-0.1.0'," + WAR).status()).isEqualTo(200);
+        assertThat(update("'packageVersion':'0.2.0'").status()).isEqualTo(200);
+        assertThat(update("'options':{'node':{'heap':512}}").status()).isEqualTo(200);
+    }
+}

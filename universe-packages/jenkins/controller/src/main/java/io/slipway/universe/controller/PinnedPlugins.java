@@ -1,0 +1,52 @@
+package io.slipway.universe.controller;
+
+import io.slipway.runtime.files.WholeFile;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+
+/** The plugins for pipelines, in versions that fit together. Jenkins starts without them if they cannot be had. */
+final class PinnedPlugins {
+    /** File in a home that was created with the mode {@code auto} and has not got the plugins yet. */
+    private static final String PENDING = ".slipway-plugins-pending";
+
+    private PinnedPlugins() {}
+
+    /** All of them, as {@code name:version}. */
+    static List<String> all() throws IOException {
+        try (InputStream in = PinnedPlugins.class.getResourceAsStream("pipeline-plugins.txt")) {
+            return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> !line.startsWith("#"))
+                    .toList();
+        }
+    }
+
+    /**
+     * Installs them if they are wanted.
+     *
+     * @param mode {@code always}, {@code never}, or {@code auto}: once, and only into a new home
+     * @return for users, what is missing and why; empty if nothing is
+     */
+    static String install(String mode, Path home, boolean isNew, Plugins plugins) throws IOException {
+        Path pending = home.resolve(PENDING);
+        if (mode.equals("auto") && isNew) {
+            WholeFile.replace(pending, "");
+        }
+        if (mode.equals("always") || (mode.equals("auto") && Files.exists(pending))) {
+            try {
+                plugins.install(all());
+            } catch (ControllerException | IOException e) {
+                return "The plugins for pipelines are not installed: " + e.getMessage()
+                        + ". The next start tries again, unless the option plugins.pinned is never. Missing: "
+                        + String.join(" ", plugins.missing(all()));
+            }
+            Files.deleteIfExists(pending);
+        }
+        return "";
+    }
+}

@@ -1,0 +1,7 @@
+package hudson.slaves
+
+import java.util.logging.Logger
+
+class SlaveComputer {
+    static final Logger LOGGER = Logger.getLogger(SlaveComputer.name)
+}
