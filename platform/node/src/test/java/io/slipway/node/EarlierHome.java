@@ -125,9 +125,8 @@ record EarlierHome(
         Secrets secrets = Secrets.start(node, log);
         Admission.start(node, log);
         Jobs jobs = jobs(node, log, master);
-        Started services =
-                Services.start(node, log, new LoopbackTransport(marathon.whileLeading()), scheduler.endpoints());
-        HttpHandler autoscale = autoscale(node, log, marathon, scheduler, services);
+        Started services = Services.start(node, log, scheduler.view(), scheduler.endpoints());
+        HttpHandler autoscale = autoscale(node, log, scheduler, services);
         Leadership leadership = new Leadership(
                 new Leadership.Self("1", URI.create("http://localhost:7070")),
                 node.loop(),
@@ -179,19 +178,14 @@ record EarlierHome(
     }
 
     private static HttpHandler autoscale(
-            ComponentContext node, ReplicatedLog log, MarathonApi marathon, Scheduler scheduler, Started services) {
+            ComponentContext node, ReplicatedLog log, Scheduler scheduler, Started services) {
         Sources sources = new Sources(
                 agent -> CompletableFuture.completedFuture(Optional.empty()),
                 scheduler.proxies(),
                 new LoopbackTransport(services.handler()),
                 PrometheusClient.of(Optional.empty()));
         return new AutoscaleApi(new Autoscaler(
-                node,
-                log,
-                new LoopbackTransport(marathon.whileLeading()),
-                scheduler.endpoints(),
-                scheduler.api()::isLeading,
-                sources));
+                node, log, scheduler.view(), scheduler.endpoints(), scheduler.api()::isLeading, sources));
     }
 
     /** The body of a successful GET; components take over one after the other. */

@@ -3,7 +3,6 @@ package io.slipway.autoscale;
 import io.slipway.autoscale.journal.AppRecord;
 import io.slipway.autoscale.journal.AutoscaleCore;
 import io.slipway.autoscale.measure.AppState;
-import io.slipway.autoscale.measure.Marathon;
 import io.slipway.autoscale.measure.Measurements;
 import io.slipway.autoscale.measure.Sources;
 import io.slipway.autoscale.rule.History;
@@ -12,12 +11,12 @@ import io.slipway.autoscale.rule.Scaling;
 import io.slipway.autoscale.rule.Situation;
 import io.slipway.autoscale.rule.Verdict;
 import io.slipway.endpoints.AppEndpoints;
+import io.slipway.endpoints.AppView;
 import io.slipway.endpoints.EndpointFeed;
 import io.slipway.endpoints.Proxies;
+import io.slipway.endpoints.SchedulerView;
 import io.slipway.endpoints.Watch;
-import io.slipway.http.HttpResponse;
-import io.slipway.http.HttpTransport;
-import io.slipway.json.Json;
+import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.Autoscale;
 import io.slipway.marathonapi.PathId;
@@ -70,7 +69,7 @@ public final class Autoscaler {
     private final EventLoop loop;
     private final EndpointFeed feed;
     private final BooleanSupplier schedules;
-    private final Marathon marathon;
+    private final SchedulerView scheduler;
     private final Proxies proxies;
     private final Measurements measurements;
     private final AutoscaleCore core = new AutoscaleCore();
@@ -83,13 +82,12 @@ public final class Autoscaler {
     /**
      * Joins the log, which must not have been started.
      *
-     * @param marathon the scheduler's API within this process, with all permissions
      * @param schedules whether the scheduler of this process leads, so that it knows all apps
      */
     public Autoscaler(
             ComponentContext context,
             ReplicatedLog log,
-            HttpTransport marathon,
+            SchedulerView scheduler,
             EndpointFeed feed,
             BooleanSupplier schedules,
             Sources sources) {
@@ -97,7 +95,7 @@ public final class Autoscaler {
         this.loop = context.loop();
         this.feed = feed;
         this.schedules = schedules;
-        this.marathon = new Marathon(marathon, feed);
+        this.scheduler = scheduler;
         this.proxies = sources.proxies();
         this.measurements = new Measurements(loop, sources);
         context.metrics().declare(METERS);
@@ -186,7 +184,7 @@ public final class Autoscaler {
         session.begin();
         then(
                         session,
-                        marathon.find(session.app),
+                        scheduler.app(session.app).thenApply(found -> found.flatMap(this::state)),
                         found -> found.isPresent() ? measure(session, found.get()) : forget(session))
                 .whenCompleteAsync(
                         (done, failure) -> {
@@ -206,6 +204,11 @@ public final class Autoscaler {
                             }
                         },
                         loop);
+    }
+
+    private Optional<AppState> state(AppView view) {
+        return Optional.ofNullable(feed.apps().get(view.app().id()))
+                .flatMap(app -> AppState.read(app.scaled(), view, app.endpoints()));
     }
 
     /** Continues a round on the loop, unless leadership has changed since it began. */
@@ -287,17 +290,19 @@ public final class Autoscaler {
                 state.app().versionInfo().lastConfigChangeAt(),
                 !deploying);
         AppRecord intended = record.with(verdict.history(), Optional.of(intent));
-        return then(
-                session,
-                save(intended),
-                saved -> then(
-                        session,
-                        scale(state, record, verdict.instances()),
-                        response -> answered(session, intended, outcome, response)));
+        return then(session, save(intended), saved -> {
+            CompletableFuture<String> answer = scale(state, record, verdict.instances());
+            return then(
+                    session,
+                    answer.handle((deployment, failure) -> Optional.ofNullable(failure)),
+                    failure -> failure.isEmpty()
+                            ? scaled(session, intended, outcome, answer.join())
+                            : refused(session, intended, outcome, failure.get()));
+        });
     }
 
     /** A deployment for instances that find no room never ends, so the autoscaler ends its own before it shrinks. */
-    private CompletableFuture<HttpResponse.Full> scale(AppState state, AppRecord record, int instances) {
+    private CompletableFuture<String> scale(AppState state, AppRecord record, int instances) {
         boolean grew = record.history()
                 .last()
                 .filter(change -> change.to() > change.from())
@@ -305,30 +310,35 @@ public final class Autoscaler {
         return grew
                         && instances < state.app().instances()
                         && state.deployments().equals(List.of(record.deployment()))
-                ? marathon.end(record.deployment()).thenCompose(ended -> marathon.scale(state.app(), instances))
-                : marathon.scale(state.app(), instances);
+                ? scheduler
+                        .end(record.deployment())
+                        .handle((ended, over) -> true)
+                        .thenCompose(ended -> scheduler.scale(state.app(), instances))
+                : scheduler.scale(state.app(), instances);
     }
 
-    private CompletableFuture<?> answered(
-            Session session, AppRecord intended, Session.Outcome outcome, HttpResponse.Full response) {
-        if (response.status() == 200) {
-            context.metrics()
-                    .count("autoscale.decisions", "rule", outcome.rule().text());
-            session.decided(outcome);
-            return confirm(
-                    intended, Json.parse(response.body()).path("deploymentId").asText());
+    private CompletableFuture<?> scaled(
+            Session session, AppRecord intended, Session.Outcome outcome, String deployment) {
+        context.metrics().count("autoscale.decisions", "rule", outcome.rule().text());
+        session.decided(outcome);
+        return confirm(intended, deployment);
+    }
+
+    private CompletableFuture<?> refused(
+            Session session, AppRecord intended, Session.Outcome outcome, Throwable failure) {
+        if (!(Objects.requireNonNullElse(failure.getCause(), failure) instanceof ApiError error)) {
+            return CompletableFuture.failedFuture(failure); // the next round finds out what became of it
         }
-        if (response.status() >= 500) {
-            throw new IllegalStateException(Marathon.refusal(response)); // the next round finds out what became of it
-        }
-        boolean locked = response.status() == 409;
+        boolean locked = error.status() == 409;
         Session.Outcome refused = new Session.Outcome(
                 outcome.at(),
                 intended.history().instances(),
                 outcome.wanted(),
                 locked ? Verdict.Rule.DEPLOYMENT : Verdict.Rule.ERROR,
                 outcome.reason() + "; "
-                        + (locked ? "it waits for a deployment of the app to end" : Marathon.refusal(response)),
+                        + (locked
+                                ? "it waits for a deployment of the app to end"
+                                : "the scheduler answers " + error.status() + ": " + error.body()),
                 outcome.readings());
         return save(intended.with(intended.history(), Optional.empty())).thenRun(() -> held(session, refused));
     }

@@ -2,6 +2,7 @@ package io.slipway.scheduler;
 
 import io.slipway.endpoints.EndpointFeed;
 import io.slipway.endpoints.Proxies;
+import io.slipway.endpoints.SchedulerView;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.ApiEvent;
 import io.slipway.marathonapi.AppUpdate;
@@ -71,6 +72,11 @@ public final class Scheduler implements AutoCloseable {
     /** The operations behind the HTTP API. */
     public SchedulerApi api() {
         return api;
+    }
+
+    /** For the other components of this master. */
+    public SchedulerView view() {
+        return new LeaderView(api, this::snapshot);
     }
 
     /** The published state, on the leader and on followers. */

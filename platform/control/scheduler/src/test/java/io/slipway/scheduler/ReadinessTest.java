@@ -3,6 +3,7 @@ package io.slipway.scheduler;
 import static io.slipway.scheduler.TestCluster.id;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.endpoints.AppView;
 import io.slipway.endpoints.Endpoint;
 import io.slipway.marathonapi.DeploymentInfo;
 import io.slipway.marathonapi.ReadinessResult;
@@ -82,5 +83,23 @@ class ReadinessTest {
         cluster.advance(Duration.ofMinutes(1));
 
         assertThat(live("old")).hasSize(2);
+    }
+
+    @Test
+    void plansCountTheSameInstancesAsDeployments() {
+        put("new", CHECK);
+        cluster.until(() -> cluster.running("/web") == 2);
+        cluster.master.tasks.makeReady(live("new").get(0));
+        cluster.advance(Duration.ofMinutes(1));
+
+        AppView view = cluster.scheduler().view().app(id("/web")).join().orElseThrow();
+        assertThat(view.members()).extracting(AppView.Member::serving).containsExactlyInAnyOrder(true, false);
+        assertThat(view.members().get(0).ports()).containsOnlyKeys("api");
+
+        cluster.scheduler().close();
+        cluster.advance(Duration.ofSeconds(1));
+        assertThat(cluster.scheduler().view().app(id("/web")))
+                .as("it does not lead")
+                .isCompletedExceptionally();
     }
 }

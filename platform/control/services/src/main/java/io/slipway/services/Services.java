@@ -1,7 +1,7 @@
 package io.slipway.services;
 
 import io.slipway.endpoints.EndpointFeed;
-import io.slipway.http.HttpTransport;
+import io.slipway.endpoints.SchedulerView;
 import io.slipway.http.NetworkTransport;
 import io.slipway.http.RecentTransports;
 import io.slipway.http.paths.Started;
@@ -10,7 +10,6 @@ import io.slipway.runtime.component.ComponentContext;
 import io.slipway.services.http.ServicesApi;
 import io.slipway.services.run.NodeCalls;
 import io.slipway.services.run.PlanEngine;
-import io.slipway.services.run.SchedulerCalls;
 import java.time.Duration;
 
 /** The plans of stateful services: recorded in the log, run by the leader. Thread-safe. */
@@ -25,15 +24,14 @@ public final class Services {
      * Joins the log, which must not have been started.
      *
      * @param context can be shared with other components
-     * @param marathon the scheduler's API, {@code /v2/apps} and so on, with all permissions: those of the user are
-     *     checked when a plan is started
+     * @param scheduler has all permissions: those of the user are checked when a plan is started
      * @param apps tells when a service was changed
      */
     public static Started start(
-            ComponentContext context, ReplicatedLog log, HttpTransport marathon, EndpointFeed apps) {
+            ComponentContext context, ReplicatedLog log, SchedulerView scheduler, EndpointFeed apps) {
         RecentTransports nodes = new RecentTransports(
                 address -> new NetworkTransport(address, CONNECT_TIMEOUT, ANSWER_TIMEOUT), CONNECTIONS);
-        SchedulerCalls scheduler = new SchedulerCalls(marathon);
+
         PlanEngine engine = new PlanEngine(context, log, scheduler, new NodeCalls(nodes::to), apps);
         return Started.serving(new ServicesApi(engine, scheduler)).withHealth(engine::health);
     }

@@ -194,7 +194,7 @@ public final class Components {
         Autoscaler autoscaler = new Autoscaler(
                 base.component("autoscale"),
                 base.log(),
-                new LoopbackTransport(shared.marathon().whileLeading()),
+                scheduler.view(),
                 scheduler.endpoints(),
                 scheduler.api()::isLeading,
                 new io.slipway.autoscale.measure.Sources(

@@ -6,7 +6,6 @@ import io.slipway.access.secrets.Secrets;
 import io.slipway.admission.Admission;
 import io.slipway.events.EventFile;
 import io.slipway.http.HttpTransport;
-import io.slipway.http.LoopbackTransport;
 import io.slipway.http.paths.Started;
 import io.slipway.jobs.Jobs;
 import io.slipway.jobs.JobsConfig;
@@ -72,7 +71,7 @@ record SharedComponents(
         Started plans = Services.start(
                 new ComponentContext(base.shared().loop(), process.ids(), process.metrics(), base.events()),
                 log,
-                new LoopbackTransport(marathon.whileLeading()),
+                scheduler.view(),
                 scheduler.endpoints());
         ClusterNames names = process.closers()
                 .add(

@@ -133,7 +133,7 @@ class DependencyRulesTest {
             "io.slipway.installer.inventory..");
 
     /** Classes in a pure package through which threads of several components meet. */
-    private static final String SHARED = "io\\.slipway\\.endpoints\\.(Proxies|Prometheus)";
+    private static final String SHARED = "io\\.slipway\\.endpoints\\.(Proxies|Prometheus|SchedulerView)";
 
     private static JavaClasses classes;
 

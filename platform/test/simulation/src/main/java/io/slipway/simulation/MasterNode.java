@@ -27,7 +27,6 @@ import io.slipway.scheduler.http.ServerInfo;
 import io.slipway.scheduler.http.Snapshot;
 import io.slipway.services.run.NodeCalls;
 import io.slipway.services.run.PlanEngine;
-import io.slipway.services.run.SchedulerCalls;
 import io.slipway.simulation.log.LogGroup;
 import io.slipway.simulation.log.LogMember;
 import java.time.Duration;
@@ -100,7 +99,7 @@ public final class MasterNode implements MasterEndpoint {
         return new PlanEngine(
                 new ComponentContext(loop, world.ids(), own),
                 log,
-                new SchedulerCalls(world.services().measured(marathon)),
+                world.services().measured(scheduler.view()),
                 new NodeCalls(world.services()::to),
                 scheduler.endpoints());
     }

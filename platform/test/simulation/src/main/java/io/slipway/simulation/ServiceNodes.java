@@ -1,7 +1,7 @@
 package io.slipway.simulation;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.slipway.http.HttpHandler;
+import io.slipway.endpoints.SchedulerView;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.HttpTransport;
@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -66,9 +67,24 @@ public final class ServiceNodes {
     }
 
     /** A connection of the leader to its own scheduler. */
-    HttpTransport measured(HttpHandler handler) {
-        HttpTransport inside = new LoopbackTransport(handler);
-        return new Delayed(inside::send);
+    SchedulerView measured(SchedulerView scheduler) {
+        return new SchedulerSteps(scheduler, this::delayed);
+    }
+
+    private <T> CompletableFuture<T> delayed(Supplier<CompletableFuture<T>> call) {
+        CompletableFuture<T> response = new CompletableFuture<>();
+        onStep.run();
+        after(() -> call.get().whenComplete((answer, failure) -> {
+            onStep.run();
+            after(() -> {
+                if (failure == null) {
+                    response.complete(answer);
+                } else {
+                    response.completeExceptionally(failure);
+                }
+            });
+        }));
+        return response;
     }
 
     /** Requests and responses take time. */
@@ -81,19 +97,7 @@ public final class ServiceNodes {
 
         @Override
         public CompletableFuture<HttpResponse.Full> send(HttpRequest request) {
-            CompletableFuture<HttpResponse.Full> response = new CompletableFuture<>();
-            onStep.run();
-            after(() -> inside.apply(request).whenComplete((answer, failure) -> {
-                onStep.run();
-                after(() -> {
-                    if (failure == null) {
-                        response.complete(answer);
-                    } else {
-                        response.completeExceptionally(failure);
-                    }
-                });
-            }));
-            return response;
+            return delayed(() -> inside.apply(request));
         }
 
         @Override

@@ -6,7 +6,6 @@ import io.slipway.autoscale.AutoscaleApi;
 import io.slipway.autoscale.Autoscaler;
 import io.slipway.autoscale.measure.Sources;
 import io.slipway.endpoints.Prometheus;
-import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.HttpTransport;
@@ -164,7 +163,7 @@ class AutoscaleScenariosTest {
             this.failAt = failAt;
             masters.nodes()
                     .forEach(node -> node.restartWith(
-                            (context, log, marathon, scheduler) -> start(node, context, log, marathon, scheduler)));
+                            (context, log, marathon, scheduler) -> start(node, context, log, scheduler)));
             world.addAgents(1, "cpus:" + cpus + ";mem:1024;disk:1000;ports:[31000-31999]");
             masters.killBudget().allow("/web", 5);
             world.until("a master leads", () -> masters.leader() != null && leader().schedulerLeads(), TIMEOUT);
@@ -172,12 +171,8 @@ class AutoscaleScenariosTest {
             awaitInstances(2);
         }
 
-        private void start(
-                MasterNode node,
-                ComponentContext context,
-                ReplicatedLog log,
-                HttpHandler marathon,
-                Scheduler scheduler) {
+        private void start(MasterNode node, ComponentContext context, ReplicatedLog log, Scheduler scheduler) {
+
             Prometheus prometheus = query -> stepping(() -> {
                 onQuery.run();
                 lastHigh = work.orElse(0) > 10 ? world.time().now() : lastHigh;
@@ -196,8 +191,7 @@ class AutoscaleScenariosTest {
                                     context.metrics(),
                                     (kind, fields) -> events.add(kind + " " + String.join(" ", fields))),
                             new SteppingLog(log),
-                            new LoopbackTransport(request ->
-                                    stepping(() -> marathon.handle(request).toCompletableFuture())),
+                            new SchedulerSteps(scheduler.view(), this::stepping),
                             scheduler.endpoints(),
                             scheduler.api()::isLeading,
                             new Sources(

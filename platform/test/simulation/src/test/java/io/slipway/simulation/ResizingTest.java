@@ -115,7 +115,7 @@ class ResizingTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {""})
+    @ValueSource(strings = {"", "{}"})
     void instancesKeepRunningIfOthersTakeTheResourcesAndTheChangeCanBeTakenBack(String plans) {
         put("/db", "'mem':250,'labels':{'SLIPWAY_SERVICE_PLANS':'" + plans + "'}," + volume(200));
         put("/other", "'cmd':'sleep 1','cpus':0.1,'mem':200");

@@ -1,11 +1,12 @@
 package io.slipway.autoscale.measure;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.autoscale.rule.Load;
+import io.slipway.endpoints.AppView;
 import io.slipway.endpoints.Endpoint;
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.Autoscale;
-import io.slipway.marathonapi.Timestamps;
+import io.slipway.marathonapi.Task;
+import io.slipway.marathonapi.TaskFailure;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * An autoscaled app as the scheduler has shown it.
@@ -32,8 +34,6 @@ public record AppState(
         Map<String, Instant> failures) {
     /** Ends that are the fault of the app, not of an agent. */
     private static final Set<String> CRASHES = Set.of("TASK_FAILED", "TASK_ERROR", "TASK_FINISHED", "TASK_KILLED");
-
-    private static final Set<String> ALIVE = Set.of("TASK_STAGING", "TASK_STARTING", "TASK_RUNNING");
 
     /**
      * A task.
@@ -55,7 +55,7 @@ public record AppState(
      *
      * @param endpoints tell which tasks get requests
      */
-    static Optional<AppState> read(AppDefinition app, JsonNode json, List<Endpoint> endpoints) {
+    public static Optional<AppState> read(AppDefinition app, AppView view, List<Endpoint> endpoints) {
         Autoscale policy = app.autoscale();
         if (policy == null) {
             return Optional.empty();
@@ -63,45 +63,33 @@ public record AppState(
         Map<String, Endpoint.State> states = new HashMap<>();
         endpoints.forEach(endpoint -> states.put(endpoint.taskId(), endpoint.state()));
         List<Member> tasks = new ArrayList<>();
-        List<JsonNode> ends = new ArrayList<>(List.of(json.path("lastTaskFailure")));
+        List<TaskFailure> ends = new ArrayList<>(view.lastFailure().stream().toList());
         int placed = 0;
-        for (JsonNode task : json.path("tasks")) {
-            task.path("lastFailures").forEach(ends::add);
-            Endpoint.State state = states.getOrDefault(task.path("id").asText(), Endpoint.State.UNCHECKED);
-            if (ALIVE.contains(task.path("state").asText()) && state != Endpoint.State.STOPPING) {
+        for (Task task : view.tasks()) {
+            ends.addAll(task.lastFailures());
+            Endpoint.State state = states.getOrDefault(task.id(), Endpoint.State.UNCHECKED);
+            if ((task.isStaged() || task.isRunning()) && state != Endpoint.State.STOPPING) {
                 placed++;
                 if (state != Endpoint.State.STANDBY) {
-                    tasks.add(member(task, state == Endpoint.State.READY, app));
+                    tasks.add(member(task, state == Endpoint.State.READY, view));
                 }
             }
         }
         Map<String, Instant> failures = new HashMap<>();
-        for (JsonNode end : ends) {
-            if (CRASHES.contains(end.path("state").asText())) {
-                failures.put(
-                        end.path("taskId").asText(),
-                        Timestamps.parse(end.path("timestamp").asText()));
-            }
-        }
-        return Optional.of(new AppState(
-                app, policy, tasks, placed, json.path("deployments").findValuesAsText("id"), failures));
+        ends.stream()
+                .filter(end -> CRASHES.contains(end.state()))
+                .forEach(end -> failures.put(end.taskId(), end.timestamp()));
+        List<String> deployments = view.deployment().isEmpty() ? List.of() : List.of(view.deployment());
+        return Optional.of(new AppState(app, policy, tasks, placed, deployments, failures));
     }
 
-    private static Member member(JsonNode task, boolean ready, AppDefinition app) {
-        List<JsonNode> times = new ArrayList<>(List.of(task.path("startedAt")));
-        task.path("healthCheckResults").forEach(result -> times.add(result.path("firstSuccess")));
-        Optional<Instant> since = times.stream()
-                .filter(JsonNode::isTextual)
-                .map(time -> Timestamps.parse(time.asText()))
+    private static Member member(Task task, boolean ready, AppView view) {
+        Optional<Instant> since = Stream.concat(
+                        Stream.ofNullable(task.startedAt()),
+                        task.healthCheckResults().stream().flatMap(result -> Stream.ofNullable(result.firstSuccess())))
                 .max(Comparator.naturalOrder());
-        JsonNode configured = task.path("configVersion");
         return new Member(
-                task.path("id").asText(),
-                task.path("slaveId").asText(),
-                since.filter(time -> ready),
-                configured.isTextual()
-                        && !Timestamps.parse(configured.asText())
-                                .equals(app.versionInfo().lastConfigChangeAt()));
+                task.id(), String.valueOf(task.slaveId()), since.filter(time -> ready), !view.isCurrent(task));
     }
 
     /** The instances without a task. */

@@ -2,8 +2,8 @@ package io.slipway.autoscale.measure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.autoscale.rule.Reading;
+import io.slipway.endpoints.AppView;
 import io.slipway.endpoints.Counts;
 import io.slipway.endpoints.Endpoint;
 import io.slipway.endpoints.Prometheus;
@@ -14,8 +14,12 @@ import io.slipway.endpoints.Watch;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.LoopbackTransport;
 import io.slipway.json.Json;
+import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.AppJson;
-import io.slipway.marathonapi.Timestamps;
+import io.slipway.marathonapi.Health;
+import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.Task;
+import io.slipway.marathonapi.VersionInfo;
 import io.slipway.runtime.testing.SimulatedTime;
 import java.time.Duration;
 import java.time.Instant;
@@ -62,25 +66,47 @@ class MeasurementsTest {
                 : CompletableFuture.completedFuture(HttpResponse.json(200, tasks.replace('\'', '"')));
     }
 
-    private String task(String id, String agent, int healthyFor) {
-        return "{'id':'%s','slaveId':'%s','state':'TASK_RUNNING','startedAt':'%s','healthCheckResults':[{'firstSuccess':'%s'}]}"
-                .formatted(
-                        id,
-                        agent,
-                        Timestamps.format(begin.minusSeconds(999)),
-                        Timestamps.format(begin.minusSeconds(healthyFor)));
+    private AppView.Member task(String id, String agent, int healthyFor) {
+        Health health = new Health(true, 0, begin.minusSeconds(healthyFor), null, null, null, id);
+        Task task = new Task(
+                id,
+                PathId.absolute("/a"),
+                "host",
+                "TASK_RUNNING",
+                "*",
+                List.of(),
+                List.of(),
+                List.of(),
+                agent,
+                null,
+                begin.minusSeconds(999),
+                begin,
+                begin,
+                List.of(health),
+                List.of(),
+                null,
+                null,
+                0,
+                "",
+                List.of(),
+                false,
+                null,
+                null);
+        return new AppView.Member(task, true, Map.of(), "");
     }
 
     private List<String> read(String metrics) {
-        String app = "{'id':'/a','instances':4,'cpus':0.5,'mem':200,'autoscale':{'max':9," + metrics + "},'tasks':["
-                + String.join(
-                        ",",
-                        task("old", "one", 100),
-                        task("young", "one", 0),
-                        task("far", "silent", 100),
-                        task("sick", "one", 100),
-                        task("spare", "one", 100))
-                + "]}";
+        String json = "{'id':'/a','instances':4,'cpus':0.5,'mem':200,'autoscale':{'max':9," + metrics + "}}";
+        AppDefinition app = AppJson.read(Json.parse(json.replace('\'', '"')))
+                .with()
+                .versionInfo(VersionInfo.at(begin))
+                .build();
+        List<AppView.Member> tasks = List.of(
+                task("old", "one", 100),
+                task("young", "one", 0),
+                task("far", "silent", 100),
+                task("sick", "one", 100),
+                task("spare", "one", 100));
         List<Endpoint> endpoints = new ArrayList<>();
         Map.of(
                         "old",
@@ -94,9 +120,9 @@ class MeasurementsTest {
                         "spare",
                         Endpoint.State.STANDBY)
                 .forEach((id, state) -> endpoints.add(new Endpoint(id, "host", List.of(), state)));
-        JsonNode json = Json.parse(app.replace('\'', '"'));
-        CompletableFuture<List<Reading>> readings = measurements.read(
-                AppState.read(AppJson.read(json), json, endpoints).orElseThrow(), rates);
+        AppView view = new AppView(app, List.of(app), tasks, "", false, Optional.empty(), Optional.empty(), "");
+        CompletableFuture<List<Reading>> readings =
+                measurements.read(AppState.read(app, view, endpoints).orElseThrow(), rates);
         time.advance(Duration.ofSeconds(10));
         assertThat(readings).isDone();
         return readings.join().stream().map(Reading::text).toList();

@@ -191,9 +191,7 @@ public final class InPlaceChanges {
     }
 
     private Optional<RunSpec> version(Instance instance) {
-        return core.trees().versions(instance.app()).stream()
-                .filter(own -> own.versionInfo().lastConfigChangeAt().equals(instance.configVersion()))
-                .findFirst();
+        return instance.definitionIn(core.trees().versions(instance.app()));
     }
 
     /** The headroom may be from before the launch of the instance that was restarted last. */

@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.json.Json;
+import io.slipway.marathonapi.Task;
 import io.slipway.services.plan.ServiceState;
-import io.slipway.services.run.SchedulerCalls;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
@@ -19,12 +19,12 @@ import java.util.function.Function;
  * @see <a href="https://github.com/mesosphere/dcos-commons">dcos-commons: PlansTracker, TaskStatusesTracker</a>
  */
 final class DebugRoutes {
-    private final SchedulerCalls scheduler;
+
     private final Function<Service, CompletionStage<Map<String, ObjectNode>>> plans;
 
     /** @param plans all plans of a service by name, as the API shows them */
-    DebugRoutes(SchedulerCalls scheduler, Function<Service, CompletionStage<Map<String, ObjectNode>>> plans) {
-        this.scheduler = scheduler;
+    DebugRoutes(Function<Service, CompletionStage<Map<String, ObjectNode>>> plans) {
+
         this.plans = plans;
     }
 
@@ -193,15 +193,10 @@ final class DebugRoutes {
 
     /** {@code {"10.0.0.4":["ID"]}}: the persistent volumes of the nodes that have a task, by host. */
     CompletionStage<HttpResponse> reservations(Service service) {
-        return scheduler.tasks(service.state().app()).thenApply(tasks -> {
-            ObjectNode json = Json.object();
-            for (JsonNode task : tasks) {
-                for (JsonNode volume : task.path("localVolumes")) {
-                    json.withArray(task.path("host").asText())
-                            .add(volume.path("persistenceId").asText());
-                }
-            }
-            return ServicesApi.json(200, json);
-        });
+        ObjectNode json = Json.object();
+        for (Task task : service.view().tasks()) {
+            task.localVolumes().forEach(volume -> json.withArray(task.host()).add(volume.persistenceId()));
+        }
+        return ServicesApi.done(ServicesApi.json(200, json));
     }
 }

@@ -62,11 +62,28 @@ final class PlanJson {
 
     /** The plan {@code deploy}, which every service has: the deployment of the app. */
     static ObjectNode deploy(ServiceSpec spec, ServiceState state) {
+        return nodes(spec, state, state.indexes());
+    }
+
+    /** The nodes that are missing or not healthy, unless a deployment explains that. */
+    static ObjectNode recovery(ServiceSpec spec, ServiceState state) {
+        return nodes(
+                spec,
+                state,
+                state.indexes().stream()
+                        .filter(index -> state.deployment().isEmpty()
+                                && state.node(index)
+                                        .filter(ServiceState.Node::healthy)
+                                        .isEmpty())
+                        .toList());
+    }
+
+    private static ObjectNode nodes(ServiceSpec spec, ServiceState state, List<Integer> indexes) {
         ObjectNode json = Json.object();
         ObjectNode phase =
                 json.putArray("phases").addObject().put("id", state.app()).put("name", spec.pod());
         ArrayNode steps = phase.putArray("steps");
-        for (int index : state.indexes()) {
+        for (int index : indexes) {
             ServiceState.Node node = state.node(index).orElse(null);
             String name = spec.nodeName(index);
             ObjectNode step =

@@ -6,10 +6,10 @@ import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.json.Json;
 import io.slipway.json.JsonException;
+import io.slipway.marathonapi.TaskJson;
 import io.slipway.services.plan.Planner;
 import io.slipway.services.plan.ServiceState;
 import io.slipway.services.run.PlanEngine;
-import io.slipway.services.run.SchedulerCalls;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -17,11 +17,9 @@ import java.util.concurrent.CompletionStage;
 /** The nodes of a service: {@code /pod}. */
 final class PodRoutes {
     private final PlanEngine engine;
-    private final SchedulerCalls scheduler;
 
-    PodRoutes(PlanEngine engine, SchedulerCalls scheduler) {
+    PodRoutes(PlanEngine engine) {
         this.engine = engine;
-        this.scheduler = scheduler;
     }
 
     CompletionStage<HttpResponse> all(Service service) {
@@ -38,24 +36,15 @@ final class PodRoutes {
     }
 
     CompletionStage<HttpResponse> info(Service service, String name) {
-        Optional<ServiceState.Node> node = service.node(name);
-        return node.isEmpty()
-                ? ServicesApi.done(ServicesApi.notFound())
-                : scheduler.tasks(service.state().app()).thenApply(tasks -> {
-                    for (JsonNode task : tasks) {
-                        if (task.path("id").asText().equals(node.get().task())) {
-                            ObjectNode status = Json.object()
-                                    .put("state", task.path("state").asText());
-                            return ServicesApi.json(
-                                    200,
-                                    Json.array()
-                                            .add(Json.object()
-                                                    .<ObjectNode>set("info", task)
-                                                    .set("status", status)));
-                        }
-                    }
-                    return ServicesApi.notFound();
-                });
+        return ServicesApi.done(service.view().tasks().stream()
+                .filter(task -> service.spec().instance(name).equals(Optional.of(task.instanceIndex())))
+                .findFirst()
+                .map(task -> {
+                    ObjectNode json = Json.object().set("info", TaskJson.write(task));
+                    json.putObject("status").put("state", task.state());
+                    return ServicesApi.json(200, Json.array().add(json));
+                })
+                .orElseGet(ServicesApi::notFound));
     }
 
     /** Starts a plan for one node. */

@@ -1,6 +1,7 @@
 package io.slipway.services.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.endpoints.AppView;
 import io.slipway.json.Json;
 import io.slipway.services.plan.ServiceSpec;
 import io.slipway.services.plan.ServiceState;
@@ -9,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A service with its plans, as a request found it. */
-record Service(ServiceSpec spec, ServiceState state) {
+record Service(ServiceSpec spec, ServiceState state, AppView view) {
     /** The names of all its plans. */
     List<String> planNames() {
         List<String> names = new ArrayList<>(List.of(ServiceSpec.DEPLOY));

@@ -2,6 +2,8 @@ package io.slipway.services.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.endpoints.AppView;
+import io.slipway.endpoints.SchedulerView;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
@@ -11,8 +13,14 @@ import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Need;
 import io.slipway.json.Json;
 import io.slipway.json.JsonException;
+import io.slipway.marathonapi.ApiError;
+import io.slipway.marathonapi.AppDefinition;
+import io.slipway.marathonapi.AppJson;
+import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.Timestamps;
 import io.slipway.membership.RetryResponses;
 import io.slipway.replication.NotLeadingException;
+import io.slipway.services.plan.PhaseRun;
 import io.slipway.services.plan.PlanChange;
 import io.slipway.services.plan.Planner;
 import io.slipway.services.plan.Reply;
@@ -22,7 +30,6 @@ import io.slipway.services.plan.StepRun;
 import io.slipway.services.run.NodePauses;
 import io.slipway.services.run.PlanEngine;
 import io.slipway.services.run.PlanView;
-import io.slipway.services.run.SchedulerCalls;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +37,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /**
  * The API of the DC/OS service SDK for apps with plans, below {@code /services/APP/v1}. Clients use it at {@code
@@ -46,18 +54,21 @@ public final class ServicesApi implements HttpHandler {
 
     private static final String APP = PREFIX + "/{app...}/v1";
     private static final String ELEMENT_NOT_FOUND = "Element not found";
+    private static final String RECOVERY = "recovery";
     private static final String PARAMETER = "[A-Za-z_][A-Za-z0-9_]*";
 
     private final PlanEngine engine;
+    private final SchedulerView scheduler;
     private final Router router = new Router();
 
     /** The API of the plans that {@code engine} runs. */
-    public ServicesApi(PlanEngine engine, SchedulerCalls scheduler) {
+    public ServicesApi(PlanEngine engine, SchedulerView scheduler) {
         this.engine = engine;
+        this.scheduler = scheduler;
         router.on("GET", PREFIX + "/v1/steps/{id}", (request, at) -> step(at.get("id")));
         get("/plans", (service, at) -> done(json(200, service.plans())));
         get("/plans/{plan}", (service, at) -> plan(service, at.get("plan")));
-        PodRoutes pods = new PodRoutes(engine, scheduler);
+        PodRoutes pods = new PodRoutes(engine);
         get("/pod", (service, at) -> done(json(200, ServiceJson.names(service.spec(), service.state()))));
         get("/pod/status", (service, at) -> pods.all(service));
         get("/pod/{pod}/status", (service, at) -> pods.one(service, at.get("pod")));
@@ -73,14 +84,14 @@ public final class ServicesApi implements HttpHandler {
                 (service, at) -> done(ServiceJson.endpoint(service.state(), at.get("name"))
                         .map(json -> json(200, json))
                         .orElseGet(ServicesApi::notFound)));
-        StateRoutes stored = new StateRoutes(engine, scheduler);
-        get("/state/frameworkId", (service, at) -> stored.frameworkId());
+        StateRoutes stored = new StateRoutes(engine);
+        get("/state/frameworkId", (service, at) -> stored.frameworkId(service));
         get("/state/properties", (service, at) -> stored.properties(service));
         get("/state/properties/{name}", (service, at) -> stored.property(service, at.get("name")));
         get("/state/zone/tasks", (service, at) -> stored.zones(service));
         get("/state/zone/tasks/{task}", (service, at) -> stored.zone(service, at.get("task")));
         get("/state/zone/{pod}/{ip}", (service, at) -> stored.zoneAt(service, at.get("pod"), at.get("ip")));
-        DebugRoutes debug = new DebugRoutes(scheduler, this::allPlans);
+        DebugRoutes debug = new DebugRoutes(this::allPlans);
         on("GET", "/debug/plans", (service, at, request) -> debug.plans(service, request));
         on("GET", "/debug/taskStatuses", (service, at, request) -> debug.taskStatuses(service, request));
         get("/debug/reservations", (service, at) -> debug.reservations(service));
@@ -91,19 +102,11 @@ public final class ServicesApi implements HttpHandler {
                 (request, at) -> service(at).thenApply(service -> json(200, ServiceJson.offers(service.state()))));
         get("/health", (service, at) -> health(service));
         router.on("GET", APP + "/show/{report}", this::report);
-        ConfigurationRoutes configurations = new ConfigurationRoutes(scheduler);
-        get(
-                "/configurations",
-                (service, at) -> configurations.ids(service.state().app()));
+        get("/configurations", (service, at) -> configurationIds(service.view().versions()));
         get(
                 "/configurations/targetId",
-                (service, at) -> configurations.targetId(service.state().app()));
-        get(
-                "/configurations/target",
-                (service, at) -> configurations.target(service.state().app()));
-        get(
-                "/configurations/{id}",
-                (service, at) -> configurations.one(service.state().app(), at.get("id")));
+                (service, at) -> configurationIds(List.of(service.view().app())));
+        get("/configurations/{id}", (service, at) -> configuration(service, at.get("id")));
         router.on("POST", APP + "/plans/{plan}/start", (request, at) -> start(request, at));
         for (PlanChange change : PlanChange.values()) {
             router.on("POST", APP + "/plans/{plan}/" + change.command(), (request, at) -> change(change, request, at));
@@ -143,9 +146,9 @@ public final class ServicesApi implements HttpHandler {
 
     private CompletableFuture<Service> service(PathParameters at) {
         String app = app(at);
-        return engine.state(app).thenApply(state -> {
-            ServiceState present = state.orElseThrow(() -> new NoAppException(app));
-            return new Service(ServiceSpec.of(app, present.labels()), present);
+        return scheduler.app(PathId.absolute(app)).thenApply(found -> {
+            AppView view = found.orElseThrow(() -> new NoAppException(app));
+            return new Service(ServiceSpec.of(app, view.app().labels()), ServiceState.of(view), view);
         });
     }
 
@@ -166,6 +169,23 @@ public final class ServicesApi implements HttpHandler {
         }
     }
 
+    /** The configurations of the SDK are the definitions of the app, and their ids are its versions. */
+    private static CompletionStage<HttpResponse> configurationIds(List<AppDefinition> versions) {
+        return done(json(
+                200,
+                Json.texts(versions.stream()
+                        .map(app -> Timestamps.format(app.version()))
+                        .toList())));
+    }
+
+    private static CompletionStage<HttpResponse> configuration(Service service, String id) {
+        return done(service.view().versions().stream()
+                .filter(app -> id.equals("target") || id.equals(Timestamps.format(app.version())))
+                .findFirst()
+                .map(app -> json(200, AppJson.write(app)))
+                .orElseGet(ServicesApi::notFound));
+    }
+
     private CompletionStage<HttpResponse> health(Service service) {
         return engine.active(service.state().app())
                 .thenCombine(engine.report(service.state(), "warnings", ""), (plans, warnings) -> {
@@ -179,14 +199,29 @@ public final class ServicesApi implements HttpHandler {
     }
 
     private CompletionStage<HttpResponse> plan(Service service, String plan) {
+        if (isRecovery(service, plan)) {
+            return done(plan(PlanJson.recovery(service.spec(), service.state())));
+        }
         return service.planNames().contains(plan)
                 ? planJson(service, plan).thenApply(ServicesApi::plan)
                 : done(notFound());
     }
 
+    /** The SDK's plan for failed nodes, unless the service has a plan of that name. */
+    private static boolean isRecovery(Service service, String plan) {
+        return plan.equals(RECOVERY) && !service.planNames().contains(plan);
+    }
+
     private CompletionStage<ObjectNode> planJson(Service service, String plan) {
         if (plan.equals(ServiceSpec.DEPLOY)) {
-            return CompletableFuture.completedStage(PlanJson.deploy(service.spec(), service.state()));
+            ObjectNode json = PlanJson.deploy(service.spec(), service.state());
+            return engine.find(service.state().app(), ServiceSpec.UPDATE)
+                    .thenApply(update -> update.map(PlanView::run)
+                                    .filter(run -> run.isActive()
+                                            && run.phases().stream().anyMatch(PhaseRun::interrupted))
+                                    .isPresent()
+                            ? json.put("status", "WAITING")
+                            : json);
         }
         String app = service.state().app();
         return engine.find(app, plan)
@@ -265,8 +300,43 @@ public final class ServicesApi implements HttpHandler {
         if (change == PlanChange.FORCE_COMPLETE && step.isEmpty()) {
             return done(HttpResponse.message(400, "forceComplete needs a phase and a step: ?phase=PHASE&step=STEP"));
         }
-        return engine.change(app(at), at.get("plan"), change, phase, step)
-                .thenApply(changed -> json(changed ? 200 : 208, received(change.command())));
+        String plan = at.get("plan");
+        Function<String, CompletionStage<HttpResponse>> apply =
+                name -> engine.change(app(at), name, change, phase, step)
+                        .thenApply(changed -> json(changed ? 200 : 208, received(change.command())));
+        if (!plan.equals(ServiceSpec.DEPLOY) && !plan.equals(RECOVERY)) {
+            return apply.apply(plan);
+        }
+        return service(at).thenCompose(service -> {
+            if (isRecovery(service, plan)) {
+                return done(HttpResponse.message(
+                        409,
+                        "the plan 'recovery' only shows the nodes that the scheduler starts again;"
+                                + " pause, restart or replace a node instead"));
+            }
+            return plan.equals(ServiceSpec.DEPLOY)
+                    ? changeDeploy(service.state(), phase.isEmpty(), apply)
+                    : apply.apply(plan);
+        });
+    }
+
+    /** The plan {@code update} carries out a deployment, so it takes the commands for the whole of it. */
+    private CompletionStage<HttpResponse> changeDeploy(
+            ServiceState state, boolean whole, Function<String, CompletionStage<HttpResponse>> apply) {
+        return engine.find(state.app(), ServiceSpec.UPDATE).thenCompose(update -> {
+            if (update.filter(view -> view.run().deployment().equals(state.deployment()))
+                    .isEmpty()) {
+                return done(HttpResponse.message(
+                        409,
+                        "the plan 'deploy' takes commands only while an update restarts nodes; new nodes start by"
+                                + " themselves. To correct options, update the package; to restart nodes, use the"
+                                + " plan 'restart'"));
+            }
+            return whole
+                    ? apply.apply(ServiceSpec.UPDATE)
+                    : done(HttpResponse.message(
+                            409, "name phases and steps in the plan 'update', which carries out 'deploy'"));
+        });
     }
 
     private static ObjectNode received(String command) {
@@ -333,7 +403,8 @@ public final class ServicesApi implements HttpHandler {
         if (cause instanceof NotLeadingException) {
             return RetryResponses.notLeading(why);
         }
-        if (cause instanceof PlanChange.NotFoundException) {
+        if (cause instanceof PlanChange.NotFoundException
+                || (cause instanceof ApiError error && error.status() == 404)) {
             return notFound();
         }
         if (cause instanceof NoAppException) {

@@ -1,13 +1,12 @@
 package io.slipway.services.http;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.http.HttpResponse;
 import io.slipway.json.Json;
+import io.slipway.marathonapi.Task;
 import io.slipway.services.plan.ServiceState;
 import io.slipway.services.run.PlanEngine;
-import io.slipway.services.run.SchedulerCalls;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -18,21 +17,18 @@ final class StateRoutes {
     private static final String PLAN = "plan-";
 
     private final PlanEngine engine;
-    private final SchedulerCalls scheduler;
 
-    StateRoutes(PlanEngine engine, SchedulerCalls scheduler) {
+    StateRoutes(PlanEngine engine) {
         this.engine = engine;
-        this.scheduler = scheduler;
     }
 
     /** {@code ["ID"]}: the framework that runs the tasks of all apps. */
-    CompletionStage<HttpResponse> frameworkId() {
-        return scheduler.get("/v2/info").thenApply(response -> {
-            String id = Json.parse(response.body()).path("frameworkId").asText();
-            return id.isEmpty()
-                    ? ServicesApi.notFound()
-                    : ServicesApi.json(200, Json.array().add(id));
-        });
+    CompletionStage<HttpResponse> frameworkId(Service service) {
+        String id = service.view().framework();
+        return ServicesApi.done(
+                id.isEmpty()
+                        ? ServicesApi.notFound()
+                        : ServicesApi.json(200, Json.array().add(id)));
     }
 
     CompletionStage<HttpResponse> properties(Service service) {
@@ -54,15 +50,13 @@ final class StateRoutes {
 
     /** {@code {"kafka-0-node":"zone-a"}}, without nodes whose agent has no zone. */
     CompletionStage<HttpResponse> zones(Service service) {
-        return zonesOf(service).thenApply(zones -> {
-            ObjectNode json = Json.object();
-            zones.forEach(json::put);
-            return ServicesApi.json(200, json);
-        });
+        ObjectNode json = Json.object();
+        zonesOf(service).forEach(json::put);
+        return ServicesApi.done(ServicesApi.json(200, json));
     }
 
     CompletionStage<HttpResponse> zone(Service service, String task) {
-        return zonesOf(service).thenApply(zones -> text(Optional.ofNullable(zones.get(task))));
+        return ServicesApi.done(text(Optional.ofNullable(zonesOf(service).get(task))));
     }
 
     /** The zone of the node with this address. */
@@ -75,19 +69,14 @@ final class StateRoutes {
                 : zone(service, ServiceJson.taskName(service.spec(), node.get().index()));
     }
 
-    private CompletionStage<Map<String, String>> zonesOf(Service service) {
-        return scheduler.tasks(service.state().app()).thenApply(tasks -> {
-            Map<String, String> zones = new TreeMap<>();
-            for (JsonNode task : tasks) {
-                if (task.hasNonNull("zone")) {
-                    int index = task.path("instanceIndex").asInt();
-                    zones.put(
-                            ServiceJson.taskName(service.spec(), index),
-                            task.path("zone").asText());
-                }
+    private static Map<String, String> zonesOf(Service service) {
+        Map<String, String> zones = new TreeMap<>();
+        for (Task task : service.view().tasks()) {
+            if (task.zone() != null) {
+                zones.put(ServiceJson.taskName(service.spec(), task.instanceIndex()), task.zone());
             }
-            return zones;
-        });
+        }
+        return zones;
     }
 
     private static HttpResponse text(Optional<String> text) {

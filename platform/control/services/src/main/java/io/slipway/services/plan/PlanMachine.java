@@ -26,6 +26,7 @@ import java.util.stream.Collectors;
  *       healthy. On a healthy node, such a step starts when the node may stop.
  *   <li>Started to Complete: the instance has another task, which is healthy and in sync; or the operation succeeded.
  *   <li>Started to Started in the plan {@code update}: the other task runs an earlier definition, so it is ended, too.
+ *       Restarts of other plans do so if it is not healthy: the update with the correction waits for them.
  *   <li>Started to Error: the operation failed. No further step of the plan starts.
  * </ul>
  *
@@ -119,7 +120,7 @@ public final class PlanMachine {
                 return ended;
             }
         }
-        if (failed || stopping || phase.isHeld() || (busy && phase.strategy().isSerial())) {
+        if (failed || stopping || phase.isHeld() || (busy && phase.strategy().isSerial() && !isDown())) {
             return Optional.empty();
         }
         List<StepRun> pending = phase.steps().stream()
@@ -135,6 +136,11 @@ public final class PlanMachine {
             }
         }
         return Optional.empty();
+    }
+
+    /** Whether an update finds no healthy node. One may need the others to get healthy, so none is waited for. */
+    private boolean isDown() {
+        return updates && state.nodes().stream().noneMatch(Node::healthy);
     }
 
     /** Nodes that are down come first, then those that an update need not restart. */
@@ -182,6 +188,9 @@ public final class PlanMachine {
         }
         if (updates && node.current()) {
             return Optional.of(step.started(node.index(), "", now));
+        }
+        if (step.work().kind() == Work.Kind.RESTART && !node.obstacle().isEmpty()) {
+            return delayed(step, node.obstacle());
         }
         if (!state.deployment().isEmpty() && !state.isUpdatedByPlan()) {
             return delayed(step, "deployment " + state.deployment() + " is changing the app");
@@ -305,8 +314,11 @@ public final class PlanMachine {
             requests.add(new Request.Kill(node.task(), step.work().kind() == Work.Kind.REPLACE));
             return working(step, "the node is stopping");
         }
-        if (updates && !node.current()) {
-            return Optional.of(step.started(node.index(), node.task(), now));
+        boolean corrected = step.work().kind() == Work.Kind.RESTART && state.isUpdatedByPlan() && !node.healthy();
+        if (!node.current() && (updates || corrected)) {
+            return node.obstacle().isEmpty()
+                    ? Optional.of(step.started(node.index(), node.task(), now))
+                    : delayed(step, node.obstacle());
         }
         if (!node.healthy()) {
             return working(

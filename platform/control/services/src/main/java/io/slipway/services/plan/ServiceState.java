@@ -1,5 +1,9 @@
 package io.slipway.services.plan;
 
+import io.slipway.endpoints.AppView;
+import io.slipway.marathonapi.AppDefinition;
+import io.slipway.marathonapi.QueueItem;
+import io.slipway.marathonapi.Task;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,18 +40,38 @@ public record ServiceState(
         blockers = List.copyOf(blockers);
     }
 
+    /** Of an app. */
+    public static ServiceState of(AppView view) {
+        AppDefinition app = view.app();
+        List<Blocker> blockers = view.queued().stream()
+                .flatMap(item -> item.lastUnusedOffers().stream())
+                .flatMap(offer -> offer.lacks().stream()
+                        .map(lack -> new Blocker(offer.hostname(), lack.what(), lack.offered(), lack.wanted())))
+                .toList();
+        return new ServiceState(
+                app.id().toString(),
+                app.instances(),
+                view.deployment(),
+                view.queued().map(QueueItem::reasonsInWords).orElse(List.of()),
+                view.members().stream().map(member -> Node.of(member, view)).toList(),
+                app.labels(),
+                blockers,
+                app.isResident());
+    }
+
     /**
      * One instance.
      *
      * @param index its number among the instances of the app
      * @param task the id of its task
      * @param status such as {@code RUNNING}
-     * @param healthy whether it runs and passes its health checks
+     * @param healthy whether it runs and passes its health and readiness checks
      * @param host where it runs
      * @param ports its ports by name
      * @param current whether it runs the present definition of the app
      * @param paused whether an operator has paused it
      * @param lostSince since when its agent is unreachable; null if it is not
+     * @param obstacle why the present definition could not start in its place yet; empty if it could
      */
     public record Node(
             int index,
@@ -58,10 +82,31 @@ public record ServiceState(
             Map<String, Integer> ports,
             boolean current,
             boolean paused,
-            @Nullable Instant lostSince) {
+            @Nullable Instant lostSince,
+            String obstacle) {
         /** Copies the ports. */
         public Node {
             ports = Map.copyOf(ports);
+        }
+
+        /** The idle task of a paused node runs, but the node does not. */
+        private static Node of(AppView.Member member, AppView view) {
+            Task task = member.task();
+            String status = task.state().replace("TASK_", "");
+            if (task.paused() && task.unreachableSince() == null) {
+                status = task.isRunning() ? "PAUSED" : "PAUSING";
+            }
+            return new Node(
+                    task.instanceIndex(),
+                    task.id(),
+                    status,
+                    member.serving(),
+                    task.host(),
+                    member.ports(),
+                    view.isCurrent(task),
+                    task.paused(),
+                    task.unreachableSince(),
+                    member.obstacle());
         }
 
         /** Whether its process runs. */

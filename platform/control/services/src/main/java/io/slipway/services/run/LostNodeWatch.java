@@ -32,7 +32,7 @@ final class LostNodeWatch {
     private static final long PERIOD_NANOS = 5_000_000_000L;
 
     private final PlanEngine engine;
-    private final SchedulerCalls scheduler;
+
     private final NodeCalls nodes;
     private final EventLog events;
     private final EndpointFeed apps;
@@ -50,13 +50,12 @@ final class LostNodeWatch {
     /** @param lastStart when a node of an app was last replaced */
     LostNodeWatch(
             PlanEngine engine,
-            SchedulerCalls scheduler,
             NodeCalls nodes,
             EventLog events,
             EndpointFeed apps,
             Function<String, Optional<Instant>> lastStart) {
         this.engine = engine;
-        this.scheduler = scheduler;
+
         this.nodes = nodes;
         this.events = events;
         this.apps = apps;
@@ -114,7 +113,7 @@ final class LostNodeWatch {
                 reasons.remove(id.toString());
             } else if (reading.add(id)) {
                 Instant began = leadingSince;
-                engine.onLoop(scheduler.state(id.toString()), (state, failure) -> {
+                engine.onLoop(engine.state(id.toString()), (state, failure) -> {
                     reading.remove(id);
                     if (failure == null && began.equals(leadingSince)) {
                         state.ifPresent(present -> check(present, now));

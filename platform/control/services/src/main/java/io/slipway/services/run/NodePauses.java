@@ -1,7 +1,8 @@
 package io.slipway.services.run;
 
+import io.slipway.endpoints.SchedulerView;
+import io.slipway.marathonapi.PathId;
 import io.slipway.runtime.events.EventLog;
-import io.slipway.services.plan.PlanChange;
 import io.slipway.services.plan.PlanMachine;
 import io.slipway.services.plan.Reply;
 import io.slipway.services.plan.ServiceSpec;
@@ -11,11 +12,11 @@ import java.util.concurrent.CompletableFuture;
 
 /** Pauses nodes so that somebody can look into them. The scheduler keeps the state. Thread-safe. */
 public final class NodePauses {
-    private final SchedulerCalls scheduler;
+    private final SchedulerView scheduler;
     private final NodeCalls nodes;
     private final EventLog events;
 
-    NodePauses(SchedulerCalls scheduler, NodeCalls nodes, EventLog events) {
+    NodePauses(SchedulerView scheduler, NodeCalls nodes, EventLog events) {
         this.scheduler = scheduler;
         this.nodes = nodes;
         this.events = events;
@@ -31,7 +32,7 @@ public final class NodePauses {
     }
 
     /**
-     * Pauses a node or resumes it. Fails with {@link PlanChange.NotFoundException} if it does not exist.
+     * Pauses a node or resumes it. Fails with the scheduler's 404 if it does not exist.
      *
      * @param asks whether a healthy node is asked first whether it may stop; if not, fails with {@link NeededException}
      * @return whether there was anything to do
@@ -43,10 +44,9 @@ public final class NodePauses {
                     if (!obstacle.isEmpty()) {
                         throw new NeededException(name, obstacle);
                     }
-                    return scheduler.pause(state.app(), instance, pause);
+                    return scheduler.pause(PathId.absolute(state.app()), instance, pause);
                 })
-                .thenApply(found -> {
-                    boolean changed = found.orElseThrow(PlanChange::notFound);
+                .thenApply(changed -> {
                     if (changed) {
                         events.log(
                                 pause ? "service-node-paused" : "service-node-resumed",

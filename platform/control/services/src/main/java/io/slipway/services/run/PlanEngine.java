@@ -1,6 +1,9 @@
 package io.slipway.services.run;
 
+import io.slipway.endpoints.AppView;
 import io.slipway.endpoints.EndpointFeed;
+import io.slipway.endpoints.SchedulerView;
+import io.slipway.marathonapi.PathId;
 import io.slipway.replication.Decision;
 import io.slipway.replication.LogException;
 import io.slipway.replication.ReplicatedLog;
@@ -53,7 +56,7 @@ public final class PlanEngine {
     private final EventLoop loop;
     private final Ids ids;
     private final EventLog events;
-    private final SchedulerCalls scheduler;
+    private final SchedulerView scheduler;
     private final NodeCalls nodes;
     private final Shell<PlanCore, PlanRun, Void> shell;
     private final PlanCore core = new PlanCore();
@@ -64,7 +67,6 @@ public final class PlanEngine {
     /** Why updates do not start, by app. */
     private final Map<String, String> obstacles = new HashMap<>();
 
-    private boolean readingDeployments;
     private EventLoop.@Nullable Timer timer;
     private volatile UnitHealth health = STANDING_BY;
 
@@ -84,7 +86,7 @@ public final class PlanEngine {
      * @param apps tells when a service was changed, so that its update starts
      */
     public PlanEngine(
-            ComponentContext context, ReplicatedLog log, SchedulerCalls scheduler, NodeCalls nodes, EndpointFeed apps) {
+            ComponentContext context, ReplicatedLog log, SchedulerView scheduler, NodeCalls nodes, EndpointFeed apps) {
         this.loop = context.loop();
         this.ids = context.ids();
         this.events = context.events();
@@ -94,7 +96,6 @@ public final class PlanEngine {
         this.pauses = new NodePauses(scheduler, nodes, events);
         this.lost = new LostNodeWatch(
                 this,
-                scheduler,
                 nodes,
                 events,
                 apps,
@@ -114,7 +115,7 @@ public final class PlanEngine {
 
     /** The present state of a service; empty if there is no such app. */
     public CompletableFuture<Optional<ServiceState>> state(String app) {
-        return scheduler.state(app);
+        return scheduler.app(PathId.absolute(app)).thenApply(found -> found.map(ServiceState::of));
     }
 
     /**
@@ -139,36 +140,18 @@ public final class PlanEngine {
 
     /** Starts the updates that deployments wait for. */
     private void findUpdates() {
-        Map<String, Instant> open = changed.all();
-        if (open.isEmpty() || readingDeployments) {
-            return;
-        }
-        readingDeployments = true;
-        scheduler
-                .deployments()
-                .whenCompleteAsync(
-                        (deployments, failure) -> {
-                            readingDeployments = false;
-                            if (failure == null && shell.isLeading()) {
-                                open.forEach((app, version) -> findUpdate(app, version, deployments));
-                            }
-                        },
-                        loop);
+        changed.all()
+                .forEach((app, version) -> scheduler
+                        .app(PathId.absolute(app))
+                        .thenAcceptAsync(found -> found.ifPresent(view -> findUpdate(app, version, view)), loop));
     }
 
-    private void findUpdate(String app, Instant version, SchedulerCalls.Deployments deployments) {
-        String deployment = deployments.replacing().getOrDefault(app, "");
-        if (!deployments.changing().contains(app)) {
+    private void findUpdate(String app, Instant version, AppView view) {
+        if (view.deployment().isEmpty()) {
             changed.settled(app, version);
             obstacles.remove(app);
-        } else if (!deployment.isEmpty() && !hasUpdate(core, app, deployment)) {
-            scheduler
-                    .state(app)
-                    .thenAcceptAsync(
-                            state -> state.filter(
-                                            present -> present.deployment().equals(deployment))
-                                    .ifPresent(this::update),
-                            loop);
+        } else if (shell.isLeading() && view.replacing() && !hasUpdate(core, app, view.deployment())) {
+            update(ServiceState.of(view));
         }
     }
 
@@ -341,8 +324,7 @@ public final class PlanEngine {
         }
         session.reading = true;
         int epoch = session.epoch();
-        scheduler
-                .state(run.app())
+        state(run.app())
                 .whenCompleteAsync(
                         (state, failure) -> {
                             session.reading = false;
@@ -463,8 +445,7 @@ public final class PlanEngine {
         if (run.isActive() || steps.isEmpty()) {
             return;
         }
-        scheduler
-                .state(run.app())
+        state(run.app())
                 .thenAccept(state -> steps.forEach(step -> state.flatMap(present -> present.node(step.instance()))
                         .ifPresent(node -> nodes.look(node, step.nodeStep()))));
     }
@@ -480,7 +461,6 @@ public final class PlanEngine {
         sessions.clear();
         obstacles.clear();
         lost.end();
-        readingDeployments = false;
         if (timer != null) {
             timer.cancel();
             timer = null;

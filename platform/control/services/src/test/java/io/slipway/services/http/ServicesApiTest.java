@@ -3,6 +3,7 @@ package io.slipway.services.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.endpoints.SchedulerView;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
@@ -19,7 +20,6 @@ import io.slipway.runtime.testing.SimulatedTime;
 import io.slipway.services.run.FakeService;
 import io.slipway.services.run.NodeCalls;
 import io.slipway.services.run.PlanEngine;
-import io.slipway.services.run.SchedulerCalls;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Random;
@@ -39,7 +39,7 @@ class ServicesApiTest {
     @BeforeEach
     void start() {
         MemoryLog log = MemoryLog.single(new MemoryDisk());
-        SchedulerCalls scheduler = new SchedulerCalls(service.scheduler());
+        SchedulerView scheduler = service;
         PlanEngine engine = new PlanEngine(
                 new ComponentContext(time.newLoop("services"), new Ids(new Random(7)), new Metrics(), EventLog.NONE),
                 log,
@@ -286,5 +286,40 @@ class ServicesApiTest {
                         .status())
                 .isEqualTo(404);
         assertThat(send("GET", "/services/nothere/v1/plans", "").text()).contains("there is no app /nothere");
+    }
+
+    @Test
+    void commandsForThePlanDeploySteerTheUpdate() {
+        assertThat(send("POST", PLANS + "/deploy/interrupt", "").text()).contains("only while an update restarts");
+        service.deploy("d1", 1);
+        time.until(() -> !service.killed.isEmpty(), Duration.ofMinutes(1));
+
+        assertThat(send("POST", PLANS + "/deploy/interrupt", "").status()).isEqualTo(200);
+        time.advance(Duration.ofMinutes(2));
+        assertThat(service.killed).hasSize(1);
+        assertThat(get(PLANS + "/deploy", 202).path("status").asText()).isEqualTo("WAITING");
+
+        assertThat(send("POST", PLANS + "/deploy/continue", "").status()).isEqualTo(200);
+        time.advance(Duration.ofMinutes(2));
+        get(PLANS + "/deploy", 200);
+    }
+
+    @Test
+    void thePlanRecoveryShowsMissingNodes() {
+        get(PLANS + "/recovery", 200);
+        service.missing = 1;
+        assertThat(get(PLANS + "/recovery", 202).at("/phases/0/steps").findValuesAsText("name"))
+                .containsExactly("db-2:[node]");
+        assertThat(send("POST", PLANS + "/recovery/interrupt", "").status()).isEqualTo(409);
+    }
+
+    @Test
+    void showsDefinitionsAndTasks() {
+        assertThat(get("/services/db/v1/configurations/target", 200).path("id").asText())
+                .isEqualTo("/db");
+        assertThat(get("/services/db/v1/configurations/targetId", 200).isArray())
+                .isTrue();
+        assertThat(get("/services/db/v1/pod/db-1/info", 200).at("/0/info/host").asText())
+                .isEqualTo("10.0.0.1");
     }
 }

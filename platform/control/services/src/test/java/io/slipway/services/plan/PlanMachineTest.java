@@ -13,7 +13,8 @@ class PlanMachineTest {
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
 
     private static ServiceState.Node node(int index, String task, boolean healthy) {
-        return new ServiceState.Node(index, task, "RUNNING", healthy, "10.0.0." + index, Map.of(), true, false, null);
+        return new ServiceState.Node(
+                index, task, "RUNNING", healthy, "10.0.0." + index, Map.of(), true, false, null, "");
     }
 
     private static ServiceState state(int target, ServiceState.Node... nodes) {
@@ -80,7 +81,7 @@ class PlanMachineTest {
     @Test
     void showsWhyANewTaskIsNotHealthyYet() {
         ServiceState.Node starting = new ServiceState.Node(
-                1, "c", "RUNNING", false, "10.0.0.1", Map.of(PlanMachine.PORT, 31002), true, false, null);
+                1, "c", "RUNNING", false, "10.0.0.1", Map.of(PlanMachine.PORT, 31002), true, false, null, "");
         ServiceState before = state(2, node(0, "a", true), node(1, "b", true));
         PlanRun started =
                 next(run("replace", before, Map.of("pod", "db-1")), before).run();
@@ -95,7 +96,7 @@ class PlanMachineTest {
     @Test
     void nodesLeaveBeforeOthersAreRestarted() {
         ServiceState.Node leaving = new ServiceState.Node(
-                2, "c", "KILLING", false, "10.0.0.2", Map.of(PlanMachine.PORT, 31002), false, false, null);
+                2, "c", "KILLING", false, "10.0.0.2", Map.of(PlanMachine.PORT, 31002), false, false, null, "");
         for (ServiceState.Node last : List.of(node(2, "c", true), leaving)) {
             ServiceState scaledIn = resident(2, node(0, "a", true), node(1, "b", true), last);
             PlanRun run = run("restart", scaledIn, Map.of());
@@ -182,7 +183,7 @@ class PlanMachineTest {
               {"name":"node","steps":[{"replace":true}]},
               {"name":"others","steps":[{"restart":true,"on":"others"}]}]}}}
             """));
-        var gone = new ServiceState.Node(1, "b", "UNREACHABLE", false, "10.0.0.1", Map.of(), true, false, NOW);
+        var gone = new ServiceState.Node(1, "b", "UNREACHABLE", false, "10.0.0.1", Map.of(), true, false, NOW, "");
         ServiceState lost = resident(2, node(0, "a", true), gone);
         Map<String, String> values = Map.of(Planner.POD, "db-1", Planner.ONLY_LOST, "true");
         PlanRun run = Planner.create("r", "replace", spec, lost, values, NOW);
@@ -218,5 +219,37 @@ class PlanMachineTest {
 
     private static ServiceState resident(int target, ServiceState.Node... nodes) {
         return new ServiceState("/db", target, "", List.of(), List.of(nodes), Map.of(), List.of(), true);
+    }
+
+    private static ServiceState.Node sick(int index, String task, boolean current) {
+        return new ServiceState.Node(index, task, "RUNNING", false, "host", Map.of(), current, false, null, "");
+    }
+
+    private static ServiceState changing(ServiceState.Node... nodes) {
+        return new ServiceState(
+                "/db", nodes.length, "d", List.of(), List.of(nodes), Map.of(ServiceSpec.LABEL, "{}"), List.of(), true);
+    }
+
+    @Test
+    void aCorrectionReachesAllNodesOfAServiceThatIsDown() {
+        ServiceState down = changing(sick(0, "a", false), sick(1, "b", false));
+        PlanRun first = next(
+                        Planner.create("r", "update", ServiceSpec.forUpdate("/db", down.labels()), down, Map.of(), NOW),
+                        down)
+                .run();
+        ServiceState withoutQuorum = changing(sick(0, "a2", true), sick(1, "b", false));
+
+        assertThat(next(next(first, withoutQuorum).run(), withoutQuorum).requests())
+                .containsExactly(new Request.Kill("b", false));
+    }
+
+    @Test
+    void aCorrectionReachesTheNodeAtWhichARestartIsStuck() {
+        ServiceState before = state(1, node(0, "a", true));
+        PlanRun stuck = next(run("restart", before, Map.of()), before).run();
+        ServiceState corrected = changing(sick(0, "a2", false));
+
+        assertThat(next(next(stuck, corrected).run(), corrected).requests())
+                .containsExactly(new Request.Kill("a2", false));
     }
 }

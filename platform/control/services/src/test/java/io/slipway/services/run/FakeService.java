@@ -1,19 +1,23 @@
 package io.slipway.services.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.endpoints.AppEndpoints;
+import io.slipway.endpoints.AppView;
 import io.slipway.endpoints.EndpointPublisher;
-import io.slipway.http.HttpHandler;
+import io.slipway.endpoints.SchedulerView;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.HttpTransport;
 import io.slipway.http.LoopbackTransport;
 import io.slipway.json.Json;
+import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.Container;
 import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.QueueItem;
+import io.slipway.marathonapi.Task;
+import io.slipway.marathonapi.VersionInfo;
 import io.slipway.marathonapi.Volume;
 import io.slipway.runtime.testing.SimulatedTime;
 import java.net.URI;
@@ -24,16 +28,19 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * A stateful service {@code /db} in simulated time, with the part of the scheduler's API that plans use and the nodes'
  * own ports. It checks that never two nodes are out of sync at once.
  */
-public final class FakeService {
+public final class FakeService implements SchedulerView {
     public final List<String> killed = new ArrayList<>();
     public final List<String> wiped = new ArrayList<>();
     public final Map<String, String> operations = new HashMap<>();
@@ -91,10 +98,16 @@ public final class FakeService {
     }
 
     /** Changes the app: a deployment lasts until all nodes are healthy with this definition. */
-    void deploy(String id, int number) {
+    public void deploy(String id, int number) {
         deployment = id;
         definition = number;
-        AppDefinition app = AppDefinition.of(PathId.absolute("/db"))
+        AppDefinition app = definition();
+        apps.publish(apps.apps().with(app.id(), new AppEndpoints(app, List::of)));
+    }
+
+    private AppDefinition definition() {
+        return AppDefinition.of(PathId.absolute("/db"))
+                .instances(size)
                 .labels(Map.of("SLIPWAY_SERVICE_PLANS", label))
                 .container(new Container(
                         Container.Type.MESOS,
@@ -103,8 +116,8 @@ public final class FakeService {
                         List.of(new Volume.Persistent("data", Volume.DiskType.ROOT, 10, null, null, List.of())),
                         null))
                 .version(time.now())
+                .versionInfo(VersionInfo.at(Instant.ofEpochSecond(definition)))
                 .build();
-        apps.publish(apps.apps().with(app.id(), new AppEndpoints(app, List::of)));
     }
 
     private void endDeployment() {
@@ -118,26 +131,23 @@ public final class FakeService {
         return "db.instance-" + index + "._app." + generations.get(index);
     }
 
-    public HttpTransport scheduler() {
-        return transport(this::marathon);
-    }
-
     public HttpTransport node(URI address) {
         int index = address.getPort() - 9000;
-        return transport(request -> nodeResponse(index, request));
+        return new LoopbackTransport(
+                request -> later(() -> nodeResponse(index, request)).thenCompose(answer -> answer));
     }
 
     /** Requests and responses take time, and either can be the last thing that a leader sees. */
-    private HttpTransport transport(HttpHandler handler) {
-        return new LoopbackTransport(request -> {
-            CompletableFuture<HttpResponse> response = new CompletableFuture<>();
-            requests++;
+    private <T> CompletableFuture<T> later(Supplier<T> call) {
+        CompletableFuture<Void> arrived = new CompletableFuture<>();
+        requests++;
+        onRequest.run();
+        var unused = time.after(delay(), () -> arrived.complete(null));
+        return arrived.thenCompose(request -> {
+            T answer = call.get();
             onRequest.run();
-            var unused = time.after(delay(), () -> {
-                CompletionStage<? extends HttpResponse> answer = handler.handle(request);
-                onRequest.run();
-                var unusedToo = time.after(delay(), () -> answer.thenAccept(response::complete));
-            });
+            CompletableFuture<T> response = new CompletableFuture<>();
+            var unusedToo = time.after(delay(), () -> response.complete(answer));
             return response;
         });
     }
@@ -150,94 +160,92 @@ public final class FakeService {
         return CompletableFuture.completedFuture(HttpResponse.json(status, Json.bytes(json)));
     }
 
-    private CompletionStage<HttpResponse> marathon(HttpRequest request) {
-        endDeployment();
-        if (request.path().equals("/v2/apps/db") && !deleted) {
-            return json(200, Json.object().set("app", app()));
-        }
-        if (request.path().matches("/v2/apps/db/(pause|resume)")) {
-            int index = Integer.parseInt(request.query().first("index").orElseThrow());
-            boolean pause = request.path().endsWith("pause");
-            return index >= size
-                    ? json(404, Json.object())
-                    : json(200, Json.object().put("changed", pause ? paused.add(index) : paused.remove(index)));
-        }
-        if (request.path().equals("/v2/info")) {
-            return json(200, Json.object().put("frameworkId", "f-1"));
-        }
-        if (request.path().equals("/v2/deployments")) {
-            ArrayNode all = Json.array();
-            if (!deployment.isEmpty()) {
-                ObjectNode one = all.addObject().put("id", deployment);
-                one.putArray("affectedApps").add("/db");
-                one.putArray("currentActions")
-                        .addObject()
-                        .put("action", "RestartApplication")
-                        .put("app", "/db");
-            }
-            return json(200, all);
-        }
-        if (request.path().equals("/v2/queue")) {
-            return json(200, Json.object().set("queue", queue()));
-        }
-        if (request.path().equals("/v2/tasks/delete")) {
-            String task = Json.parse(request.body()).path("ids").path(0).asText();
-            kill(task, request.query().first("wipe").isPresent());
-            return json(200, Json.object());
-        }
-        return json(404, Json.object().put("message", "no " + request.path()));
+    @Override
+    public CompletableFuture<Optional<AppView>> app(PathId id) {
+        return later(() -> {
+            endDeployment();
+            AppDefinition app = definition();
+            List<AppView.Member> members =
+                    IntStream.range(0, size - missing).mapToObj(this::member).toList();
+            return deleted || !id.equals(app.id())
+                    ? Optional.empty()
+                    : Optional.of(new AppView(
+                            app,
+                            List.of(app),
+                            members,
+                            deployment,
+                            !deployment.isEmpty(),
+                            queued(),
+                            Optional.empty(),
+                            "f-1"));
+        });
     }
 
-    private ArrayNode queue() {
-        ArrayNode queue = Json.array();
-        if (missing > 0) {
-            ObjectNode entry = queue.addObject();
-            entry.putObject("app").put("id", "/db");
-            ObjectNode unused = entry.putArray("lastUnusedOffers").addObject();
-            unused.putObject("offer").put("hostname", "10.0.0.9");
-            unused.putArray("lacks")
-                    .addObject()
-                    .put("what", "mem")
-                    .put("wanted", "2048")
-                    .put("offered", "1500");
-        }
-        return queue;
+    private Optional<QueueItem> queued() {
+        var offer = new QueueItem.UnusedOffer(
+                "o", "a", "10.0.0.9", List.of(), time.now(), List.of(new QueueItem.Lack("mem", "2048", "1500")));
+        var summary = new QueueItem.OffersSummary(1, 1, null, null, List.of(), List.of());
+        return Optional.of(new QueueItem(
+                        definition(), missing, Duration.ZERO, true, time.now(), summary, List.of(offer), List.of()))
+                .filter(item -> missing > 0);
     }
 
-    private ObjectNode app() {
-        ObjectNode app = Json.object().put("id", "/db").put("instances", size);
-        app.putObject("labels").put("SLIPWAY_SERVICE_PLANS", label);
-        app.putArray("portDefinitions").addObject().put("name", "health");
-        app.putArray("healthChecks").addObject();
-        app.putObject("versionInfo").put("lastConfigChangeAt", "definition " + definition);
-        app.putObject("container").putArray("volumes").addObject().putObject("persistent");
-        if (!deployment.isEmpty()) {
-            app.putArray("deployments").addObject().put("id", deployment);
-        }
-        var tasks = app.putArray("tasks");
-        for (int i = 0; i < size - missing; i++) {
-            ObjectNode task = tasks.addObject()
-                    .put("id", task(i))
-                    .put("instanceIndex", i)
-                    .put("configVersion", "definition " + definitions.get(i))
-                    .put("state", lost.containsKey(i) ? "TASK_UNREACHABLE" : "TASK_RUNNING")
-                    .put("zone", "zone-" + i)
-                    .put("instancePaused", paused.contains(i))
-                    .put("host", "10.0.0." + i);
-            task.putArray("ports").add(9000 + i);
-            task.putArray("localVolumes").addObject().put("persistenceId", "db#data#" + i);
-            ArrayNode results = task.putArray("healthCheckResults");
-            if (!paused.contains(i)) {
-                results.addObject().put("alive", healthy.get(i));
-            }
-            if (lost.containsKey(i)) {
-                task.put("unreachableSince", lost.get(i).toString());
-            }
-        }
-        return app;
+    private AppView.Member member(int i) {
+        PathId app = PathId.absolute("/db");
+        Task task = new Task(
+                task(i),
+                app,
+                "10.0.0." + i,
+                lost.containsKey(i) ? "TASK_UNREACHABLE" : "TASK_RUNNING",
+                "*",
+                List.of(9000 + i),
+                List.of(),
+                List.of(),
+                null,
+                null,
+                null,
+                null,
+                Instant.ofEpochSecond(definitions.get(i)),
+                List.of(),
+                List.of(new Task.LocalVolume(app, "data", "", "db#data#" + i)),
+                null,
+                "zone-" + i,
+                i,
+                "",
+                List.of(),
+                paused.contains(i),
+                lost.get(i),
+                null);
+        return new AppView.Member(
+                task, task.isRunning() && !task.paused() && healthy.get(i), Map.of("health", 9000 + i), "");
     }
 
-    private void kill(String task, boolean wipe) {
+    @Override
+    public CompletableFuture<Boolean> pause(PathId app, int index, boolean pause) {
+        return index >= size
+                ? CompletableFuture.failedFuture(new ApiError(404, "no such instance"))
+                : later(() -> pause ? paused.add(index) : paused.remove(index));
+    }
+
+    @Override
+    public CompletableFuture<String> scale(AppDefinition read, int instances) {
+        throw new AssertionError("plans do not scale");
+    }
+
+    @Override
+    public CompletableFuture<?> end(String id) {
+        throw new AssertionError("plans do not end deployments");
+    }
+
+    @Override
+    public CompletableFuture<?> kill(String task, boolean wipe) {
+        return later(() -> {
+            stop(task, wipe);
+            return true;
+        });
+    }
+
+    private void stop(String task, boolean wipe) {
         for (int i = 0; i < size; i++) {
             int index = i;
             if (task(i).equals(task) && !killed.contains(task)) {

@@ -40,7 +40,7 @@ class LostNodeWatchTest {
                         new Metrics(),
                         (kind, fields) -> events.add(kind + " " + String.join(" ", fields))),
                 log,
-                new SchedulerCalls(service.scheduler()),
+                service,
                 new NodeCalls(service::node),
                 service.apps);
         log.start();

@@ -16,7 +16,7 @@ class NodeCallsTest {
         NodeCalls calls = new NodeCalls(address -> new LoopbackTransport(
                 request -> CompletableFuture.completedFuture(HttpResponse.text(404, "No context found"))));
         ServiceState.Node node = new ServiceState.Node(
-                0, "a", "RUNNING", healthy, "10.0.0.1", Map.of(PlanMachine.PORT, 31002), true, false, null);
+                0, "a", "RUNNING", healthy, "10.0.0.1", Map.of(PlanMachine.PORT, 31002), true, false, null, "");
         return ((Reply.Operation) calls.operate(node, "step").join()).status();
     }
 

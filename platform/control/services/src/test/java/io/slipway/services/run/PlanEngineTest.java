@@ -47,7 +47,7 @@ class PlanEngineTest {
                         new Metrics(),
                         (kind, fields) -> events.add(kind + " " + String.join(" ", fields))),
                 log,
-                new SchedulerCalls(service.scheduler()),
+                service,
                 new NodeCalls(service::node),
                 service.apps);
         log.start();
