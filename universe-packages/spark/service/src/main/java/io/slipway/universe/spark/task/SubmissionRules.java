@@ -14,7 +14,7 @@ final class SubmissionRules {
     /** What to do instead, by the pattern of the names. */
     private static final Map<String, String> REFUSED = Map.of(
             "spark\\.jars\\.(repositories|ivySettings)",
-                    "agents fetch packages; add the repository to their ~/.m2/settings.xml, or send the files with --jars",
+                    "agents fetch packages; add the repository to their ~/.m2/settings.xml, or use --jars",
             "spark\\.(driver|executor)\\.resource\\..+\\.amount",
                     "only CPUs and memory are reserved; choose machines with spark.slipway.executor.attributes",
             "spark\\.kerberos\\.(keytab|principal)",
