@@ -120,7 +120,7 @@ class AgentRecoveryTest {
     }
 
     @Test
-    void killsItsTasksSilentlyAndRegistersAsANewAgentWhenItIsDeclaredGone() throws Exception {
+    void killsItsTasksSilentlyWhenItIsRemovedAndIsANewAgentAfterARestart() throws Exception {
         TaskId task = new TaskId("replaced");
         master.send(new ToAgent.Run(
                 TestTasks.FRAMEWORK,
@@ -129,10 +129,13 @@ class AgentRecoveryTest {
         Path kept = volume();
         int reports = master.reports(task).size();
         master.send(new ToAgent.Gone("declared"));
+        Await.until("its task has ended", () -> !process.isAlive());
+        agent.close(false);
+        open();
         Await.until("registers again", () -> master.registrations().size() == 2);
         assertThat(lastRegistration().info().id()).isNull();
         assertThat(lastRegistration().tasks()).isEmpty();
-        assertThat(process.isAlive()).as("else the machine is offered twice").isFalse();
+
         assertThat(master.reports(task)).hasSize(reports);
         assertThat(kept).hasContent("kept");
     }

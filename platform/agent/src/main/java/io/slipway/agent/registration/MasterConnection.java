@@ -25,6 +25,7 @@ import org.slf4j.LoggerFactory;
  *   <li>Closed to open: after a backoff that doubles from 0.25 s to a minute, less a random part of it; after a refusal
  *       it is a minute. When a registered agent loses its session, it also waits a random part of the time that the
  *       master sent last ({@link ToAgent.Spread}), so that the agents of a large cluster do not all return at once.
+ *   <li>Registered to closed for good: {@link ToAgent.Gone} arrives.
  * </ul>
  */
 public final class MasterConnection {
@@ -165,7 +166,11 @@ public final class MasterConnection {
             listener.registered(accepted);
         } else if (message instanceof ToAgent.Gone gone) {
             LOG.error("the master has declared this agent gone: {}", gone.reason());
-            reconnect("declared gone: " + gone.reason());
+            if (registered) {
+                stayOut(gone.reason());
+            } else {
+                reconnect("declared gone: " + gone.reason());
+            }
             listener.gone(gone.reason());
         } else if (!registered) {
             LOG.warn("ignored {} before the registration", message);
@@ -177,6 +182,14 @@ public final class MasterConnection {
         } else {
             listener.message(message);
         }
+    }
+
+    /** Only an operator removes an agent that is connected, and will switch its machine off next. */
+    private void stayOut(String reason) {
+        close();
+        state = "removed from the cluster by an operator; restart it to join as a new agent";
+        LOG.warn("this agent was {}", state);
+        listener.disconnected(reason);
     }
 
     private void reconnect(String reason) {

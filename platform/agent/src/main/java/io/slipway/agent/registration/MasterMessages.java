@@ -98,7 +98,7 @@ public final class MasterMessages implements MasterConnection.Listener {
 
     @Override
     public void gone(String reason) {
-        LOG.warn("killing all tasks, then registering as a new agent; persistent volumes stay: {}", reason);
+        LOG.warn("killing all tasks and giving up the agent's id; persistent volumes stay: {}", reason);
         events.record("agent-given-up", "reason", reason);
         metrics.count("agent.gone");
         identity.giveUp();

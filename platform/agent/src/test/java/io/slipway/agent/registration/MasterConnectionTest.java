@@ -3,6 +3,7 @@ package io.slipway.agent.registration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.agent.testing.RecordingMaster;
+import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.agent.AgentGateway;
 import io.slipway.mesosapi.agent.AgentInfo;
 import io.slipway.mesosapi.agent.FromAgent;
@@ -166,6 +167,20 @@ class MasterConnectionTest {
         assertThat(agent.events).containsExactly("gone declared");
         time.advance(Duration.ofMillis(250));
         assertThat(gateway.listeners).hasSize(2);
+    }
+
+    @Test
+    void staysOutWhenItIsRemovedWhileConnected() {
+        connection.open();
+        gateway.last().onMessage(new ToAgent.Registered(new AgentId("a")));
+
+        gateway.last().onMessage(new ToAgent.Gone("declared"));
+        gateway.last().onClosed("declared");
+        time.advance(Duration.ofHours(1));
+
+        assertThat(agent.events).endsWith("gone declared");
+        assertThat(gateway.listeners).hasSize(1);
+        assertThat(connection.describe()).contains("restart it to join");
     }
 
     @Test

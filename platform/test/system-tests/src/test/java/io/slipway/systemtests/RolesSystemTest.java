@@ -165,9 +165,15 @@ class RolesSystemTest {
             List<JsonNode> now = cluster.running("keeper");
             return (now.size() == 1 && !now.get(0).path("slaveId").equals(agent)) ? true : null;
         });
-        // Possibly on the same machine, which has registered again by now.
+
         Slipway.await(
                 "a start without its data, which stays", SOON, () -> starts().equals(List.of(1L, 2L)) ? true : null);
+        assertThat(cluster.json("/mesos/slaves").path("slaves"))
+                .as("it stays out")
+                .hasSize(1);
+        RoleProcess out = node.equals("127.0.0.2") ? first : second;
+        assertThat(out.terminate()).as(out.output()).isZero();
+        out.start();
         awaitAgents(2);
         assertThat(cluster.cli("events", "--json").out()).contains("volumes-lost", "keeper#data");
     }
