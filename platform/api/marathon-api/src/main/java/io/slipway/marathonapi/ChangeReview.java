@@ -27,4 +27,11 @@ public interface ChangeReview {
      * @throws ApiError if it is not allowed; then nothing is changed
      */
     default void checkEnding(Set<PathId> apps) {}
+
+    /**
+     * Returns normally if a command may be run in a task that has these secrets.
+     *
+     * @throws ApiError if it is not allowed
+     */
+    default void checkCommand(Set<String> secrets) {}
 }

@@ -33,7 +33,7 @@ import java.util.concurrent.CompletionStage;
  *   <li>A request with a cookie that could change something must come from a page of this site.
  *   <li>Allowed requests are passed on with the token in {@code Authorization} and without the cookie, so that every
  *       master they are forwarded to applies the same rules.
- *   <li>Changes of apps carry a {@link ChangeReview}, which checks the results.
+ *   <li>Changes of apps and commands in tasks carry a {@link ChangeReview}, which checks the results.
  * </ul>
  *
  * <p>{@link Visitors} authorizes requests to the services of apps instead. Thread-safe.
@@ -114,7 +114,7 @@ public final class Gate implements HttpHandler {
             return refuse(request, known, verdict.status(), verdict.why());
         }
         HttpRequest passed = withoutCookie(request, known);
-        return inside.handle(need == Need.CHANGE ? reviewed(passed, known) : passed)
+        return inside.handle(need == Need.CHANGE || need == Need.EXEC ? reviewed(passed, known) : passed)
                 .thenApply(answer -> responses.watched(answer, () -> isStillAllowed(known, need, request)));
     }
 

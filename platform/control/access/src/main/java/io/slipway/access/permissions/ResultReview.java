@@ -6,6 +6,7 @@ import io.slipway.marathonapi.ChangeReview;
 import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -48,6 +49,20 @@ public record ResultReview(Supplier<Optional<Identity>> who) implements ChangeRe
     @Override
     public void checkEnding(Set<PathId> apps) {
         refuseUnless(Verdict.change(present(), apps));
+    }
+
+    @Override
+    public void checkCommand(Set<String> secrets) {
+        Identity present = present();
+        for (String source : new TreeSet<>(secrets)) {
+            if (!present.mayUseSecret(Targets.secret(source))) {
+                throw new ApiError(
+                        FORBIDDEN,
+                        present.name() + " may not use the secret '" + source
+                                + "', so cannot run commands in a task that has it"
+                                + ": this needs the role developer for its path, operator or admin");
+            }
+        }
     }
 
     private Identity present() {
@@ -145,6 +160,13 @@ public record ResultReview(Supplier<Optional<Identity>> who) implements ChangeRe
             boolean enforced = after.group(PathId.ROOT.child(group))
                     .map(Group::enforceRole)
                     .orElse(false);
+            if (enforced && acceptsPublic(is) && (was == null || !acceptsPublic(was))) {
+                throw new ApiError(
+                        FORBIDDEN,
+                        who.name() + " may not give " + is.id() + " the acceptedResourceRoles '" + PUBLIC_ROLE + "': /"
+                                + group
+                                + " enforces its role, and tasks on public agents would not count for its quota; ask an operator or admin");
+            }
             boolean open = is.role().equals("*") || (is.role().equals(PUBLIC_ROLE) && !enforced);
             if (!kept && !open && !is.role().equals(group)) {
                 throw new ApiError(
@@ -152,6 +174,11 @@ public record ResultReview(Supplier<Optional<Identity>> who) implements ChangeRe
                         who.name() + " may not give " + is.id() + " the role '" + is.role() + "': expected * or '"
                                 + group + "', the name of its top-level group; others are for operators and admins");
             }
+        }
+
+        private static boolean acceptsPublic(RunSpec spec) {
+            List<String> accepted = spec.acceptedResourceRoles();
+            return accepted != null && accepted.contains(PUBLIC_ROLE);
         }
 
         /** Calls {@code change} for each entry that differs, with null for a missing value. */

@@ -27,11 +27,17 @@ final class ServiceNames {
         if (name.isEmpty() || (was != null && of(was).equals(name))) {
             return Optional.empty();
         }
-        return find(after, app -> !who.mayChange(app.id()) && overlap(of(app), name))
+        return find(after, app -> !who.mayChange(app.id()) && (overlap(of(app), name) || overlap(ownPath(app), name)))
                 .filter(other -> find(before, app -> who.mayChange(app.id()) && of(app).equals(name))
                         .isEmpty())
                 .map(other -> who.name() + " may not take the service name '" + name + "' from " + other.id()
-                        + ", which has '" + of(other) + "'; choose another " + ServiceLabels.NAME);
+                        + ", which has '" + (overlap(of(other), name) ? of(other) : ownPath(other))
+                        + "'; choose another " + ServiceLabels.NAME);
+    }
+
+    /** Where the cluster serves the plans and nodes of an app, whether it has a service name or not. */
+    private static String ownPath(AppDefinition app) {
+        return String.join("/", app.id().segments());
     }
 
     private static String of(AppDefinition app) {

@@ -224,4 +224,30 @@ class ResultReviewTest {
             assertThatThrownBy(() -> check(enforced, after, developer("/shop"))).hasMessageContaining("enforceRole");
         }
     }
+
+    @Test
+    void theIdOfAnotherTeamsAppIsNoFreeServiceName() {
+        for (String taken : List.of("bank/a", "/bank/a/", "bank", "bank/a/v1")) {
+            refused(with(app("/shop/new").labels(name(taken))), "from /bank/a, which has 'bank/a'");
+        }
+        allowed(with(app("/shop/new").labels(name("shop/a"))));
+        allowed(with(app("/shop/new").labels(name("banking"))));
+    }
+
+    @Test
+    void publicAgentsAreNoWayAroundAnEnforcedRole() {
+        AppBuilder open = app("/shop/pub").role("shop").acceptedResourceRoles(List.of("*", "slave_public"));
+        PodDefinition pod = pod(
+                "/shop/pod", ",'role':'shop','scheduling':{'placement':{'acceptedResourceRoles':['slave_public']}}");
+        allowed(with(open));
+        Group enforced = changedGroup("/shop", shop -> shop.withEnforceRole(true));
+        Group given = enforced.withApp(open.build(), NOW);
+
+        for (Group after : List.of(given, enforced.withRunSpec(pod, NOW))) {
+            assertThatThrownBy(() -> check(enforced, after, developer("/shop")))
+                    .hasMessageContaining("acceptedResourceRoles 'slave_public'");
+        }
+        check(enforced, given, Grant.of(Role.OPERATOR));
+        check(given, given.withApp(open.cmd("next").build(), NOW), developer("/shop"));
+    }
 }

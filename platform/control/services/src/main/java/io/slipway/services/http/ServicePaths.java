@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -69,14 +70,22 @@ public final class ServicePaths {
             return Optional.empty();
         }
         String app = matcher.group(1);
-        for (int end = app.indexOf('/'); end >= 0; end = app.indexOf('/', end + 1)) {
-            if (served.containsKey(app.substring(0, end))) {
-                return Optional.empty();
-            }
-        }
-        return served.containsKey(app) || feed.apps().get(PathId.absolute("/" + app)) == null
+        AppEndpoints owner = feed.apps().get(PathId.absolute("/" + app));
+        return owner == null || isServedByAnApp(app, owner)
                 ? Optional.empty()
                 : Optional.of(ServicesApi.PREFIX + "/" + app + matcher.group(2));
+    }
+
+    /** The paths of a stateful app cannot be taken by another app, even if that had the name first. */
+    private boolean isServedByAnApp(String path, AppEndpoints owner) {
+        boolean stateful = owner.app().isResident() || owner.app().labels().containsKey(ServiceSpec.LABEL);
+        Predicate<String> taken = stateful ? served(owner)::equals : served::containsKey;
+        for (int end = path.indexOf('/'); end >= 0; end = path.indexOf('/', end + 1)) {
+            if (taken.test(path.substring(0, end))) {
+                return true;
+            }
+        }
+        return taken.test(path);
     }
 
     /** Passes requests on, with the other path if there is one. */

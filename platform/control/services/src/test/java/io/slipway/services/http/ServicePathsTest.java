@@ -55,4 +55,13 @@ class ServicePathsTest {
         feed.publish(feed.apps().without(PathId.absolute("/proxy")));
         assertThat(paths.find("/service/web/v1/v1/plans")).hasValue("/services/web/v1/v1/plans");
     }
+
+    @Test
+    void aStatefulAppKeepsItsPathsAgainstTheNamesOfOthers() {
+        app("/shop/a", "bank/db", false);
+        app("/shop/b", "bank", false);
+        app("/bank/db", "", true);
+
+        assertThat(paths.find("/service/bank/db/v1/plans")).hasValue("/services/bank/db/v1/plans");
+    }
 }
