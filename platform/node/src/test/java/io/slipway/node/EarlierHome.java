@@ -20,6 +20,8 @@ import io.slipway.jobs.Jobs;
 import io.slipway.jobs.JobsConfig;
 import io.slipway.jobs.http.JobsApi;
 import io.slipway.json.Json;
+import io.slipway.marathonapi.Group;
+import io.slipway.marathonapi.PathId;
 import io.slipway.master.Master;
 import io.slipway.master.MasterConfig;
 import io.slipway.membership.Leadership;
@@ -173,7 +175,10 @@ record EarlierHome(
 
     private static Jobs jobs(ComponentContext node, ReplicatedLog log, Master master) {
         JobsConfig config = new JobsConfig(
-                "localhost", () -> URL, (app, id, offer, fit) -> TaskFactory.single(app, id, offer, fit, URL));
+                "localhost",
+                () -> URL,
+                (app, id, offer, fit) -> TaskFactory.single(app, id, offer, fit, URL),
+                () -> Optional.of(Group.empty(PathId.ROOT, Instant.EPOCH)));
         return Jobs.start(config, node, log, master.schedulerGateway());
     }
 

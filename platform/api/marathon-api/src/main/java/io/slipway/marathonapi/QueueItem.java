@@ -69,6 +69,8 @@ public record QueueItem(
         UnfulfilledConstraint,
         NoCorrespondingReservationFound,
         AgentMaintenance,
+        /** Not in Marathon: the agent has more, but quotas do not allow the role enough. */
+        InsufficientQuota,
         InsufficientCpus,
         InsufficientMemory,
         InsufficientDisk,

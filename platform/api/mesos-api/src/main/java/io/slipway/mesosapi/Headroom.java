@@ -7,7 +7,7 @@ import java.util.Map;
  * The resources that tasks could get in addition, without moving to another agent.
  *
  * @param agents for each registered agent: what no task uses, and all claims, used or not
- * @param quotas for each role with claims: how much more quotas allow, in thousandths by the name of the resource. A
+ * @param quotas for each role in use: how much more quotas allow, in thousandths by the name of the resource. A
  *     resource that is not named has no limit
  */
 public record Headroom(Map<AgentId, Resources> agents, Map<String, Map<String, Long>> quotas) {

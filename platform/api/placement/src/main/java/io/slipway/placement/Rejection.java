@@ -2,6 +2,11 @@ package io.slipway.placement;
 
 import io.slipway.marathonapi.QueueItem.RejectReason;
 import io.slipway.mesosapi.AgentId;
+import io.slipway.mesosapi.Headroom;
+import io.slipway.mesosapi.Offer;
+import io.slipway.resources.Resources;
+import io.slipway.resources.Value;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,4 +31,48 @@ public record Rejection(
         String wanted,
         String offered,
         double missing,
-        String sentence) {}
+        String sentence) {
+
+    private static final Map<RejectReason, String> UNITS = Map.of(
+            RejectReason.InsufficientCpus,
+            " CPUs",
+            RejectReason.InsufficientMemory,
+            " MiB of memory",
+            RejectReason.InsufficientDisk,
+            " MiB of disk",
+            RejectReason.InsufficientGpus,
+            " GPUs");
+
+    /** An offer has only what quotas allow. If that is why it was too small, this blames them instead of the agent. */
+    public Rejection explainedBy(Headroom room, Offer offer) {
+        Long allowed = room.quotas().getOrDefault(offer.role(), Map.of()).get(subject);
+        if (allowed == null || !UNITS.containsKey(rule)) {
+            return this;
+        }
+        long claimed =
+                offer.resources().filter(one -> one.traits().claim() != null).milli(subject);
+        long needed = Value.Scalar.of(Double.parseDouble(wanted)).milli() - claimed;
+        long free = room.agents()
+                .getOrDefault(agentId, Resources.EMPTY)
+                .filter(one -> one.traits().claim() == null)
+                .milli(subject);
+        if (needed <= allowed || free <= allowed) {
+            return this;
+        }
+        String cause = offer.role().equals(Resources.UNRESERVED)
+                ? "the guarantees of other roles leave "
+                : "the quota of " + offer.role() + " allows ";
+        String left = new Value.Scalar(allowed).toString();
+        return new Rejection(
+                RejectReason.InsufficientQuota,
+                agentId,
+                hostname,
+                subject,
+                null,
+                wanted,
+                left,
+                (needed - allowed) / 1000.0,
+                cause + left + UNITS.get(rule) + " more, but a task needs " + new Value.Scalar(needed)
+                        + "; see 'slipway quota list'");
+    }
+}

@@ -313,7 +313,11 @@ public final class Allocator {
             if (!more) {
                 endKeeping(agent, false, nowNanos);
             }
-        } else if (more && again && entry.isMostlyUsed() && kept.canKeep(account, agents.size(), nowNanos)) {
+        } else if (more
+                && again
+                && !quotas.isExhaustedBy(holder.role(), resources)
+                && entry.isMostlyUsed()
+                && kept.canKeep(account, agents.size(), nowNanos)) {
             kept.keep(roomiest(entry, account, nowNanos), account, nowNanos);
         }
     }

@@ -10,10 +10,13 @@ import io.slipway.jobs.state.Attempt;
 import io.slipway.jobs.state.JobsCore;
 import io.slipway.jobs.state.JobsRecord;
 import io.slipway.jobs.state.Run;
+import io.slipway.marathonapi.Group;
 import io.slipway.mesosapi.Call;
 import io.slipway.mesosapi.Event;
+import io.slipway.mesosapi.Filters;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.FrameworkInfo;
+import io.slipway.mesosapi.Headroom;
 import io.slipway.mesosapi.Offer;
 import io.slipway.mesosapi.SchedulerGateway;
 import io.slipway.mesosapi.TaskId;
@@ -32,6 +35,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -39,6 +43,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -60,9 +65,6 @@ final class Engine implements Shell.LeadershipListener<JobsCore>, MasterConnecti
     /** How often kills, requests for offers and questions about tasks are repeated while there is no answer. */
     private static final Duration REPEAT = Duration.ofSeconds(15);
 
-    /** The roles whose resources runs use. */
-    private static final Set<String> ROLES = Set.of(Resources.UNRESERVED);
-
     private static final Duration FAILOVER_TIMEOUT = Duration.ofDays(7);
 
     private static final UnitHealth.Unit UNIT =
@@ -80,11 +82,13 @@ final class Engine implements Shell.LeadershipListener<JobsCore>, MasterConnecti
 
     private boolean opened;
 
-    /** The runs for which the master was asked for offers. */
-    private Set<String> requested = Set.of();
+    /** The runs for which the master was asked for offers, with their roles. */
+    private Map<String, String> requested = Map.of();
+    /** The roles of the subscription. */
+    private Set<String> registered = Set.of();
 
     private volatile boolean leading;
-    private volatile Map<String, String> waitReasons = Map.of();
+    private volatile Map<String, Launches.Misfit> waitReasons = Map.of();
     private volatile String masterProblem = "";
     private volatile String failure = "";
 
@@ -146,8 +150,12 @@ final class Engine implements Shell.LeadershipListener<JobsCore>, MasterConnecti
             return last.message() + "; it is started again at " + ready.truncatedTo(ChronoUnit.SECONDS);
         }
         FrameworkId id = core.state().frameworkId();
-        String restricted = id == null ? null : gateway.waitReasons(id).get(Resources.UNRESERVED);
-        return waitReasons.getOrDefault(run.job(), restricted == null ? "waits for an offer" : restricted);
+        String restricted =
+                id == null ? null : role(run).map(gateway.waitReasons(id)::get).orElse(null);
+        Launches.Misfit misfit = waitReasons.get(run.job());
+        return misfit == null
+                ? Objects.requireNonNullElse(restricted, "waits for an offer")
+                : misfit.sentence(gateway.headroom().orElse(Headroom.NONE));
     }
 
     /** Its id at the master. Any thread. */
@@ -209,7 +217,8 @@ final class Engine implements Shell.LeadershipListener<JobsCore>, MasterConnecti
         reconcile(tasks().filter(this::isUnconfirmed).toList());
         adjust();
         if (!requested.isEmpty()) {
-            master.call(new Call.Revive(ROLES)); // offers that would fit now may be filtered
+            master.call(
+                    new Call.Revive(new TreeSet<>(requested.values()))); // offers that would fit now may be filtered
         }
     }
 
@@ -235,31 +244,55 @@ final class Engine implements Shell.LeadershipListener<JobsCore>, MasterConnecti
 
     /** Offers that were declined for other runs are filtered for a while, so each new run asks for them again. */
     private void askForOffers() {
-        Set<String> ready = ready();
-        if (!requested.containsAll(ready)) {
-            master.call(new Call.Revive(ROLES));
-        } else if (ready.isEmpty() && !requested.isEmpty()) {
-            master.call(new Call.Suppress(ROLES));
+        Map<String, String> before = requested;
+        requested = ready();
+        if (!registered.containsAll(requested.values())) {
+            MasterConnection.Registration next = registration();
+            master.call(new Call.UpdateFramework(next.framework(), next.suppressedRoles()));
+        } else if (!idleRoles(before).containsAll(idleRoles(requested))) {
+            master.call(new Call.Suppress(idleRoles(requested)));
         }
-        requested = ready;
+        if (!before.entrySet().containsAll(requested.entrySet())) {
+            master.call(new Call.Revive(new TreeSet<>(requested.values())));
+        }
     }
 
-    /** The runs that need an offer. */
-    private Set<String> ready() {
-        return Launches.ready(core.state(), context.clock().now()).stream()
-                .map(run -> run.job() + "/" + run.id() + "/" + run.readyAt())
-                .collect(Collectors.toSet());
+    private Set<String> idleRoles(Map<String, String> runs) {
+        Set<String> idle = new TreeSet<>(registered);
+        runs.values().forEach(idle::remove);
+        return idle;
+    }
+
+    /** The runs that need an offer, with their roles. */
+    private Map<String, String> ready() {
+        Map<String, String> ready = new HashMap<>();
+        for (Run run : Launches.ready(core.state(), context.clock().now())) {
+            role(run).ifPresent(role -> ready.put(run.job() + "/" + run.id() + "/" + run.readyAt(), role));
+        }
+        return ready;
+    }
+
+    /** Empty while the groups are not known. Any thread. */
+    private Optional<String> role(Run run) {
+        return Optional.ofNullable(core.state().jobs().get(run.job()))
+                .flatMap(entry -> config.groups().get().map(groups -> Launches.role(entry.job(), groups)));
     }
 
     // The master
 
     private MasterConnection.Registration registration() {
         requested = ready();
+        registered = new TreeSet<>(requested.values());
+        registered.add(Resources.UNRESERVED);
+        core.state()
+                .jobs()
+                .values()
+                .forEach(entry -> entry.runs().values().forEach(run -> role(run).ifPresent(registered::add)));
         FrameworkInfo framework = new FrameworkInfo(
                 core.state().frameworkId(),
                 "metronome",
                 "",
-                List.copyOf(ROLES),
+                List.copyOf(registered),
                 FAILOVER_TIMEOUT,
                 true,
                 config.hostname(),
@@ -271,7 +304,7 @@ final class Engine implements Shell.LeadershipListener<JobsCore>, MasterConnecti
                         FrameworkInfo.Capability.MULTI_ROLE,
                         FrameworkInfo.Capability.GPU_RESOURCES),
                 Map.of());
-        return new MasterConnection.Registration(framework, requested.isEmpty() ? ROLES : Set.of());
+        return new MasterConnection.Registration(framework, idleRoles(requested));
     }
 
     @Override
@@ -288,10 +321,27 @@ final class Engine implements Shell.LeadershipListener<JobsCore>, MasterConnecti
             }
         }
         if (!offers.isEmpty()) {
-            decide(changes -> waitReasons = Map.copyOf(Launches.launch(
-                    changes, offers, config.tasks(), context.ids().random().nextInt(Integer.MAX_VALUE / 2))));
+            launch(offers);
         }
         adjust();
+    }
+
+    private void launch(List<Offer> offers) {
+        Group groups = config.groups().get().orElse(null);
+        if (groups == null) {
+            master.call(new Call.Decline(offers.stream().map(Offer::id).toList(), Filters.DEFAULT));
+            return;
+        }
+        int portSeed = context.ids().random().nextInt(Integer.MAX_VALUE / 2);
+        decide(changes -> {
+            Map<String, Launches.Misfit> reasons = new HashMap<>(waitReasons); // these offers may be for other roles
+            reasons.putAll(Launches.launch(changes, offers, config.tasks(), groups, portSeed));
+            reasons.keySet()
+                    .retainAll(Launches.ready(changes.state(), changes.now()).stream()
+                            .map(Run::job)
+                            .collect(Collectors.toSet()));
+            waitReasons = Map.copyOf(reasons);
+        });
     }
 
     private void onSubscribed(FrameworkId id) {

@@ -9,6 +9,8 @@ import io.slipway.http.HttpResponse;
 import io.slipway.jobs.http.JobsApi;
 import io.slipway.json.Json;
 import io.slipway.marathonapi.EnvValue;
+import io.slipway.marathonapi.Group;
+import io.slipway.marathonapi.PathId;
 import io.slipway.mesosapi.CommandInfo;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.replication.memory.MemoryDisk;
@@ -19,8 +21,10 @@ import io.slipway.runtime.metrics.Metrics;
 import io.slipway.runtime.testing.SimulatedLoop;
 import io.slipway.runtime.testing.SimulatedTime;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 
@@ -43,22 +47,26 @@ public final class JobsFixture {
     private JobsApi start() {
         Metrics metrics = new Metrics();
         Jobs jobs = Jobs.start(
-                new JobsConfig("node-1", () -> "http://127.0.0.1:7070", (app, id, offer, fit) -> {
-                    Map<String, String> variables = new TreeMap<>();
-                    app.env().forEach((name, value) -> variables.put(name, ((EnvValue.Text) value).value()));
-                    return new TaskInfo(
-                            app.id().name(),
-                            id,
-                            offer.agentId(),
-                            fit.resources(),
-                            new CommandInfo(List.of(), variables, true, app.cmd(), List.of(), null),
-                            List.of(),
-                            null,
-                            null,
-                            null,
-                            app.labels(),
-                            offer.role());
-                }),
+                new JobsConfig(
+                        "node-1",
+                        () -> "http://127.0.0.1:7070",
+                        (app, id, offer, fit) -> {
+                            Map<String, String> variables = new TreeMap<>();
+                            app.env().forEach((name, value) -> variables.put(name, ((EnvValue.Text) value).value()));
+                            return new TaskInfo(
+                                    app.id().name(),
+                                    id,
+                                    offer.agentId(),
+                                    fit.resources(),
+                                    new CommandInfo(List.of(), variables, true, app.cmd(), List.of(), null),
+                                    List.of(),
+                                    null,
+                                    null,
+                                    null,
+                                    app.labels(),
+                                    offer.role());
+                        },
+                        () -> Optional.of(Group.empty(PathId.ROOT, Instant.EPOCH))),
                 new ComponentContext(loop, new Ids(new Random(1)), metrics),
                 log,
                 master);

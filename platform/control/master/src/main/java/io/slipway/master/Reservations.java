@@ -189,6 +189,9 @@ final class Reservations {
             agents.merge(open.offer().agentId(), resources, Resources::plus);
             offered.merge(open.offer().role(), resources.filter(one -> one.milli() > 0), Resources::plus);
         }
+        state.frameworks
+                .all()
+                .forEach(framework -> roles.addAll(framework.info().roles()));
         Map<String, Map<String, Long>> quotas = new HashMap<>();
         roles.forEach(role -> quotas.put(role, state.allocator.allowance(role, offered)));
         return new Headroom(agents, quotas);

@@ -6,6 +6,7 @@ import io.slipway.endpoints.SchedulerView;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.ApiEvent;
 import io.slipway.marathonapi.AppUpdate;
+import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.GroupUpdate;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.PodDefinition;
@@ -28,6 +29,7 @@ import io.slipway.scheduler.operations.Releases;
 import io.slipway.scheduler.snapshot.SchedulerSnapshot;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -92,6 +94,11 @@ public final class Scheduler implements AutoCloseable {
     /** All apps with their endpoints, on the leader and on followers. */
     public EndpointFeed endpoints() {
         return engine.published().endpoints();
+    }
+
+    /** All groups; empty unless it leads, because they may be out of date then. */
+    public Optional<Group> groups() {
+        return engine.isLeading() ? Optional.of(snapshot().root()) : Optional.empty();
     }
 
     /** Where the checks of releases send their queries and commands. */

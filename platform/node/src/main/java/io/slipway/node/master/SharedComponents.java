@@ -61,7 +61,7 @@ record SharedComponents(
         EventHub hub = eventHub(process);
         Scheduler scheduler = Scheduler.start(
                 config.scheduler(), base.component("scheduler"), log, master.schedulerGateway(), hub::publish);
-        Jobs jobs = Jobs.start(jobs(config), base.component("jobs"), log, master.schedulerGateway());
+        Jobs jobs = Jobs.start(jobs(config, scheduler), base.component("jobs"), log, master.schedulerGateway());
         MarathonApi marathon = new MarathonApi(
                 scheduler.api(), hub, info(config, config.scheduler()), process.metrics(), process.clock());
         AuthConfig authConfig = config.auth()
@@ -114,11 +114,12 @@ record SharedComponents(
     }
 
     /** Tasks of jobs are created like those of apps. */
-    private static JobsConfig jobs(ControlPlane.Config config) {
+    private static JobsConfig jobs(ControlPlane.Config config, Scheduler scheduler) {
         return new JobsConfig(
                 config.master().hostname(),
                 config::publicUrl,
-                (app, id, offer, fit) -> TaskFactory.single(app, id, offer, fit, config.publicUrl()));
+                (app, id, offer, fit) -> TaskFactory.single(app, id, offer, fit, config.publicUrl()),
+                scheduler::groups);
     }
 
     private static Auth auth(ProcessContext process, AuthConfig config, Home home, ReplicatedLog log, EventLog events) {

@@ -6,6 +6,8 @@ import io.slipway.jobs.definition.JobJson;
 import io.slipway.jobs.state.JobEntry;
 import io.slipway.jobs.state.JobsState;
 import io.slipway.json.Json;
+import io.slipway.marathonapi.Group;
+import io.slipway.marathonapi.PathId;
 import io.slipway.replication.memory.MemoryDisk;
 import io.slipway.replication.memory.MemoryLog;
 import io.slipway.runtime.component.ComponentContext;
@@ -15,7 +17,9 @@ import io.slipway.runtime.testing.ClockError;
 import io.slipway.runtime.testing.SimulatedLoop;
 import io.slipway.runtime.testing.SimulatedTime;
 import io.slipway.scheduler.launch.TaskFactory;
+import java.time.Instant;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +52,8 @@ public final class JobsHost {
                 new JobsConfig(
                         "simulation",
                         () -> "http://127.0.0.1:7070",
-                        (app, id, offer, fit) -> TaskFactory.single(app, id, offer, fit, "http://127.0.0.1:7070")),
+                        (app, id, offer, fit) -> TaskFactory.single(app, id, offer, fit, "http://127.0.0.1:7070"),
+                        () -> Optional.of(Group.empty(PathId.ROOT, Instant.EPOCH))),
                 new ComponentContext(newLoop, ids, new Metrics()),
                 newLog,
                 connections);

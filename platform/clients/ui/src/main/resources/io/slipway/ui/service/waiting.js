@@ -13,6 +13,7 @@ const RULES = {
   UnfulfilledConstraint: 'Constraints',
   NoCorrespondingReservationFound: 'Its volumes',
   AgentMaintenance: 'Maintenance',
+  InsufficientQuota: 'Quota',
   InsufficientCpus: 'CPUs',
   InsufficientMemory: 'Memory',
   InsufficientDisk: 'Disk',

@@ -7,10 +7,13 @@ import io.slipway.jobs.state.JobEntry;
 import io.slipway.jobs.state.JobsState;
 import io.slipway.jobs.state.Run;
 import io.slipway.marathonapi.AppDefinition;
+import io.slipway.marathonapi.Group;
+import io.slipway.marathonapi.GroupScope;
 import io.slipway.marathonapi.Timestamps;
 import io.slipway.marathonapi.ValidationFailure;
 import io.slipway.mesosapi.Call;
 import io.slipway.mesosapi.Filters;
+import io.slipway.mesosapi.Headroom;
 import io.slipway.mesosapi.Offer;
 import io.slipway.mesosapi.OfferId;
 import io.slipway.mesosapi.TaskId;
@@ -35,6 +38,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -53,6 +57,19 @@ public final class Launches {
          * @param fit the resources that it uses of the offer
          */
         TaskInfo task(AppDefinition app, TaskId id, Offer offer, Match.Fit fit);
+    }
+
+    /** Why a run does not fit into an offer. */
+    public record Misfit(Offer offer, Rejection rejection) {
+        /** For users. */
+        public String sentence(Headroom room) {
+            return rejection.explainedBy(room, offer).sentence();
+        }
+    }
+
+    /** The role that the runs of a job count for: the one that an app with its path would get. */
+    public static String role(Job job, Group groups) {
+        return Objects.requireNonNullElse(GroupScope.ofApp(job.path(), groups).role(), Resources.UNRESERVED);
     }
 
     /** The runs that can be launched now, the oldest first. */
@@ -74,8 +91,9 @@ public final class Launches {
      * @param portSeed any number
      * @return why the runs of a job do not fit, by job
      */
-    public static Map<String, String> launch(Changes changes, List<Offer> offers, TaskMaker tasks, int portSeed) {
-        Map<String, AppDefinition> apps = apps(changes);
+    public static Map<String, Misfit> launch(
+            Changes changes, List<Offer> offers, TaskMaker tasks, Group groups, int portSeed) {
+        Map<String, AppDefinition> apps = apps(changes, groups);
         List<Run> ready = ready(changes.state(), changes.now()).stream()
                 .filter(run -> apps.containsKey(run.job()))
                 .toList();
@@ -100,14 +118,15 @@ public final class Launches {
                     .add(launch(changes, run, tasks.task(app, TaskIds.next(run), offer, assignment.fit()), offer));
         }
         answer(changes, offers, launched);
-        Map<String, String> reasons = new HashMap<>();
+        Map<String, Misfit> reasons = new HashMap<>();
         ready.forEach(run -> {
             PlacementFailure failure =
                     plan.failures().get(job(changes, run.job()).path());
             if (failure != null) {
-                reasons.put(run.job(), reason(failure, offers.size()));
+                misfit(failure, offers).ifPresent(misfit -> reasons.put(run.job(), misfit));
             }
         });
+
         return reasons;
     }
 
@@ -119,11 +138,16 @@ public final class Launches {
      * The jobs with runs that can be launched, as apps. A job that was stored by an earlier version may break a rule of
      * this one: its runs fail, and do not keep others from being launched.
      */
-    private static Map<String, AppDefinition> apps(Changes changes) {
+    private static Map<String, AppDefinition> apps(Changes changes, Group groups) {
         Map<String, AppDefinition> apps = new HashMap<>();
         for (Run run : ready(changes.state(), changes.now())) {
             try {
-                apps.computeIfAbsent(run.job(), id -> JobApp.of(job(changes, id)));
+                apps.computeIfAbsent(
+                        run.job(),
+                        id -> JobApp.of(job(changes, id))
+                                .with()
+                                .role(role(job(changes, id), groups))
+                                .build());
             } catch (ValidationFailure e) {
                 Run unused = Runs.end(
                         changes, run, Run.Outcome.FAILED, "the definition of its job is not valid: " + e.getMessage());
@@ -155,14 +179,14 @@ public final class Launches {
         }
     }
 
-    private static String reason(PlacementFailure failure, int offers) {
-        for (int i = 0; i < offers; i++) {
+    private static Optional<Misfit> misfit(PlacementFailure failure, List<Offer> offers) {
+        for (int i = 0; i < offers.size(); i++) {
             List<Rejection> rejections = failure.rejections(i);
             if (!rejections.isEmpty()) {
-                return rejections.get(0).sentence();
+                return Optional.of(new Misfit(offers.get(i), rejections.get(0)));
             }
         }
-        return "";
+        return Optional.empty();
     }
 
     /** With these a late or repeated run works on the right interval. */

@@ -11,6 +11,8 @@ import io.slipway.jobs.state.JobsRecord;
 import io.slipway.jobs.state.JobsState;
 import io.slipway.jobs.state.Run;
 import io.slipway.json.Json;
+import io.slipway.marathonapi.Group;
+import io.slipway.marathonapi.PathId;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Call;
 import io.slipway.mesosapi.CommandInfo;
@@ -76,7 +78,12 @@ class LaunchesTest {
         JobsState state = with(with(JobsState.EMPTY, good), broken);
         Changes changes = new Changes(state, NOON, new Ids(new Random(1)));
 
-        Launches.launch(changes, List.of(offer("1", "cpus:4;mem:512"), offer("2", "cpus:0.1;mem:512")), TASKS, 0);
+        Launches.launch(
+                changes,
+                List.of(offer("1", "cpus:4;mem:512"), offer("2", "cpus:0.1;mem:512")),
+                TASKS,
+                Group.empty(PathId.ROOT, NOON),
+                0);
 
         assertThat(job(changes, "good").runs().values())
                 .allMatch(one -> one.task().isPresent());

@@ -6,12 +6,14 @@ import io.slipway.marathonapi.QueueItem.RejectReason;
 import io.slipway.marathonapi.QueueItem.Rejects;
 import io.slipway.marathonapi.QueueItem.UnusedOffer;
 import io.slipway.mesosapi.AgentId;
+import io.slipway.mesosapi.Headroom;
 import io.slipway.mesosapi.Offer;
 import io.slipway.placement.PlacementFailure;
 import io.slipway.placement.Rejection;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +64,26 @@ public record OfferStats(
             this.refused = refused;
             this.first = first;
             this.at = at;
+        }
+
+        private Refusal explainedBy(Headroom room) {
+            if (room.quotas().getOrDefault(offer.role(), Map.of()).isEmpty()) {
+                return this;
+            }
+            List<Rejection> all = rejections().stream()
+                    .map(one -> one.explainedBy(room, offer))
+                    .toList();
+            Refusal explained = new Refusal(
+                    offer,
+                    position,
+                    refused,
+                    all.stream()
+                            .map(Rejection::rule)
+                            .min(Comparator.naturalOrder())
+                            .orElse(first),
+                    at);
+            explained.rejections = all;
+            return explained;
         }
 
         /** The agent of the offer. */
@@ -121,6 +143,13 @@ public record OfferStats(
         return new OfferStats(since, processed + more, unused + more, now, lastUsedAt, counts, all);
     }
 
+    /** Returns a copy whose latest rejections name quotas where these are the cause. */
+    public OfferStats explainedBy(Headroom room) {
+        Map<AgentId, Refusal> all = new TreeMap<>(last);
+        all.replaceAll((agent, refusal) -> refusal.explainedBy(room));
+        return new OfferStats(since, processed, unused, lastUnusedAt, lastUsedAt, declined, all);
+    }
+
     /** The summary for the API. */
     public OffersSummary summary() {
         Map<RejectReason, Integer> latest = new EnumMap<>(RejectReason.class);
@@ -135,7 +164,9 @@ public record OfferStats(
         int left = processed;
         for (RejectReason rule : RejectReason.values()) {
             int refused = counts.getOrDefault(rule, 0);
-            funnel.add(new Rejects(rule, refused, left));
+            if (refused > 0 || rule != RejectReason.InsufficientQuota) {
+                funnel.add(new Rejects(rule, refused, left));
+            }
             left -= refused;
         }
         return funnel;

@@ -12,6 +12,7 @@ import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.Task;
 import io.slipway.marathonapi.TaskFailure;
 import io.slipway.mesosapi.FrameworkId;
+import io.slipway.mesosapi.Headroom;
 import io.slipway.mesosapi.SchedulerGateway;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.runtime.collections.PersistentMap;
@@ -221,7 +222,8 @@ public record SchedulerSnapshot(
         Instant since =
                 waiting.stream().map(Instance::since).min(Instant::compareTo).orElse(takenAt);
         Instant now = clock.now();
-        OfferStats offerStats = stats.getOrDefault(app.id(), OfferStats.begin(since));
+        OfferStats offerStats = stats.getOrDefault(app.id(), OfferStats.begin(since))
+                .explainedBy(master.headroom().orElse(Headroom.NONE));
         Instant until = delays.get(app.id());
         Duration left = until == null || !until.isAfter(now) ? Duration.ZERO : Duration.between(now, until);
         return new QueueItem(

@@ -2,6 +2,7 @@ package io.slipway.scheduler.snapshot;
 
 import io.slipway.marathonapi.DeploymentInfo.ActionType;
 import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.QueueItem.RejectReason;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.ServiceLabels;
 import io.slipway.placement.Rejection;
@@ -58,11 +59,25 @@ final class WaitReasons {
             sentences.add((refusals.size() - AGENTS_SHOWN) + " other agents do not fit either: " + summary(refusals));
         }
         usedByOwnInstance(app, instances, refusals).ifPresent(sentences::add);
+        if (!refusals.isEmpty() && refusals.stream().allMatch(WaitReasons::isLasting)) {
+            // Lists show only the first sentence, and what the master withholds would not fit either.
+            List<String> passing =
+                    sentences.stream().filter(withheld.roles()::containsValue).toList();
+            sentences.removeAll(passing);
+            sentences.addAll(passing);
+        }
         if (sentences.isEmpty() && !isOffered(stats, now)) {
             sentences.add("there are no " + (stats.processed() == 0 ? "" : "more ") + "offers"
                     + ": no agent is connected, or none has free resources");
         }
-        return sentences;
+        return sentences.stream().distinct().toList();
+    }
+
+    /** Whether more free resources on the agent would not help. */
+    private static boolean isLasting(OfferStats.Refusal refusal) {
+        return refusal.rejections().stream()
+                .map(Rejection::rule)
+                .anyMatch(rule -> rule == RejectReason.UnfulfilledConstraint || rule == RejectReason.InsufficientQuota);
     }
 
     /** The latest rejections of agents that are still offered, those that lack the least first. */
