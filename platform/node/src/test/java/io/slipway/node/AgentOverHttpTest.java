@@ -81,6 +81,7 @@ class AgentOverHttpTest {
                 master,
                 master.agentGateway(),
                 new AgentProof.SharedToken(TOKEN),
+                (registering, from) -> {},
                 Ids.secure(),
                 new Metrics(),
                 master.handler());

@@ -18,6 +18,11 @@ public interface SchedulerGateway {
      */
     Subscription subscribe(FrameworkInfo framework, Set<String> suppressedRoles, Listener listener);
 
+    /** The host with which each agent last registered. At most one second old. Empty if it is not known. */
+    default Map<AgentId, String> agentHosts() {
+        return Map.of();
+    }
+
     /**
      * Why a subscribed framework gets no offers, or too few, at present: by role, as messages such as {@code 3 agents
      * are offered to framework hoard, for 49 s}. Contains only restricted roles. At most one second old.

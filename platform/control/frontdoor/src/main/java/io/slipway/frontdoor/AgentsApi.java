@@ -5,12 +5,28 @@ import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Need;
+import io.slipway.marathonapi.ApiError;
+import io.slipway.marathonapi.ChangeReview;
+import io.slipway.membership.RetryResponses;
+import io.slipway.mesosapi.AgentId;
+import io.slipway.mesosapi.TaskId;
 import io.slipway.output.NestedContainers;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 
-/** {@code /agent/<id>/...}: the APIs of agents, through the front door. Thread-safe. */
-public record AgentsApi(AgentRoutes agents, NestedContainers nested) implements HttpHandler {
+/**
+ * {@code /agent/<id>/...}: the APIs of agents, through the front door. Thread-safe.
+ *
+ * @param secrets the paths of the secrets that a command in a task could print; empty if the agent is not registered
+ */
+public record AgentsApi(
+        AgentRoutes agents,
+        NestedContainers nested,
+        BiFunction<AgentId, TaskId, CompletableFuture<Optional<Set<String>>>> secrets)
+        implements HttpHandler {
     /** What it serves. */
     public static final Component COMPONENT = Component.of("agents", "/agent")
             .serves("GET", "/agent/*/files/browse", Need.FILES, "files of tasks")
@@ -44,8 +60,35 @@ public record AgentsApi(AgentRoutes agents, NestedContainers nested) implements 
         HttpRequest inside = request.withPath(slash < 0 ? "/" : idAndRest.substring(slash));
         return agents.find(id)
                 .<HttpResponse>thenCompose(agent -> agent.map(nested::inFrontOf)
+                        .map(handler -> reviewed(new AgentId(id), handler))
                         .orElse(NO_AGENT)
                         .handle(inside)
                         .thenApply(response -> response));
+    }
+
+    /** A task is judged by the secrets that it started with, which its app may no longer have. */
+    private HttpHandler reviewed(AgentId agent, HttpHandler inside) {
+        return request -> {
+            ChangeReview review = request.attached(ChangeReview.class).orElse(null);
+            String task = request.query().first("task").orElse("");
+            if (review == null || task.isEmpty()) {
+                return inside.handle(request);
+            }
+            return secrets.apply(agent, new TaskId(task))
+                    .exceptionally(notLeading -> Optional.empty())
+                    .<HttpResponse>thenCompose(used -> {
+                        if (used.isEmpty()) {
+                            return CompletableFuture.completedStage(RetryResponses.retryLater(
+                                    "agent " + agent + " has not registered with this master yet"));
+                        }
+                        try {
+                            review.checkCommand(used.get());
+                        } catch (ApiError refused) {
+                            return CompletableFuture.completedStage(
+                                    HttpResponse.message(refused.status(), String.valueOf(refused.getMessage())));
+                        }
+                        return inside.handle(request).thenApply(response -> response);
+                    });
+        };
     }
 }

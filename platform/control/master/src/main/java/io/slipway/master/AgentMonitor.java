@@ -196,6 +196,7 @@ final class AgentMonitor {
         offering.rescind(id);
         state.allocator.removeAgent(id.value());
         state.converted.remove(id);
+        state.frameworks.all().forEach(framework -> framework.reconciliation().take(id));
         List<Task> tasks = new ArrayList<>(state.tasks.on(id));
         tasks.addAll(state.tasks.unreachableOn(id));
         for (Task task : tasks) {

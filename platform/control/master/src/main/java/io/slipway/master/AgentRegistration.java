@@ -217,6 +217,7 @@ final class AgentRegistration {
         agent.spread(Duration.ZERO);
         agentMonitor.sendSpread(agent, state.spread());
         updateTasks(agent, register, returning, moment);
+        taskFlow.completeReconciliation(id, moment);
         offering.review(agent);
     }
 
@@ -279,6 +280,8 @@ final class AgentRegistration {
             taskFlow.move(task, task.state(), Reason.REASON_AGENT_REREGISTERED, "Agent re-registered", moment);
         } else if (returning) {
             state.out.send(agent, new ToAgent.Kill(framework.id(), task.id(), null));
+        } else if (known == null && framework.reconciliation().hasAskedForAll()) {
+            framework.reconciliation().ask(agent.id(), task.id());
         }
         return true;
     }

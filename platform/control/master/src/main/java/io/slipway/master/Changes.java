@@ -8,11 +8,10 @@ import io.slipway.master.view.MasterView;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.FrameworkInfo;
+import io.slipway.mesosapi.agent.AgentInfo;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class Changes {
     private final State state;
     private final Views views;
-    private final Set<AgentId> agents = new HashSet<>();
+    private final Map<AgentId, AgentInfo> agents = new HashMap<>();
     private final Map<FrameworkId, Known> frameworks = new HashMap<>();
     private boolean watched;
     private long beatNanos;
@@ -75,7 +74,8 @@ final class Changes {
     }
 
     private void compare(Agent agent) {
-        if (agents.add(agent.id())) {
+        AgentInfo before = agents.put(agent.id(), agent.info());
+        if (before == null || !agent.isAt(before)) {
             tell(new Change.AgentAdded(views.withoutUse(agent)));
         }
     }
@@ -91,7 +91,7 @@ final class Changes {
     private void compare() {
         state.agents.registered().forEach(this::compare);
         state.frameworks.all().forEach(this::compare);
-        for (AgentId id : agents.stream()
+        for (AgentId id : agents.keySet().stream()
                 .filter(id -> state.agents.find(id) == null)
                 .sorted()
                 .toList()) {

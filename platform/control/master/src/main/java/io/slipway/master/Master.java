@@ -89,6 +89,7 @@ public final class Master implements MasterAccess, AutoCloseable {
     private EventLoop.@Nullable Timer nextOffer;
     private long nextOfferNanos;
     private volatile boolean leads;
+    private volatile Map<AgentId, String> agentHosts = Map.of();
     private volatile long tickedNanos;
     private volatile String failure = "";
     private volatile Map<FrameworkId, Map<String, String>> waitReasons = Map.of();
@@ -221,6 +222,18 @@ public final class Master implements MasterAccess, AutoCloseable {
      */
     public CompletableFuture<Optional<Boolean>> runs(String hostname, TaskId task) {
         return query((present, moment) -> present.runs(hostname, task));
+    }
+
+    /** The paths of the secrets of a task, and of the other tasks of its group; empty if its agent is not registered. */
+    public CompletableFuture<Optional<Set<String>>> secrets(AgentId agent, TaskId task) {
+        return query((present, moment) -> present.secrets(agent, task));
+    }
+
+    /**
+     * Sets why an agent at this address must get no tasks; empty if it may. Returns whether one is connected there.
+     */
+    CompletableFuture<Boolean> setAddressProblem(AgentInfo at, Optional<String> problem) {
+        return query((present, moment) -> present.setAddressProblem(at, problem));
     }
 
     /** Marks an agent and its tasks as gone. Returns false if it is unknown. */
@@ -394,6 +407,7 @@ public final class Master implements MasterAccess, AutoCloseable {
         intake.closeBroken();
         decide((present, moment) -> {
             present.tick(moment);
+            agentHosts = present.agentHosts();
             present.changes().tick(!watchers.isEmpty(), moment);
             present.measure(gauges);
             waitReasons = present.waitReasons(moment);
@@ -404,6 +418,7 @@ public final class Master implements MasterAccess, AutoCloseable {
 
     private void stop(String reason) {
         core = null;
+        agentHosts = Map.of();
         leads = false;
         gauges.clear();
         headroom = Headroom.NONE;
@@ -458,6 +473,11 @@ public final class Master implements MasterAccess, AutoCloseable {
         @Override
         public Subscription subscribe(FrameworkInfo framework, Set<String> suppressed, Listener listener) {
             return intake.subscribe(framework, suppressed, listener);
+        }
+
+        @Override
+        public Map<AgentId, String> agentHosts() {
+            return agentHosts;
         }
 
         @Override

@@ -7,6 +7,7 @@ import io.slipway.master.frameworks.Framework;
 import io.slipway.master.journal.Deactivation;
 import io.slipway.master.journal.Registry;
 import io.slipway.master.journal.RegistryRecord;
+import io.slipway.master.tasks.Task;
 import io.slipway.master.view.ConversionResult;
 import io.slipway.master.view.MasterView;
 import io.slipway.master.view.Presence;
@@ -21,6 +22,7 @@ import io.slipway.mesosapi.agent.AgentInfo;
 import io.slipway.mesosapi.agent.FromAgent;
 import io.slipway.replication.Decision;
 import io.slipway.runtime.metrics.Metrics;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +30,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -267,5 +270,35 @@ final class MasterCore {
 
     Optional<AgentInfo> agent(AgentId id) {
         return Optional.ofNullable(state.agents.find(id)).map(Agent::info);
+    }
+
+    Map<AgentId, String> agentHosts() {
+        Map<AgentId, String> hosts = new HashMap<>();
+        state.registry
+                .unreachable()
+                .forEach((id, away) -> hosts.put(id, away.info().hostname()));
+        state.registry.admitted().forEach((id, info) -> hosts.put(id, info.hostname()));
+        return Collections.unmodifiableMap(hosts);
+    }
+
+    boolean setAddressProblem(AgentInfo at, Optional<String> problem) {
+        state.addressProblems.compute(Agent.address(at), (address, before) -> problem.orElse(null));
+        Agent agent = state.agents.at(at);
+        if (agent != null) {
+            offering.review(agent);
+        }
+        return agent != null && agent.isConnected();
+    }
+
+    Optional<Set<String>> secrets(AgentId agent, TaskId id) {
+        return agent(agent)
+                .map(registered -> state.tasks.on(agent).stream()
+                        .map(Task::info)
+                        .filter(task -> task.taskId().equals(id)
+                                || (task.group() != null && task.group().tasks().contains(id)))
+                        .map(task -> task.command().secrets())
+                        .flatMap(used ->
+                                Stream.concat(used.variables().values().stream(), used.files().values().stream()))
+                        .collect(Collectors.toSet()));
     }
 }

@@ -203,7 +203,7 @@ final class Offering {
             return "is low on "
                     + agent.pressures().stream().map(Pressure::words).collect(Collectors.joining("; "));
         }
-        return null;
+        return state.addressProblems.get(Agent.address(agent.info()));
     }
 
     /** The state of an agent that an operator deactivated or drains. */

@@ -24,6 +24,7 @@ import io.slipway.resources.Resources;
 import io.slipway.runtime.metrics.Metrics;
 import java.time.Duration;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -48,6 +49,8 @@ final class State {
     final Allocator allocator;
     /** Agents that operators deactivated or drain. */
     final Map<AgentId, Deactivation> deactivations;
+    /** Why the agent at an address gets no tasks; see {@link AddressCheck}. */
+    final Map<String, String> addressProblems = new HashMap<>();
     /** The quotas that operators set. */
     final Map<String, Quota> quotas;
     /** The weights of roles: those that operators set, and for other roles those of the settings. */

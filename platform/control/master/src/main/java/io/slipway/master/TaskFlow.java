@@ -269,9 +269,20 @@ final class TaskFlow {
     /** Sends the states of the given tasks, or of all known tasks if none is given. */
     void reconcile(Framework framework, Call.Reconcile reconcile, Moment moment) {
         if (reconcile.tasks().isEmpty()) {
+            framework.reconciliation().askForAll();
             state.tasks.present(framework.id()).forEach(task -> sendLatestState(framework, task, moment));
         } else {
             reconcile.tasks().forEach(ref -> reconcile(framework, ref, moment));
+        }
+    }
+
+    /** Answers what frameworks have asked about the tasks of an agent before it registered. */
+    void completeReconciliation(AgentId agent, Moment moment) {
+        for (Framework framework : state.frameworks.all()) {
+            framework
+                    .reconciliation()
+                    .take(agent)
+                    .forEach(task -> reconcile(framework, new Call.TaskRef(task, agent), moment));
         }
     }
 
@@ -288,6 +299,9 @@ final class TaskFlow {
                 ? !state.agents.awaited().isEmpty()
                 : state.agents.awaited().containsKey(agentId) || (there != null && !there.isConnected());
         if (undecided) {
+            if (agentId != null) {
+                framework.reconciliation().ask(agentId, ref.taskId());
+            }
             return;
         }
         TaskState found;

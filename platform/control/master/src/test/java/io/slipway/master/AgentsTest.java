@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slipway.master.testing.Bench;
 import io.slipway.master.testing.FakeAgent;
 import io.slipway.master.testing.FakeFramework;
+import io.slipway.master.view.Change;
 import io.slipway.mesosapi.AgentId;
+import io.slipway.mesosapi.Call;
 import io.slipway.mesosapi.Event;
 import io.slipway.mesosapi.FrameworkInfo.Capability;
+import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.TaskStatus;
@@ -17,7 +20,9 @@ import io.slipway.mesosapi.agent.ToAgent;
 import io.slipway.resources.Attributes;
 import io.slipway.resources.Resources;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class AgentsTest {
@@ -362,6 +367,51 @@ class AgentsTest {
         aware.events.clear();
         agent.send(new FromAgent.Conditions(List.of()));
         assertThat(aware.takeOffer().resources()).isEqualTo(Resources.parse("cpus:3;mem:896"));
+    }
+
+    @Test
+    void completesAReconciliationWhenTheAgentRegisters() {
+        running("after-the-backup", aware);
+        bench.restart();
+        aware.subscribe();
+        aware.reconcile(new Call.TaskRef(new TaskId("in-the-backup"), agent.id()));
+        aware.reconcile();
+        bench.pass(Duration.ofSeconds(9));
+        assertThat(aware.takeStatuses()).isEmpty();
+
+        agent.register();
+
+        assertThat(aware.takeStatuses())
+                .extracting(status -> status.taskId().value() + " " + status.state())
+                .containsExactly("in-the-backup TASK_GONE", "after-the-backup TASK_RUNNING");
+        agent.register();
+        assertThat(aware.takeStatuses()).as("answered once").isEmpty();
+    }
+
+    @Test
+    void tellsSubscribersAndFrameworksOfAnAgentsNewAddress() {
+        List<String> told = new ArrayList<>();
+        bench.master.watch(new Change.Listener() {
+            @Override
+            public boolean onChange(Change change) {
+                if (change instanceof Change.AgentAdded added) {
+                    told.add(added.agent().info().hostname());
+                }
+                return true;
+            }
+
+            @Override
+            public void onClosed() {}
+        });
+        agent.disconnect();
+        FakeAgent moved = new FakeAgent(bench, "a2", "cpus:4;mem:1024", Attributes.NONE);
+        moved.info = moved.info.withId(agent.id());
+
+        moved.register();
+        bench.pass(Duration.ofSeconds(3));
+
+        assertThat(told).containsExactly("a2");
+        assertThat(bench.master.schedulerGateway().agentHosts()).isEqualTo(Map.of(agent.id(), "a2"));
     }
 
     private TaskInfo running(String id, FakeFramework framework) {

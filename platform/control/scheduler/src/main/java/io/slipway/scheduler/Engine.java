@@ -44,6 +44,7 @@ import io.slipway.scheduler.state.SchedulerCore;
 import io.slipway.scheduler.tasks.DrainedAgents;
 import io.slipway.scheduler.tasks.GoneAgents;
 import io.slipway.scheduler.tasks.MasterResync;
+import io.slipway.scheduler.tasks.MovedAgents;
 import io.slipway.scheduler.tasks.Reactivations;
 import io.slipway.scheduler.tasks.StatusUpdates;
 import io.slipway.scheduler.tasks.TaskKiller;
@@ -72,7 +73,7 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
     private static final Duration KILL_RETRY_INTERVAL = Duration.ofSeconds(10);
     private static final Duration FOLLOWER_REFRESH_INTERVAL = Duration.ofMillis(200);
 
-    /** The master sends no event when an agent is reactivated. */
+    /** The master sends no event when an agent is reactivated, or has another address. */
     private static final Duration DRAIN_CHECK_INTERVAL = Duration.ofSeconds(1);
 
     private static final Duration IN_PLACE_CHECK_INTERVAL = Duration.ofSeconds(1);
@@ -107,6 +108,7 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
     private final LaunchQueue launchQueue;
     private final RestingPorts restingPorts;
     private final Reactivations reactivations = new Reactivations();
+    private final MovedAgents movedAgents = new MovedAgents();
     private final ReconcileLoop reconcileLoop;
     private final SnapshotPublisher published;
     private final Proxies proxies;
@@ -156,7 +158,7 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
         EffectRunner effects = new EffectRunner(taskKiller, events, context.events(), metrics, this::updateSnapshot);
         this.shell = new Shell<>(loop, log, "scheduler", core, effects::run, this);
         EventLoop.Timer unusedKills = loop.every(KILL_RETRY_INTERVAL, this::repeatKills);
-        EventLoop.Timer unusedDrains = loop.every(DRAIN_CHECK_INTERVAL, this::checkDrains);
+        EventLoop.Timer unusedDrains = loop.every(DRAIN_CHECK_INTERVAL, this::checkAgents);
         EventLoop.Timer unusedInPlace = loop.every(IN_PLACE_CHECK_INTERVAL, this::checkInPlaceChanges);
         EventLoop.Timer unusedReleases = loop.every(RELEASE_CHECK_INTERVAL, releases::soon);
         EventLoop.Timer unusedRefresh = loop.every(FOLLOWER_REFRESH_INTERVAL, this::refreshOnFollower);
@@ -336,6 +338,7 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
         masterResync.end();
         taskKiller.forget();
         observer.forget();
+        movedAgents.forget();
         offerProcessor.forget();
     }
 
@@ -442,11 +445,15 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
         }
     }
 
-    private void checkDrains() {
+    private void checkAgents() {
         if (leading) {
             gateway.agentsNotOffered()
                     .map(away -> reactivations.check(core.instances().moving(), away.keySet()))
                     .ifPresent(active -> cancelMoves(active::contains));
+            if (decideNow(builder -> movedAgents.follow(builder, gateway.agentHosts()), 0) > 0) {
+                reconcileLoop.soon();
+                publishing.soon();
+            }
         }
     }
 

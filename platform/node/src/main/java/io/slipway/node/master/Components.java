@@ -24,6 +24,7 @@ import io.slipway.http.paths.PathTable;
 import io.slipway.http.paths.Started;
 import io.slipway.jobs.Jobs;
 import io.slipway.jobs.http.JobsApi;
+import io.slipway.master.AddressCheck;
 import io.slipway.master.Master;
 import io.slipway.master.health.ClusterHealth;
 import io.slipway.master.health.HealthApi;
@@ -94,7 +95,12 @@ public final class Components {
             Wiring.serving(EventsApi.COMPONENT, Components::events).withoutPrefix(),
             Wiring.serving(PROCESS, context -> new ProcessPage()),
             Wiring.serving(AboutApi.COMPONENT, Components::about),
-            Wiring.serving(AgentsApi.COMPONENT, context -> new AgentsApi(context.agents(), new NestedContainers())),
+            Wiring.serving(
+                    AgentsApi.COMPONENT,
+                    context -> new AgentsApi(
+                            context.agents(),
+                            new NestedContainers(),
+                            context.shared().master()::secrets)),
             Wiring.serving(LogsApi.COMPONENT, Components::logs),
             Wiring.running(MesosDnsApi.COMPONENT, Components::dns).withoutPrefix(),
             Wiring.serving(
@@ -121,6 +127,8 @@ public final class Components {
                         master,
                         master.agentGateway(),
                         proof,
+                        new AddressCheck(
+                                master, context.agents()::find, base.shared().loop())::registering,
                         base.process().ids(),
                         base.process().metrics(),
                         master.handler()))

@@ -1,5 +1,6 @@
 package io.slipway.simulation;
 
+import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Call;
 import io.slipway.mesosapi.Event;
 import io.slipway.mesosapi.FrameworkId;
@@ -13,6 +14,7 @@ import io.slipway.runtime.testing.SimulatedTime;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -179,14 +181,28 @@ public final class Network {
     SchedulerGateway direct(MasterEndpoint master) {
         return new SchedulerGateway() {
             @Override
-            public Subscription subscribe(
-                    FrameworkInfo framework, Set<String> suppressed, SchedulerGateway.Listener listener) {
+            public Subscription subscribe(FrameworkInfo framework, Set<String> suppressed, Listener listener) {
                 return master.frameworks().subscribe(framework, suppressed, new Recorder(listener));
             }
 
             @Override
             public Optional<Headroom> headroom() {
                 return master.isUp() ? master.frameworks().headroom() : Optional.of(Headroom.NONE);
+            }
+
+            @Override
+            public Map<AgentId, String> agentHosts() {
+                return master.isUp() ? master.frameworks().agentHosts() : Map.of();
+            }
+
+            @Override
+            public Map<String, String> waitReasons(FrameworkId framework) {
+                return master.isUp() ? master.frameworks().waitReasons(framework) : Map.of();
+            }
+
+            @Override
+            public Optional<Map<AgentId, String>> agentsNotOffered() {
+                return master.isUp() ? master.frameworks().agentsNotOffered() : Optional.empty();
             }
         };
     }

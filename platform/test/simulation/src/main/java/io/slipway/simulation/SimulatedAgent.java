@@ -3,6 +3,7 @@ package io.slipway.simulation;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.FrameworkInfo;
+import io.slipway.mesosapi.TaskGroup;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.TaskStatus;
@@ -43,6 +44,7 @@ public final class SimulatedAgent {
     private final Network.ClientConnections connections;
     private final Map<TaskKey, SimulatedTask> tasks = new LinkedHashMap<>();
     private final Map<FrameworkId, FrameworkInfo> frameworks = new LinkedHashMap<>();
+    private final List<String> destroyedVolumes = new ArrayList<>();
     private AgentInfo info;
     private Resources total;
     private double crashChance;
@@ -116,6 +118,18 @@ public final class SimulatedAgent {
         crash();
         tasks.values().forEach(SimulatedTask::powerLost);
         rebooted = true;
+    }
+
+    /** The agent's process restarts with another address. Its tasks keep running. */
+    public void moveTo(String hostname) {
+        crash();
+        info = new AgentInfo(info.id(), hostname, info.port(), info.resources(), info.attributes(), info.version());
+        start();
+    }
+
+    /** The volumes whose data it was told to delete. */
+    List<String> destroyedVolumes() {
+        return destroyedVolumes;
     }
 
     /** Its id; null before its first registration and after it was marked as gone. */
@@ -270,7 +284,11 @@ public final class SimulatedAgent {
             tasks.values().forEach(SimulatedTask::forget);
             tasks.clear();
             info = info.withoutId();
-            close();
+            if (registered) {
+                crash(); // it stays out until it is started again
+            } else {
+                close();
+            }
         } else if (message instanceof ToAgent.Spread spreadMessage) {
             spread = spreadMessage.window();
         } else if (message instanceof ToAgent.Ping) {
@@ -278,6 +296,8 @@ public final class SimulatedAgent {
             send(new FromAgent.Pong());
         } else if (message instanceof ToAgent.Run run) {
             run(run);
+        } else if (message instanceof ToAgent.DestroyVolumes destroy) {
+            destroyedVolumes.addAll(destroy.persistenceIds());
         } else if (message instanceof ToAgent.Kill kill) {
             kill(kill);
         } else if (message instanceof ToAgent.Acknowledge acknowledge) {
@@ -315,7 +335,7 @@ public final class SimulatedAgent {
                 run.task(),
                 id,
                 history.observer(framework, run.task().taskId()),
-                update(framework));
+                update(framework, run.task().group()));
         tasks.put(key, task);
         if (!total().contains(used())) {
             throw new AssertionError(this + " has [" + total() + "], its tasks use [" + used() + "]");
@@ -323,8 +343,14 @@ public final class SimulatedAgent {
         task.start(Objects.requireNonNull(loop), faults.chance(crashChance));
     }
 
-    private SimulatedTask.Outlet update(FrameworkId framework) {
-        return (status, latest) -> send(new FromAgent.Update(framework, status, latest));
+    /** A task of a group that fails or is killed takes the others with it. */
+    private SimulatedTask.Outlet update(FrameworkId framework, @Nullable TaskGroup group) {
+        return (status, latest) -> {
+            send(new FromAgent.Update(framework, status, latest));
+            if (group != null && latest.terminal() && latest != TaskState.TASK_FINISHED) {
+                tasks().filter(other -> group.equals(other.info().group())).forEach(SimulatedTask::kill);
+            }
+        };
     }
 
     private void kill(ToAgent.Kill kill) {

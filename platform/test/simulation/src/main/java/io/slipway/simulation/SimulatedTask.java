@@ -86,6 +86,11 @@ public final class SimulatedTask {
         return alive;
     }
 
+    /** Whether its process has started, and was not asked to end. */
+    boolean serves() {
+        return alive && !killing && latest.state() == TaskState.TASK_RUNNING;
+    }
+
     boolean hasReports() {
         return !reports.isEmpty();
     }

@@ -59,7 +59,9 @@ public final class World {
     private boolean viewTaken;
 
     private int unreachableMax = Integer.MAX_VALUE;
+    private int eventsPerCheck = 1;
     private long steps;
+    private int checkedStarts;
     private long lastTime;
     private long stepsBeforeMoment;
 
@@ -156,6 +158,11 @@ public final class World {
         agents.set(agents.indexOf(old), agent);
         agent.start();
         return agent;
+    }
+
+    /** Makes a long run faster: the master's accounts are only checked after so many events. */
+    void setEventsPerCheck(int events) {
+        eventsPerCheck = events;
     }
 
     /** Sets the maximum number of agents that the master may consider unreachable. */
@@ -266,7 +273,10 @@ public final class World {
         if (masters != null) {
             check(masters);
         }
-        limits.forEach(this::checkRole);
+        if (history.starts() != checkedStarts) { // only a start raises the use of a role
+            checkedStarts = history.starts();
+            limits.forEach(this::checkRole);
+        }
         if (!violations.isEmpty()) {
             throw error(violations.get(0));
         }
@@ -321,7 +331,7 @@ public final class World {
 
     /** With many agents, checks of all agents do not run after each event. */
     private long checkInterval() {
-        return agents.size() <= MANY ? 1 : agents.size();
+        return agents.size() <= MANY ? eventsPerCheck : agents.size();
     }
 
     /**

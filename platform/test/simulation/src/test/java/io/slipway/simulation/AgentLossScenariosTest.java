@@ -138,6 +138,7 @@ class AgentLossScenariosTest {
         }
         world.pass(world.faults().between(10, 60_000));
         gone.connections().partition(false);
+        gone.start();
         world.until("it is back as another", () -> gone.isRegistered() && !before.equals(gone.id()), TIMEOUT);
         world.faults().stop();
         SettledCluster.settled(world, framework, 6);

@@ -2,6 +2,7 @@ package io.slipway.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.runtime.loop.Blocking;
 import io.slipway.testing.Commands;
 import io.slipway.testing.SystemTest;
@@ -75,6 +76,7 @@ class AuthSystemTest {
             slipway.logIn("admin", password);
             assertThat(add(slipway.url(), text, "/team/b")).isZero();
             restoringAVersionChecksPermissions(slipway, text);
+            commandsNeedTheSecretsOfTheirTask(slipway, text);
             CompletableFuture<HttpResponse<String>> events = CompletableFuture.supplyAsync(
                     () -> Slipway.at(slipway.url())
                             .get("/v2/events", "Accept", "text/event-stream", "Authorization", "token=" + text),
@@ -108,6 +110,25 @@ class AuthSystemTest {
                 .send("PUT", app, "{\"version\":\"" + version + "\"}", "Authorization", "token=" + developer);
         assertThat(back.statusCode()).as(back.body()).isEqualTo(403);
         assertThat(back.body()).contains("dev may not use the secret 'ops/key'");
+    }
+
+    private static void commandsNeedTheSecretsOfTheirTask(Slipway operator, String developer) {
+        for (String owner : List.of("team", "bank")) {
+            operator.send("PUT", "/secrets/v1/secret/default/" + owner + "/key", "{\"value\":\"hidden\"}");
+            operator.send("PUT", "/v2/apps/team/uses-" + owner, """
+                    {"cmd":"sleep 3600","cpus":0.01,"mem":16,"secrets":{"s":{"source":"%s/key"}},
+                    "env":{"S":{"secret":"s"}}}""".formatted(owner));
+            JsonNode task = operator.awaitRunning("team/uses-" + owner, 1, SOON).get(0);
+            String exec = "/agent/" + task.path("slaveId").asText() + "/exec?task="
+                    + task.path("id").asText();
+            String command = "{\"command\":[\"printenv\",\"S\"]}";
+
+            HttpResponse<String> answer =
+                    Slipway.at(operator.url()).send("POST", exec, command, "Authorization", "token=" + developer);
+
+            assertThat(answer.statusCode()).as(answer.body()).isEqualTo(owner.equals("team") ? 201 : 403);
+            assertThat(operator.send("POST", exec, command).statusCode()).isEqualTo(201);
+        }
     }
 
     private int add(String url, String token, String id) throws IOException {

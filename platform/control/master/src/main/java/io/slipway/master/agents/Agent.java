@@ -125,6 +125,11 @@ public final class Agent {
         return isSameAddress(info, other);
     }
 
+    /** Its host and port. */
+    public static String address(AgentInfo info) {
+        return info.hostname() + ":" + info.port();
+    }
+
     /** Whether two agents have the same address. */
     public static boolean isSameAddress(AgentInfo one, AgentInfo other) {
         return one.hostname().equals(other.hostname()) && one.port() == other.port();

@@ -19,6 +19,7 @@ public final class Framework {
     private static final long NONE = -1;
 
     private final FrameworkId id;
+    private final OpenReconciliation reconciliation = new OpenReconciliation();
     private final TreeSet<String> suppressed = new TreeSet<>();
     private FrameworkInfo info;
     private long connection = NONE;
@@ -118,6 +119,10 @@ public final class Framework {
 
     public boolean isPartitionAware() {
         return info.capabilities().contains(Capability.PARTITION_AWARE);
+    }
+
+    public OpenReconciliation reconciliation() {
+        return reconciliation;
     }
 
     public FrameworkId id() {

@@ -174,7 +174,11 @@ public final class ClusterHealth {
         }
         try {
             List<UnitHealth> units = new ArrayList<>();
-            for (JsonNode unit : Json.parse(full.body()).path("units")) {
+            JsonNode page = Json.parse(full.body());
+            if (isOfAnother(page, agent.info())) {
+                return unwell(agent, "another agent answers at its address");
+            }
+            for (JsonNode unit : page.path("units")) {
                 units.add(new UnitHealth(
                         unit.path("id").asText(),
                         unit.path("name").asText(),
@@ -188,8 +192,15 @@ public final class ClusterHealth {
         }
     }
 
+    /** Whether a node's page of health has the id of another agent. */
+    public static boolean isOfAnother(JsonNode page, AgentInfo agent) {
+        String id = page.path("mesos_id").asText();
+        return !id.isEmpty() && agent.id() != null && !agent.id().value().equals(id);
+    }
+
     private static NodeHealth unwell(AgentView agent, String why) {
-        return node(agent.id(), agent.info(), List.of(AGENT.unwell(why)));
+        String idle = agent.active() && agent.notOffered() != null ? ". It gets no tasks: " + agent.notOffered() : "";
+        return node(agent.id(), agent.info(), List.of(AGENT.unwell(why + idle)));
     }
 
     private static NodeHealth absent(@Nullable AgentId id, AgentInfo info, String why) {

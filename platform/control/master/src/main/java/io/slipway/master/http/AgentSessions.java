@@ -10,6 +10,7 @@ import io.slipway.json.Json;
 import io.slipway.json.JsonException;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.agent.AgentGateway;
+import io.slipway.mesosapi.agent.AgentInfo;
 import io.slipway.mesosapi.agent.FromAgent;
 import io.slipway.mesosapi.json.LaterMessageException;
 import io.slipway.mesosapi.json.MesosJson;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,6 +54,7 @@ public final class AgentSessions implements HttpHandler {
     private final MasterAccess access;
     private final AgentGateway gateway;
     private final AgentProof proof;
+    private final BiConsumer<AgentInfo, String> registering;
     private final Ids ids;
     private final Metrics metrics;
     private final Router router;
@@ -62,12 +65,20 @@ public final class AgentSessions implements HttpHandler {
      *
      * @param gateway receives the sessions
      * @param proof checks the credentials
+     * @param registering gets each agent and the IP address that it connects from, before the gateway does
      */
     public AgentSessions(
-            MasterAccess access, AgentGateway gateway, AgentProof proof, Ids ids, Metrics metrics, HttpHandler others) {
+            MasterAccess access,
+            AgentGateway gateway,
+            AgentProof proof,
+            BiConsumer<AgentInfo, String> registering,
+            Ids ids,
+            Metrics metrics,
+            HttpHandler others) {
         this.access = access;
         this.gateway = gateway;
         this.proof = proof;
+        this.registering = registering;
         this.ids = ids;
         this.metrics = metrics;
         this.router = new Router()
@@ -120,7 +131,10 @@ public final class AgentSessions implements HttpHandler {
             }
             String caller = proof.caller(request);
             access.agentUrls().learn(register.info(), request);
-            return Answers.answer(access.presence(new FrameworkId("none")), leading -> open(register, caller));
+            return Answers.answer(access.presence(new FrameworkId("none")), leading -> {
+                registering.accept(register.info(), request.remoteAddress());
+                return open(register, caller);
+            });
         } catch (JsonException e) {
             throw new Refusal(400, "Failed to read the agent's message: " + e.getMessage());
         }

@@ -15,7 +15,7 @@ public sealed interface Change {
     /** A task has a new status. */
     record TaskUpdated(Task task) implements Change {}
 
-    /** An agent has registered, or is reachable again. */
+    /** An agent has registered, is reachable again, or has another address. */
     record AgentAdded(AgentView agent) implements Change {}
 
     /** An agent is unreachable or gone. */

@@ -44,6 +44,7 @@ class AgentSessionsTest {
             master,
             master.agentGateway(),
             new AgentProof.SharedToken(TOKEN),
+            (registering, from) -> {},
             Ids.secure(),
             new Metrics(),
             master.handler()));

@@ -145,6 +145,11 @@ public record Instance(
                 news);
     }
 
+    /** Returns a copy whose agent has another host name. Only valid if it has a task. */
+    public Instance at(String host) {
+        return as(condition, since, placed().at(host));
+    }
+
     /** Returns a copy with a status change applied. Only valid if it has a task. */
     public Instance with(StatusChange change) {
         Run changed = placed().reported(

@@ -108,6 +108,26 @@ public record Run(
                 checks);
     }
 
+    /** Returns a copy whose agent has another host name. */
+    Run at(String host) {
+        return new Run(
+                agentId,
+                host,
+                role,
+                resources,
+                ports,
+                volumes,
+                attributes,
+                stagedAt,
+                startedAt,
+                healthy,
+                health,
+                message,
+                containerId,
+                tasks,
+                checks);
+    }
+
     /** Returns a copy with these results. */
     public Run with(CheckResults results) {
         return results.equals(checks)

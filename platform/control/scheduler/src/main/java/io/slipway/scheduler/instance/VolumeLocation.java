@@ -38,4 +38,9 @@ public record VolumeLocation(
     public VolumeLocation condemned() {
         return new VolumeLocation(persistenceId, app, index, containerPath, agentId, hostname, ports, true, disk);
     }
+
+    /** Returns a copy whose agent has another host name. */
+    public VolumeLocation at(String host) {
+        return new VolumeLocation(persistenceId, app, index, containerPath, agentId, host, ports, doomed, disk);
+    }
 }
