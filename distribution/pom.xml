@@ -155,6 +155,29 @@
                         </configuration>
                     </execution>
                     <execution>
+                        <!-- What programs have gained since a released lock, in the versions of their newest locks. -->
+                        <id>lib-programs</id>
+                        <phase>package</phase>
+                        <goals>
+                            <goal>copy</goal>
+                        </goals>
+                        <configuration>
+                            <artifactItems>
+                                <artifactItem>
+                                    <groupId>com.google.re2j</groupId>
+                                    <artifactId>re2j</artifactId>
+                                    <version>1.8</version>
+                                </artifactItem>
+                                <artifactItem>
+                                    <groupId>com.google.protobuf</groupId>
+                                    <artifactId>protobuf-java</artifactId>
+                                    <version>4.32.1</version>
+                                </artifactItem>
+                            </artifactItems>
+                            <outputDirectory>${slipway.layout}/lib/programs</outputDirectory>
+                        </configuration>
+                    </execution>
+                    <execution>
                         <id>repository</id>
                         <phase>package</phase>
                         <goals>

@@ -11,6 +11,20 @@
     <description>Reads and runs the package sources; holds tests only</description>
     <dependencies>
         <dependency>
+            <!-- Only so that the distribution is laid out first. -->
+            <groupId>io.slipway</groupId>
+            <artifactId>slipway-distribution</artifactId>
+            <version>${project.version}</version>
+            <type>pom</type>
+            <scope>test</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
             <groupId>org.jspecify</groupId>
             <artifactId>jspecify</artifactId>
         </dependency>

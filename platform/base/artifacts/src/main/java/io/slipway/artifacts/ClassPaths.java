@@ -72,17 +72,24 @@ final class ClassPaths {
         return folder;
     }
 
-    /** An earlier bundle lacks later third-party libraries, and its apps must still start without internet access. */
+    /**
+     * An earlier bundle lacks later libraries, and its apps must still start without internet access. So the
+     * distribution has all that a program cannot do without.
+     */
     private void addLaterLibraries(LockFile lock, Path folder, Set<String> taken) {
         List<LockFile.Entry> missing = ProgramLibraries.missingIn(lock, maven.bundledFolder());
         if (missing.isEmpty()) {
             return;
         }
-        List<LockFile.Entry> own =
-                missing.stream().filter(entry -> entry.coordinate().own()).toList();
-        place(own, obtain(own, true), folder, taken);
-        List<LockFile.Entry> foreign =
-                missing.stream().filter(entry -> !own.contains(entry)).toList();
+        List<LockFile.Entry> foreign = new ArrayList<>();
+        for (LockFile.Entry entry : missing) {
+            Optional<Path> shipped = entry.coordinate().own()
+                    ? Optional.of(requireBundled(entry.coordinate()))
+                    : ProgramLibraries.shipped(entry, maven.bundledFolder());
+            shipped.ifPresentOrElse(
+                    file -> place(List.of(entry), List.of(copied(entry, file)), folder, taken),
+                    () -> foreign.add(entry));
+        }
         DownloadLimits once = new DownloadLimits(limits.connect(), limits.stall(), 1, limits.backoff());
         try {
             place(foreign, new ClassPaths(cache, maven, downloads, once, job).obtain(foreign, true), folder, taken);
@@ -202,7 +209,7 @@ final class ClassPaths {
 
     private StoredFile obtain(LockFile.Entry entry) {
         Coordinate coordinate = entry.coordinate();
-        StoredFile file = coordinate.own() ? bundled(coordinate) : foreign(entry);
+        StoredFile file = coordinate.own() ? copied(entry, requireBundled(coordinate)) : foreign(entry);
         job.meter().fileDone();
         return file;
     }
@@ -264,8 +271,8 @@ final class ClassPaths {
                                 + ": check the name, and upgrade this machine if the version is a later one"));
     }
 
-    private StoredFile bundled(Coordinate coordinate) {
-        Path source = requireBundled(coordinate);
+    private StoredFile copied(LockFile.Entry entry, Path source) {
+        Coordinate coordinate = entry.coordinate();
         String key = MavenUri.SCHEME + coordinate;
         return cache.holding(key, job.cancellation(), () -> {
             Path partial = cache.partial(key);
@@ -274,7 +281,7 @@ final class ClassPaths {
             } catch (IOException e) {
                 throw ArtifactException.local("copy " + source + " to", partial, e);
             }
-            return cache.adopt(partial, null, coordinate.toString());
+            return cache.adopt(partial, coordinate.own() ? null : entry.sha256(), coordinate.toString());
         });
     }
 

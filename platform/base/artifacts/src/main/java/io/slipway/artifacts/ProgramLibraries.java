@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * What the programs of this distribution need on their class paths, from the locks of its newest packages. An app of an
  * earlier release runs these programs with its own lock, which may lack libraries that they have gained since.
  */
-final class ProgramLibraries {
+public final class ProgramLibraries {
     private static final int DEPTH = 4;
 
     private ProgramLibraries() {}
@@ -29,7 +30,7 @@ final class ProgramLibraries {
      *
      * @param repository that of the distribution; its package sources are in {@code universe} beside it
      */
-    static List<LockFile.Entry> missingIn(LockFile lock, @Nullable Path repository) {
+    public static List<LockFile.Entry> missingIn(LockFile lock, @Nullable Path repository) {
         Set<String> programs = names(lock.request().roots().stream().filter(Coordinate::own));
         if (repository == null || programs.isEmpty()) {
             return List.of();
@@ -46,6 +47,19 @@ final class ProgramLibraries {
             }
         }
         return missing;
+    }
+
+    /** The distribution's own copy of a third-party library, below {@code lib} beside its repository. */
+    public static Optional<Path> shipped(LockFile.Entry library, @Nullable Path repository) {
+        if (repository == null) {
+            return Optional.empty();
+        }
+        return Stream.of("lib", "lib/client", "lib/programs")
+                .map(folder -> repository
+                        .resolveSibling(folder)
+                        .resolve(library.coordinate().fileName()))
+                .filter(Files::isRegularFile)
+                .findFirst();
     }
 
     private static List<LockFile> newestLocks(Path sources) {
