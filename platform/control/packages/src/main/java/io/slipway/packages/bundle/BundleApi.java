@@ -116,14 +116,34 @@ public final class BundleApi {
                 .orElseThrow(() -> invalid("parameter " + name + " must be a number of bytes"));
     }
 
-    /** The report of another master about its copies. */
+    /** The report of another master about its copies. Returns the files that this master lacks. */
     public HttpResponse report(HttpRequest http) {
         try {
             copies.reported(Json.parse(http.body()));
         } catch (JsonException e) {
             throw invalid("the report about bundles cannot be read: " + e.getMessage());
         }
-        return HttpResponse.empty(204);
+        ObjectNode json = Json.object();
+        copies.wanted()
+                .keySet()
+                .forEach(sha256 -> json.withArrayProperty("missing")
+                        .addObject()
+                        .put("sha256", sha256)
+                        .put("received", store.received(sha256)));
+        return json.isEmpty() ? HttpResponse.empty(204) : json(json);
+    }
+
+    /** Receives a part of a file from another master. Only files of imported bundles are accepted. */
+    public HttpResponse receiveCopy(HttpRequest http, String sha256) {
+        if (number(http, "size") > copies.wanted().getOrDefault(sha256, -1L)) {
+            throw invalid("no imported bundle lacks a file of this size with SHA-256 [" + sha256 + "]");
+        }
+        try {
+            store.requireSpace(http.body().length);
+        } catch (ArtifactException e) {
+            throw failed(e);
+        }
+        return receive(http, sha256);
     }
 
     /** The imported bundles, with the state of the copy on each master. */

@@ -3,6 +3,7 @@ package io.slipway.packages.bundle;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.artifacts.bundle.Manifest;
+import io.slipway.artifacts.cache.StoredFile;
 import io.slipway.artifacts.transfer.ArtifactException;
 import io.slipway.artifacts.web.Parts;
 import io.slipway.cosmosapi.Repository;
@@ -13,8 +14,10 @@ import io.slipway.http.HttpTransport;
 import io.slipway.json.Json;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -26,8 +29,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a copy of each imported bundle on every master, so that all files are available after a failover. A follower
- * gets missing files from the leader and tells it how far it is. {@link #run} is called again and again, by one thread
- * at a time; everything else is thread-safe.
+ * gets missing files from the leader and tells it how far it is. The answer names the files that the leader lacks, as
+ * after a failover during an import, and the follower sends those that it has. {@link #run} is called again and again,
+ * by one thread at a time; everything else is thread-safe.
  */
 public final class BundleCopies {
     /** The state of a complete copy. Other states are texts for people. */
@@ -37,6 +41,9 @@ public final class BundleCopies {
     /** Complete bundles are checked again, and files that are no longer needed are deleted, at every 300th run. */
     private static final int RUNS_UNTIL_CHECK = 300;
 
+    private static final long MANIFEST_BYTES_MAX = 64 << 20;
+    private static final String COPYING = "copying: ";
+    private static final String ADVICE = "; unless another master has a copy, import the bundle again";
     private static final Duration LIMIT = Duration.ofMinutes(1);
 
     private final String self;
@@ -44,6 +51,9 @@ public final class BundleCopies {
     private final Supplier<List<Repository>> repositories;
     private final Map<String, Map<String, String>> reported = new ConcurrentHashMap<>();
     private volatile Map<String, String> own = Map.of();
+    /** The files that this master lacked at its last run as the leader, with their greatest possible size. */
+    private volatile Map<String, Long> wanted = Map.of();
+
     private int runs;
 
     /**
@@ -70,7 +80,7 @@ public final class BundleCopies {
     /**
      * Brings the copies of this master up to date. Blocks while files are transferred.
      *
-     * @param leads whether this master is the leader, which has nobody to copy from
+     * @param leads whether this master is the leader
      * @param leader sends requests to the leader
      */
     public void run(boolean leads, HttpTransport leader) {
@@ -89,12 +99,45 @@ public final class BundleCopies {
                 states.put(id, update(id, leads, leader, states));
             }
         }
+        wanted = leads ? lacking(states) : Map.of();
         if (everything) {
             store.retain(ids);
         }
         if (!leads && !ids.isEmpty()) {
             report(states, leader);
         }
+    }
+
+    private Map<String, Long> lacking(Map<String, String> states) {
+        Map<String, Long> sizes = new TreeMap<>();
+        states.forEach((id, state) -> {
+            if (!state.equals(COMPLETE)) {
+                store.manifest(id)
+                        .ifPresentOrElse(
+                                manifest ->
+                                        store.missing(manifest).forEach(file -> sizes.put(file.sha256(), file.size())),
+                                () -> sizes.put(id, MANIFEST_BYTES_MAX));
+            }
+        });
+        return sizes;
+    }
+
+    /** The files that followers should send, with their greatest possible size. */
+    Map<String, Long> wanted() {
+        return wanted;
+    }
+
+    /** What is wrong with the copies of this master. A copy that makes progress is no problem. */
+    public List<String> problems() {
+        List<String> problems = new ArrayList<>();
+        for (Repository repository : repositories.get()) {
+            BundleUri.id(repository)
+                    .map(own::get)
+                    .filter(state -> !state.equals(COMPLETE) && !state.startsWith(COPYING))
+                    .ifPresent(state -> problems.add(
+                            "the bundle " + repository.name() + " is incomplete on this master: " + state));
+        }
+        return problems;
     }
 
     private String update(String id, boolean leads, HttpTransport leader, Map<String, String> states) {
@@ -104,21 +147,21 @@ public final class BundleCopies {
             }
             Manifest manifest = store.manifest(id).orElse(null);
             if (manifest == null) {
-                return "its manifest is missing; import the bundle again";
+                return "its manifest is missing" + ADVICE;
             }
             List<Manifest.Item> missing = store.missing(manifest);
             if (missing.isEmpty()) {
                 return COMPLETE;
             }
             if (leads) {
-                return missing.size() + " files are missing; import the bundle again";
+                return missing.size() + " files are missing" + ADVICE;
             }
             LOG.info("copying {} files of bundle {} from the leader", missing.size(), id);
             store.requireSpace(missing.stream().mapToLong(Manifest.Item::size).sum());
             for (int i = 0; i < missing.size(); i++) {
                 states.put(
                         id,
-                        "copying: " + (manifest.files().size() - missing.size() + i) + " of "
+                        COPYING + (manifest.files().size() - missing.size() + i) + " of "
                                 + manifest.files().size() + " files");
                 copy(missing.get(i).sha256(), leader);
             }
@@ -163,10 +206,37 @@ public final class BundleCopies {
                     send(leader, HttpRequest.json("POST", "/package/bundles/copies", body.toString()));
             if (answer.status() >= 400) {
                 LOG.debug("the leader does not accept the report about bundles: {}", answer.text());
+            } else if (answer.status() == 200) {
+                for (JsonNode missing : Json.parse(answer.body()).path("missing")) {
+                    Optional<StoredFile> file =
+                            store.find(missing.path("sha256").asText());
+                    if (file.isPresent()) {
+                        upload(file.get(), missing.path("received").asLong(), leader);
+                    }
+                }
             }
         } catch (IOException e) {
             LOG.debug("the leader did not get the report about bundles", e);
         }
+    }
+
+    private static void upload(StoredFile file, long received, HttpTransport leader) throws IOException {
+        long offset = received < file.size() ? received : 0;
+        do {
+            String path = "/package/bundles/copies/" + file.sha256() + "?offset=" + offset + "&size=" + file.size();
+            HttpResponse.Full answer = send(
+                    leader,
+                    HttpRequest.of(
+                            "PUT",
+                            path,
+                            Headers.of("Content-Type", "application/octet-stream"),
+                            BundleStore.read(file, offset, Parts.BYTES)));
+            if (answer.status() != 200) {
+                LOG.info("the leader does not take the file {} of a bundle: {}", file.sha256(), answer.text());
+                return;
+            }
+            offset = Json.parse(answer.body()).path("received").asLong();
+        } while (offset < file.size());
     }
 
     private static HttpResponse.Full send(HttpTransport leader, HttpRequest request) throws IOException {

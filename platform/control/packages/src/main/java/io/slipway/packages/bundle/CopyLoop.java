@@ -3,6 +3,7 @@ package io.slipway.packages.bundle;
 import io.slipway.http.HttpTransport;
 import io.slipway.runtime.loop.EventLoop;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -39,6 +40,11 @@ public final class CopyLoop implements AutoCloseable {
                 runOnce(leader);
             }
         });
+    }
+
+    /** What is wrong with the copies of this master. */
+    public List<String> problems() {
+        return copies.problems();
     }
 
     private void runOnce(HttpTransport leader) {

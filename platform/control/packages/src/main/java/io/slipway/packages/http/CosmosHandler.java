@@ -47,6 +47,7 @@ public final class CosmosHandler implements HttpHandler {
             .serves("GET", "/package/runtimes", Need.OPEN, "the list of Java runtimes in imported bundles")
             .serves("PUT", "/package/files/*", Need.OPERATE, "importing a bundle: its files")
             .serves("POST", "/package/bundles/copies", Need.NODE, "copies of bundles on other masters")
+            .serves("PUT", "/package/bundles/copies/*", Need.NODE, "files of bundles that the leader lacks")
             .serves("POST", "/package/bundles", Need.OPERATE, "importing a bundle: its manifest")
             .serves("GET", "/package/bundles", Need.VIEW, "imported bundles")
             .serves("GET", "/capabilities", Need.VIEW, "what the package manager can do")
@@ -146,6 +147,7 @@ public final class CosmosHandler implements HttpHandler {
         blocking(bundles, "PUT", "/package/files/{sha256}", (http, sha256) -> api.receive(http, sha256));
         blocking(bundles, "POST", "/package/bundles", (http, none) -> api.check(http));
         blocking(bundles, "POST", "/package/bundles/copies", (http, none) -> api.report(http));
+        blocking(bundles, "PUT", "/package/bundles/copies/{sha256}", api::receiveCopy);
         blocking(bundles, "GET", "/package/bundles", (http, none) -> api.list(repositories.known()));
         blocking(bundles, "GET", "/package/runtimes", (http, none) -> api.runtimes(repositories.known()));
     }

@@ -1,12 +1,14 @@
 package io.slipway.packages.bundle;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slipway.artifacts.bundle.Manifest;
 import io.slipway.artifacts.bundle.Manifest.Item;
 import io.slipway.artifacts.cache.Sha256;
 import io.slipway.cosmosapi.Repository;
 import io.slipway.http.HttpHandler;
+import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.LoopbackTransport;
 import io.slipway.runtime.time.Clock;
@@ -51,7 +53,9 @@ class BundleCopiesTest {
             return CompletableFuture.completedFuture(
                     http.method().equals("GET")
                             ? api.part(http, http.path().substring("/package/files/".length()))
-                            : api.report(http));
+                            : http.method().equals("PUT")
+                                    ? api.receiveCopy(http, http.path().replaceFirst(".*/", ""))
+                                    : api.report(http));
         };
         toLeader = new LoopbackTransport(door);
     }
@@ -89,5 +93,28 @@ class BundleCopiesTest {
         fillLeader();
         leader.run(true, toLeader);
         assertThat(leader.states(id)).containsEntry("m1", BundleCopies.COMPLETE);
+    }
+
+    @Test
+    void aNewLeaderGetsManifestAndFilesFromAFollower() {
+        followerStore.add(id, 0, manifest.length, manifest);
+        followerStore.add(Sha256.of(file), 0, file.length, file);
+        leaderStore.add(Sha256.of(file), 0, file.length, new byte[] {'x'});
+        for (String lack : List.of("its manifest is missing", "1 files are missing")) {
+            leader.run(true, toLeader);
+            assertThat(leader.problems()).singleElement().asString().contains("bundle b is incomplete", lack);
+            follower.run(false, toLeader);
+        }
+        leader.run(true, toLeader);
+        assertThat(leader.states(id)).containsEntry("m1", BundleCopies.COMPLETE);
+        assertThat(leader.problems()).isEmpty();
+    }
+
+    @Test
+    void nodesCannotStoreFilesThatNoBundleLacks() {
+        leader.run(true, toLeader);
+        HttpRequest put = HttpRequest.json("PUT", "/?offset=0&size=2", "{}");
+        assertThatThrownBy(() -> new BundleApi(leaderStore, leader).receiveCopy(put, Sha256.of("{}")))
+                .hasMessageContaining("no imported bundle lacks");
     }
 }
