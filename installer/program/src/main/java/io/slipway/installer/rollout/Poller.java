@@ -4,14 +4,14 @@ import io.slipway.client.ClientException;
 import io.slipway.installer.credentials.CredentialsException;
 import io.slipway.installer.host.HostException;
 import io.slipway.runtime.time.Clock;
-import io.slipway.runtime.time.Pause;
+import io.slipway.runtime.time.Retry;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Waits for conditions. */
 public final class Poller {
-    private static final long PAUSE_MS = 250;
+    private static final Retry RETRY = Retry.every(Duration.ofMillis(250));
 
     private Poller() {}
 
@@ -24,15 +24,13 @@ public final class Poller {
      * @throws CredentialsException if the cluster refuses the installer's login
      */
     public static void until(Clock clock, Duration limit, String what, Supplier<Optional<String>> missing) {
-        long end = clock.nanoTime() + limit.toNanos();
-        Optional<String> last = poll(missing);
-        while (last.isPresent()) {
-            if (clock.nanoTime() > end) {
-                throw new RolloutException(
-                        "timed out after " + limit.toSeconds() + " s waiting for " + what + ": " + last.get() + ".");
-            }
-            pause();
-            last = poll(missing);
+        Optional<String> last = RETRY.within(clock, limit).poll(() -> poll(missing), Optional::isEmpty);
+        if (last.isPresent()) {
+            throw new RolloutException(
+                    Thread.currentThread().isInterrupted()
+                            ? "interrupted; run the command again to continue"
+                            : "timed out after " + limit.toSeconds() + " s waiting for " + what + ": " + last.get()
+                                    + ".");
         }
     }
 
@@ -42,15 +40,6 @@ public final class Poller {
         } catch (ClientException | HostException e) {
             CredentialsException.rethrow(e);
             return Optional.of("a request failed: " + e.getMessage());
-        }
-    }
-
-    private static void pause() {
-        try {
-            Pause.sleep(Duration.ofMillis(PAUSE_MS));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new RolloutException("interrupted; run the command again to continue");
         }
     }
 }

@@ -2,9 +2,11 @@ package io.slipway.http;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Header fields in order; names are case-insensitive (RFC 9110 section 5.1). Immutable. */
 public final class Headers {
@@ -38,6 +40,13 @@ public final class Headers {
         List<Field> more = new ArrayList<>(fields);
         more.add(new Field(name, value));
         return new Headers(more);
+    }
+
+    /** Removes the fields whose name, in lower case, matches. */
+    public Headers without(Predicate<String> names) {
+        return new Headers(fields.stream()
+                .filter(field -> !names.test(field.name.toLowerCase(Locale.ROOT)))
+                .toList());
     }
 
     /** The first value of the field {@code name}. */

@@ -1,9 +1,12 @@
 package io.slipway.http;
 
+import java.net.URI;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
 
 /**
  * A request with its body.
@@ -107,5 +110,19 @@ public record HttpRequest(
     /** The body as UTF-8. */
     public String text() {
         return new String(body, StandardCharsets.UTF_8);
+    }
+
+    /** Its address at the server {@code base}, percent-encoded (RFC 3986 section 2.1). */
+    public URI url(String base) {
+        StringJoiner parameters = new StringJoiner("&", "?", "").setEmptyValue("");
+        query.values()
+                .forEach((name, values) -> values.forEach(value -> parameters.add(encode(name) + "=" + encode(value))));
+        return URI.create((base.endsWith("/") ? base.substring(0, base.length() - 1) : base)
+                + encode(path).replace("%2F", "/")
+                + parameters);
+    }
+
+    private static String encode(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
 }

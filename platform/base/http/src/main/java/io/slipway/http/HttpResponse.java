@@ -59,7 +59,7 @@ public sealed interface HttpResponse {
         SeekableByteChannel open() throws IOException;
     }
 
-    /** A body that is written piece by piece until one side ends it. */
+    /** A body that is written piece by piece until one side ends it. It may declare its {@code Content-Length}. */
     record Stream(int status, Headers headers, StreamBody body) implements HttpResponse {
         @Override
         public Stream withHeaders(Headers others) {
@@ -119,6 +119,11 @@ public sealed interface HttpResponse {
         /** Whether pieces wait for the client, so that a sender that can wait should. */
         default boolean isBehind() {
             return false;
+        }
+
+        /** Runs {@code action} once no piece waits, unless the stream fails. For one sender. */
+        default void whenDrained(Runnable action) {
+            action.run();
         }
 
         /**

@@ -18,6 +18,11 @@ public interface HttpTransport {
         /** The next bytes, split anywhere. */
         void onBytes(byte[] piece);
 
+        /** Runs {@code more} when further bytes may be read from the network. */
+        default void whenReady(Runnable more) {
+            more.run();
+        }
+
         /**
          * The end; {@code failure} is empty for a regular one. Without a response, {@link #onHeaders} is not called
          * before.

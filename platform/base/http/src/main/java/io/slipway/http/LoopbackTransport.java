@@ -1,7 +1,6 @@
 package io.slipway.http;
 
 import io.slipway.runtime.loop.Blocking;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.Channels;
@@ -27,11 +26,7 @@ public final class LoopbackTransport implements HttpTransport {
 
     @Override
     public CompletableFuture<HttpResponse.Full> send(HttpRequest request) {
-        CompletableFuture<HttpResponse.Full> answer = new CompletableFuture<>();
-        Collector collector = new Collector(request, answer);
-        StreamHandle handle = stream(request, collector);
-        collector.handle.complete(handle);
-        return answer;
+        return ResponseReader.whole(this, request, MAX_BYTES);
     }
 
     @Override
@@ -100,51 +95,6 @@ public final class LoopbackTransport implements HttpTransport {
             if (!failure.equals(CLOSED_BY_READER)) {
                 listener.onEnd(failure);
             }
-        }
-    }
-
-    /** Collects a whole response. */
-    private static final class Collector implements StreamListener {
-        private final CompletableFuture<StreamHandle> handle = new CompletableFuture<>();
-        private final HttpRequest request;
-        private final CompletableFuture<HttpResponse.Full> answer;
-        private final ByteArrayOutputStream body = new ByteArrayOutputStream();
-        private int status;
-        private Headers headers = Headers.NONE;
-
-        Collector(HttpRequest request, CompletableFuture<HttpResponse.Full> answer) {
-            this.request = request;
-            this.answer = answer;
-        }
-
-        @Override
-        public void onHeaders(int newStatus, Headers newHeaders) {
-            status = newStatus;
-            headers = newHeaders;
-        }
-
-        @Override
-        public void onBytes(byte[] piece) {
-            if (body.size() + piece.length > MAX_BYTES) {
-                answer.completeExceptionally(
-                        failure("the response has more than " + MAX_BYTES + " bytes; use a stream"));
-                handle.thenAccept(StreamHandle::close);
-                return;
-            }
-            body.writeBytes(piece);
-        }
-
-        @Override
-        public void onEnd(String failure) {
-            if (failure.isEmpty()) {
-                answer.complete(new HttpResponse.Full(status, headers, body.toByteArray()));
-            } else {
-                answer.completeExceptionally(failure(failure));
-            }
-        }
-
-        private IOException failure(String why) {
-            return new IOException(request.method() + " " + request.path() + " within this process: " + why);
         }
     }
 }

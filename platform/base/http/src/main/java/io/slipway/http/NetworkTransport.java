@@ -5,17 +5,14 @@ import io.slipway.runtime.web.WebClient;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
-import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpResponse.BodySubscriber;
-import java.net.http.HttpResponse.BodySubscribers;
 import java.net.http.HttpTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.channels.UnresolvedAddressException;
-import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.List;
@@ -88,7 +85,7 @@ public final class NetworkTransport implements HttpTransport {
 
     @Override
     public CompletableFuture<HttpResponse.Full> send(HttpRequest request) {
-        URI url = url(request);
+        URI url = request.url(base);
         return client.sendAsync(convert(url, request).timeout(answerTimeout).build(), BodyHandlers.ofByteArray())
                 .handle((answer, failure) -> {
                     if (failure != null) {
@@ -100,7 +97,7 @@ public final class NetworkTransport implements HttpTransport {
 
     @Override
     public StreamHandle stream(HttpRequest request, StreamListener listener) {
-        URI url = url(request);
+        URI url = request.url(base);
         Receiver receiver = new Receiver(listener);
         CompletableFuture<@Nullable Void> begun = new CompletableFuture<>();
         var exchange = client.sendAsync(convert(url, request).build(), answer -> {
@@ -139,29 +136,6 @@ public final class NetworkTransport implements HttpTransport {
         byte[] body = request.body();
         return builder.method(
                 request.method(), body.length == 0 ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body));
-    }
-
-    private URI url(HttpRequest request) {
-        StringBuilder url = new StringBuilder(base);
-        for (String segment : request.path().substring(1).split("/", -1)) {
-            url.append('/').append(encode(segment));
-        }
-        char separator = '?';
-        for (var parameter : request.query().values().entrySet()) {
-            for (String value : parameter.getValue()) {
-                url.append(separator)
-                        .append(encode(parameter.getKey()))
-                        .append('=')
-                        .append(encode(value));
-                separator = '&';
-            }
-        }
-        return URI.create(url.toString());
-    }
-
-    /** Percent-encoded for a path segment or a query, RFC 3986 section 2.1. */
-    private static String encode(String text) {
-        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
     private static Headers headers(java.net.http.HttpHeaders from) {
@@ -211,9 +185,9 @@ public final class NetworkTransport implements HttpTransport {
 
     /** Passes the body on as it arrives. */
     private static final class Receiver implements BodySubscriber<@Nullable Void> {
-        private final BodySubscriber<@Nullable Void> result = BodySubscribers.replacing(null);
+        private final CompletableFuture<@Nullable Void> result = new CompletableFuture<>();
         private final StreamListener listener;
-        private Flow.@Nullable Subscription subscription;
+        private final CompletableFuture<Flow.Subscription> subscription = new CompletableFuture<>();
         private boolean closed;
         private boolean ended;
 
@@ -223,20 +197,13 @@ public final class NetworkTransport implements HttpTransport {
 
         @Override
         public CompletionStage<@Nullable Void> getBody() {
-            return result.getBody();
+            return result;
         }
 
         @Override
         public void onSubscribe(Flow.Subscription newSubscription) {
-            result.onSubscribe(newSubscription);
-            boolean cancel;
-            synchronized (this) {
-                subscription = newSubscription;
-                cancel = closed;
-            }
-            if (cancel) {
-                newSubscription.cancel();
-            }
+            subscription.complete(newSubscription);
+            newSubscription.request(1);
         }
 
         @Override
@@ -248,16 +215,17 @@ public final class NetworkTransport implements HttpTransport {
                     listener.onBytes(piece);
                 }
             }
+            listener.whenReady(() -> subscription.thenAccept(source -> source.request(1)));
         }
 
         @Override
         public void onError(Throwable failure) {
-            result.onError(failure);
+            result.completeExceptionally(failure);
         }
 
         @Override
         public void onComplete() {
-            result.onComplete();
+            result.complete(null);
         }
 
         private synchronized boolean isOpen() {
@@ -275,14 +243,10 @@ public final class NetworkTransport implements HttpTransport {
         }
 
         void close() {
-            Flow.Subscription open;
             synchronized (this) {
                 closed = true;
-                open = subscription;
             }
-            if (open != null) {
-                open.cancel();
-            }
+            subscription.thenAccept(Flow.Subscription::cancel);
         }
     }
 }

@@ -28,6 +28,7 @@ public final class StreamQueue implements HttpResponse.StreamSink {
     private final Object lock = new Object();
     private final ArrayDeque<byte[]> queue = new ArrayDeque<>();
     private final List<Runnable> actions = new ArrayList<>();
+    private @Nullable Runnable drained;
     private long queuedBytes;
     private boolean pumping;
     private boolean writing;
@@ -93,6 +94,26 @@ public final class StreamQueue implements HttpResponse.StreamSink {
     }
 
     @Override
+    public void whenDrained(Runnable action) {
+        synchronized (lock) {
+            drained = action;
+        }
+        reportDrained();
+    }
+
+    private void reportDrained() {
+        Runnable action;
+        synchronized (lock) {
+            action = drained;
+            if (action == null || !queue.isEmpty()) {
+                return;
+            }
+            drained = null;
+        }
+        action.run();
+    }
+
+    @Override
     public void endWithClient() {
         writer.watchClient(() -> fail("the client has closed its connection"));
     }
@@ -135,6 +156,7 @@ public final class StreamQueue implements HttpResponse.StreamSink {
         }
         for (byte[] next = next(); next != null; next = next()) {
             writer.write(next, this::written);
+            reportDrained();
         }
     }
 

@@ -26,7 +26,7 @@ public final class SlipwayClient {
      *     unknown field
      */
     public SlipwayClient(HttpTransport transport, Duration timeout, Consumer<String> onWarning) {
-        this(transport, timeout, onWarning, SlipwayClient::sleep);
+        this(transport, timeout, onWarning, Pause::unlessInterrupted);
     }
 
     /**
@@ -37,14 +37,6 @@ public final class SlipwayClient {
     public SlipwayClient(
             HttpTransport transport, Duration timeout, Consumer<String> onWarning, Consumer<Duration> pause) {
         this.api = new ApiClient(transport, timeout, onWarning, pause);
-    }
-
-    private static void sleep(Duration duration) {
-        try {
-            Pause.sleep(duration);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 
     /** With the default time limit, ignoring warnings. */

@@ -1,14 +1,15 @@
 package io.slipway.membership;
 
+import io.slipway.http.Forwarding;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.HttpTransport;
 import io.slipway.http.RecentTransports;
+import io.slipway.http.ResponseReader;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpConnectTimeoutException;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -32,13 +33,6 @@ final class ForwardingClient {
     private static final int TRANSPORTS_MAX = 8;
     private static final int READ_CHECKS_MAX = 1;
     private static final int WRITE_CHECKS_MAX = 8;
-
-    /** Headers of one connection (RFC 9110 section 7.6.1), and those that this master has already checked. */
-    private static final Set<String> NOT_FORWARDED = Set.of(
-            "connection", "keep-alive", "te", "trailer", "upgrade", "host", "origin", "referer", "x-forwarded-for");
-
-    private static final Set<String> NOT_RETURNED =
-            Set.of("connection", "keep-alive", "trailer", "upgrade", "transfer-encoding", "content-length", "date");
 
     private final Optional<String> via;
     private final RecentTransports transports;
@@ -100,9 +94,12 @@ final class ForwardingClient {
         HttpTransport transport = transports.to(master);
         InFlight sent = new InFlight(master, RequestKind.isRead(request) ? READ_CHECKS_MAX : WRITE_CHECKS_MAX);
         inFlight.add(sent);
-        transport.send(forwarded(request)).whenComplete((response, failure) -> {
+        CompletableFuture<HttpResponse> answer = ResponseReader.isDownload(request)
+                ? forwardStream(master, request)
+                : transport.send(forwarded(request)).thenApply(Forwarding::toClient);
+        answer.whenComplete((response, failure) -> {
             if (failure == null) {
-                sent.response.complete(returned(response));
+                sent.response.complete(response);
             } else {
                 sent.response.completeExceptionally(noResponse(failure));
             }
@@ -110,9 +107,9 @@ final class ForwardingClient {
         return sent.response.whenComplete((response, failure) -> inFlight.remove(sent));
     }
 
-    /** The response of a master, passed on while it arrives; fails with {@link NoResponseException}. */
+    /** The response of a master, passed on while it arrives. */
     CompletableFuture<HttpResponse> forwardStream(URI master, HttpRequest request) {
-        return StreamedResponse.of(transports.to(master), forwarded(request));
+        return ResponseReader.forward(transports.to(master), forwarded(request));
     }
 
     /**
@@ -135,12 +132,7 @@ final class ForwardingClient {
 
     private HttpRequest forwarded(HttpRequest request) {
         Headers headers = Headers.gather(to -> {
-            request.headers().forEach((name, value) -> {
-                String lower = name.toLowerCase(Locale.ROOT);
-                if (!NOT_FORWARDED.contains(lower) && !lower.startsWith("sec-")) {
-                    to.accept(name, value);
-                }
-            });
+            Forwarding.toNode(request.headers()).forEach(to);
             via.ifPresent(name -> {
                 to.accept(VIA, name);
                 to.accept(FORWARDED_FOR, request.remoteAddress());
@@ -148,15 +140,6 @@ final class ForwardingClient {
         });
         return new HttpRequest(
                 request.method(), request.path(), request.query(), headers, request.body(), request.remoteAddress());
-    }
-
-    private static HttpResponse returned(HttpResponse.Full response) {
-        Headers headers = Headers.gather(to -> response.headers().forEach((name, value) -> {
-            if (!NOT_RETURNED.contains(name.toLowerCase(Locale.ROOT))) {
-                to.accept(name, value);
-            }
-        }));
-        return new HttpResponse.Full(response.status(), headers, response.body());
     }
 
     private static NoResponseException noResponse(Throwable failure) {

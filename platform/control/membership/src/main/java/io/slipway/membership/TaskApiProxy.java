@@ -8,6 +8,7 @@ import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.PathTable;
 import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.loop.EventLoop;
+import io.slipway.runtime.loop.Failures;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -95,7 +96,10 @@ public final class TaskApiProxy implements HttpHandler {
                     if (failure == null && response.status() != REDIRECTED) {
                         return CompletableFuture.completedFuture(response);
                     }
-                    String next = master + (failure == null ? " is not the leader" : ": " + failure.getMessage());
+                    String next = master
+                            + (failure == null
+                                    ? " is not the leader"
+                                    : ": " + Failures.cause(failure).getMessage());
                     return forwardStream(request, candidates, index + 1, next);
                 })
                 .thenCompose(stage -> stage);

@@ -7,9 +7,10 @@ import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.HttpTransport;
 import io.slipway.http.NetworkTransport;
+import io.slipway.http.ResponseReader;
 import io.slipway.json.Json;
 import io.slipway.json.JsonException;
-import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends instant queries to one Prometheus. Thread-safe.
@@ -51,28 +53,29 @@ public final class PrometheusClient implements Prometheus {
     @Override
     public CompletableFuture<OptionalDouble> value(String query) {
         String form = "timeout=" + limit.toMillis() + "ms&query=" + URLEncoder.encode(query, StandardCharsets.UTF_8);
-        Receiver receiver = new Receiver(query);
-        HttpTransport.StreamHandle stream = server.stream(
-                HttpRequest.of(
-                        "POST",
-                        "/api/v1/query",
-                        Headers.of("Content-Type", "application/x-www-form-urlencoded"),
-                        form.getBytes(StandardCharsets.UTF_8)),
-                receiver);
-        return receiver.response
+        HttpRequest request = HttpRequest.of(
+                "POST",
+                "/api/v1/query",
+                Headers.of("Content-Type", "application/x-www-form-urlencoded"),
+                form.getBytes(StandardCharsets.UTF_8));
+        return ResponseReader.whole(server, request, BYTES_MAX)
                 .orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS)
                 .handle((response, failure) -> {
                     if (failure == null) {
                         return read(query, response);
                     }
-                    stream.close();
-                    throw failure instanceof IllegalStateException explained
-                            ? explained
-                            : new IllegalStateException(
-                                    "Prometheus did not answer the query '" + query + "' within " + limit.toMillis()
-                                            + " ms; simplify it, or use a recording rule",
-                                    failure);
+                    throw new IllegalStateException(explain(query, failure.getCause()), failure);
                 });
+    }
+
+    private String explain(String query, @Nullable Throwable cause) {
+        if (cause instanceof ResponseReader.TooLongException) {
+            return "the query '" + query + "' returns more than " + BYTES_MAX / 1024 + " KiB of series; " + ONE_SERIES;
+        }
+        return cause instanceof IOException
+                ? "Prometheus (the setting prometheus-url) does not answer: " + cause.getMessage()
+                : "Prometheus did not answer the query '" + query + "' within " + limit.toMillis()
+                        + " ms; simplify it, or use a recording rule";
     }
 
     private static OptionalDouble read(String query, HttpResponse.Full response) {
@@ -113,42 +116,5 @@ public final class PrometheusClient implements Prometheus {
     private static OptionalDouble number(JsonNode sample) {
         double value = sample.path(1).asDouble(Double.NaN);
         return Double.isFinite(value) ? OptionalDouble.of(value) : OptionalDouble.empty();
-    }
-
-    /** Collects a response of limited size. */
-    private static final class Receiver implements HttpTransport.StreamListener {
-        private final CompletableFuture<HttpResponse.Full> response = new CompletableFuture<>();
-        private final ByteArrayOutputStream body = new ByteArrayOutputStream();
-        private final String query;
-        private volatile int status;
-
-        Receiver(String query) {
-            this.query = query;
-        }
-
-        @Override
-        public void onHeaders(int newStatus, Headers headers) {
-            status = newStatus;
-        }
-
-        @Override
-        public void onBytes(byte[] piece) {
-            if (body.size() + piece.length > BYTES_MAX) {
-                response.completeExceptionally(new IllegalStateException("the query '" + query + "' returns more than "
-                        + BYTES_MAX / 1024 + " KiB of series; " + ONE_SERIES));
-            } else {
-                body.writeBytes(piece);
-            }
-        }
-
-        @Override
-        public void onEnd(String failure) {
-            if (failure.isEmpty()) {
-                response.complete(new HttpResponse.Full(status, Headers.NONE, body.toByteArray()));
-            } else {
-                response.completeExceptionally(new IllegalStateException(
-                        "Prometheus (the setting prometheus-url) does not answer: " + failure));
-            }
-        }
     }
 }

@@ -7,6 +7,7 @@ import io.slipway.endpoints.Proxies;
 import io.slipway.endpoints.ProxyKind;
 import io.slipway.endpoints.TaskTraffic;
 import io.slipway.endpoints.Watch;
+import io.slipway.http.FeedFollower;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.LoopbackTransport;
@@ -37,7 +38,7 @@ class TrafficApiTest {
         AtomicReference<TaskTraffic> traffic = new AtomicReference<>(new TaskTraffic(100, 2, Counts.NONE));
         TrafficReporter.Source source = new TrafficReporter.Source(
                 "p", "node-1", ProxyKind.VIP, () -> true, tasks -> Map.of("t", traffic.get()));
-        TrafficReporter reporter = TrafficReporter.start(source, () -> List.of(() -> new LoopbackTransport(api)));
+        FeedFollower reporter = TrafficReporter.start(source, () -> List.of(() -> new LoopbackTransport(api)));
         try (reporter) {
             await(() -> proxies.size() == 1);
             Watch drain = new Watch("t", Set.of(ProxyKind.VIP), 0, Watch.Purpose.DRAIN);

@@ -14,6 +14,7 @@ import io.slipway.frontdoor.IndexPage;
 import io.slipway.frontdoor.PrefixRouter;
 import io.slipway.frontdoor.ServiceAuthorization;
 import io.slipway.frontdoor.TaskSecrets;
+import io.slipway.http.FeedFollower;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.LoopbackTransport;
 import io.slipway.http.ProcessPage;
@@ -221,7 +222,7 @@ public final class Components {
                 new ServiceAuthorization(shared.auth().visitors()),
                 base.process().clock(),
                 base.config().tls().isPresent());
-        TrafficReporter reporter = TrafficReporter.start(
+        FeedFollower reporter = TrafficReporter.start(
                 proxy.source(base.process().ids().hex(8), base.config().master().hostname()),
                 () -> List.of(context::leader));
         return Started.serving(proxy).withClose(reporter::close);

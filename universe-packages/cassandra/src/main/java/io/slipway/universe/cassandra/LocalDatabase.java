@@ -1,7 +1,7 @@
 package io.slipway.universe.cassandra;
 
 import io.slipway.runtime.time.Clock;
-import io.slipway.runtime.time.Pause;
+import io.slipway.runtime.time.Retry;
 import io.slipway.universe.cassandra.backup.Database;
 import io.slipway.universe.cassandra.backup.Definition;
 import io.slipway.universe.cassandra.backup.DroppedColumn;
@@ -104,15 +104,13 @@ record LocalDatabase(StorageService storage, Tables tables, Maintenance maintena
 
     @Override
     public void awaitSchema() throws InterruptedException {
-        long deadline = clock.nanoTime() + SCHEMA_TIMEOUT.toNanos();
-        while (storage.schemaVersions() > 1) {
-            if (clock.nanoTime() > deadline) {
-                throw new CassandraException(
-                        "after " + SCHEMA_TIMEOUT.toSeconds() + " s the nodes still have " + storage.schemaVersions()
-                                + " versions of the schema: check that all nodes serve, and try again",
-                        null);
-            }
-            Pause.sleep(Duration.ofMillis(SCHEMA_POLL_MS));
+        if (!Retry.every(Duration.ofMillis(SCHEMA_POLL_MS))
+                .within(clock, SCHEMA_TIMEOUT)
+                .await(() -> storage.schemaVersions() <= 1)) {
+            throw new CassandraException(
+                    "after " + SCHEMA_TIMEOUT.toSeconds() + " s the nodes still have " + storage.schemaVersions()
+                            + " versions of the schema: check that all nodes serve, and try again",
+                    null);
         }
     }
 

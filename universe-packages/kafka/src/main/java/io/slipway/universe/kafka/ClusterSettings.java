@@ -1,6 +1,6 @@
 package io.slipway.universe.kafka;
 
-import io.slipway.runtime.time.Pause;
+import io.slipway.runtime.time.Retry;
 import io.slipway.universe.kafka.access.BrokerConnection;
 import java.io.IOException;
 import java.io.StringReader;
@@ -46,7 +46,8 @@ final class ClusterSettings {
     static void apply(BrokerConnection broker, String minInSync) {
         ConfigResource cluster = new ConfigResource(ConfigResource.Type.BROKER, "");
         AlterConfigOp set = new AlterConfigOp(new ConfigEntry(MIN_IN_SYNC, minInSync), AlterConfigOp.OpType.SET);
-        while (true) {
+        Retry.Attempts attempts = Retry.every(RETRY_INTERVAL).start();
+        do {
             try (Admin admin = broker.admin("slipway-settings", TIMEOUT_MS)) {
                 admin.incrementalAlterConfigs(Map.of(cluster, List.of(set)))
                         .all()
@@ -63,7 +64,6 @@ final class ClusterSettings {
                 Thread.currentThread().interrupt();
                 return;
             }
-            Pause.unlessInterrupted(RETRY_INTERVAL);
-        }
+        } while (attempts.again());
     }
 }

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.agent.container.CommandOutcome;
 import io.slipway.agent.container.Exec;
 import io.slipway.json.Json;
-import io.slipway.runtime.time.Pause;
+import io.slipway.runtime.time.Retry;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -134,10 +134,12 @@ record ContainerExec(Engine engine, Started container) {
 
     /** The streams can end before the command. */
     private int exitCode(String path) throws EngineException, InterruptedException {
-        JsonNode state = engine.get(path + "/json");
-        while (state.path("Running").asBoolean()) {
-            Pause.sleep(Duration.ofMillis(EXIT_POLL_MS));
-            state = engine.get(path + "/json");
+        JsonNode state = Retry.every(Duration.ofMillis(EXIT_POLL_MS))
+                .poll(
+                        () -> engine.get(path + "/json"),
+                        now -> !now.path("Running").asBoolean());
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
         }
         return state.path("ExitCode").asInt();
     }

@@ -1,7 +1,7 @@
 package io.slipway.agent.container.process;
 
 import io.slipway.agent.container.Exec;
-import io.slipway.runtime.time.Pause;
+import io.slipway.runtime.time.Retry;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -52,10 +52,9 @@ final class PseudoTerminal {
 
     /** Changes the size of the terminal of a process of {@link #around}, which may still be starting. */
     static void resize(long script, Exec.Terminal size) throws IOException, InterruptedException {
-        for (int check = 0; check < CHILD_CHECKS && inside(script).isEmpty(); check++) {
-            Pause.sleep(Duration.ofMillis(CHECK_MS));
-        }
-        Optional<ProcessHandle> inside = inside(script);
+        Optional<ProcessHandle> inside = Retry.every(Duration.ofMillis(CHECK_MS))
+                .attempts(CHILD_CHECKS)
+                .poll(() -> inside(script), Optional::isPresent);
         if (inside.isPresent()) {
             String stty = Programs.find("stty").map(Path::toString).orElse("stty");
             new ProcessBuilder(

@@ -1,15 +1,13 @@
 package io.slipway.http.jetty;
 
+import io.slipway.http.Forwarding;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpResponse;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.util.HashSet;
 import java.util.ListIterator;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
@@ -58,18 +56,6 @@ final class RelayHandler extends ProxyHandler {
     private static final long SILENT_MS = TimeUnit.MINUTES.toMillis(10);
 
     private static final Pattern ESCAPE = Pattern.compile("%[0-9A-Fa-f]{2}");
-
-    /** Hop-by-hop fields (RFC 9110 section 7.6.1). */
-    private static final Set<String> OF_CONNECTION = Set.of(
-            "connection",
-            "keep-alive",
-            "proxy-authenticate",
-            "proxy-authorization",
-            "proxy-connection",
-            "te",
-            "trailer",
-            "transfer-encoding",
-            "upgrade");
 
     RelayHandler() {
         setUseServerThreadPool(true);
@@ -178,18 +164,8 @@ final class RelayHandler extends ProxyHandler {
     @Override
     protected void copyRequestHeaders(Request from, org.eclipse.jetty.client.Request to) {
         Headers fields = RelayedRequest.of(from).relay().request();
-        Set<String> left = new HashSet<>(OF_CONNECTION);
-        fields.all("Connection").forEach(value -> {
-            for (String name : value.split(",")) {
-                left.add(name.strip().toLowerCase(Locale.ROOT));
-            }
-        });
         to.headers(headers -> {
-            fields.forEach((name, value) -> {
-                if (!left.contains(name.toLowerCase(Locale.ROOT))) {
-                    headers.add(name, value);
-                }
-            });
+            Forwarding.endToEnd(fields).forEach(headers::add);
             if (opensWebSocket(from)) {
                 headers.put(HttpHeader.CONNECTION, "Upgrade");
                 headers.put(HttpHeader.UPGRADE, "websocket");

@@ -291,7 +291,10 @@ final class RequestHandler extends Handler.Abstract {
             response.write(true, null, callback);
             return;
         }
-        if (request.getConnectionMetaData().getHttpVersion() == HttpVersion.HTTP_1_1) {
+        Optional<String> length = stream.headers().first("Content-Length");
+        if (length.isPresent()) {
+            response.getHeaders().put(HttpHeader.CONTENT_LENGTH, length.get());
+        } else if (request.getConnectionMetaData().getHttpVersion() == HttpVersion.HTTP_1_1) {
             // Also after "Connection: close", which pymesos sends; it refuses a stream without chunks.
             response.getHeaders().put(HttpHeader.TRANSFER_ENCODING, "chunked");
         }

@@ -42,6 +42,11 @@ public final class WebClient {
     private final Proxies proxies;
     private final Duration silence;
 
+    static {
+        // Otherwise the JDK drops a proxy's password for https addresses. It reads this with its first client.
+        System.getProperties().putIfAbsent("jdk.http.auth.tunneling.disabledSchemes", "none");
+    }
+
     /** With the proxies of this process, and one time limit for connecting and for silence. */
     public WebClient(Duration timeout) {
         this(Proxies.ofProcess(), timeout, timeout);

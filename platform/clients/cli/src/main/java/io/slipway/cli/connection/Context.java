@@ -4,6 +4,7 @@ import io.slipway.cli.command.CommandException;
 import io.slipway.cli.terminal.Terminal;
 import io.slipway.http.HttpTransport;
 import io.slipway.runtime.time.Clock;
+import io.slipway.runtime.time.Retry;
 import java.io.ByteArrayOutputStream;
 import java.io.Console;
 import java.io.IOException;
@@ -66,7 +67,7 @@ public record Context(
                 System.in,
                 environment,
                 Clock.system(),
-                Context::realPause,
+                io.slipway.runtime.time.Pause::unlessInterrupted,
                 UrlTransport::new);
     }
 
@@ -167,11 +168,8 @@ public record Context(
         return token.<HttpTransport>map(text -> new TokenTransport(plain, text)).orElse(plain);
     }
 
-    private static void realPause(Duration duration) {
-        try {
-            io.slipway.runtime.time.Pause.sleep(duration);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+    /** Attempts with the clock and the pauses of this context. */
+    public Retry retry(Duration interval, Duration limit) {
+        return Retry.every(interval).within(clock, limit).pausing(pause::pause);
     }
 }

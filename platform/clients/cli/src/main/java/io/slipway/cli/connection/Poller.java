@@ -2,6 +2,7 @@ package io.slipway.cli.connection;
 
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.terminal.Progress;
+import io.slipway.runtime.time.Retry;
 import java.time.Duration;
 import java.util.function.Supplier;
 
@@ -47,10 +48,10 @@ public final class Poller {
      * @throws CommandException after a timeout or an interrupt
      */
     public String until(String what, Duration limit, Supplier<Status> poll, Supplier<String> why) {
-        long start = context.clock().nanoTime();
-        long reported = start - REPORT_INTERVAL.toNanos();
+        Retry.Attempts attempts = context.retry(INTERVAL, limit).start();
+        long reported = context.clock().nanoTime() - REPORT_INTERVAL.toNanos();
         try (Progress progress = context.terminal().progress()) {
-            while (true) {
+            do {
                 Status status = poll.get();
                 if (status.done) {
                     return status.text;
@@ -60,15 +61,11 @@ public final class Poller {
                     progress.show(status.text);
                     reported = now;
                 }
-                if (now - start > limit.toNanos()) {
-                    throw new CommandException(
-                            "timed out after " + limit.toSeconds() + " s waiting for " + what + ".\n" + why.get());
-                }
-                if (Thread.currentThread().isInterrupted()) {
-                    throw new CommandException("waiting for " + what + " was interrupted");
-                }
-                context.pause().pause(INTERVAL);
-            }
+            } while (attempts.again());
         }
+        throw new CommandException(
+                Thread.currentThread().isInterrupted()
+                        ? "waiting for " + what + " was interrupted"
+                        : "timed out after " + limit.toSeconds() + " s waiting for " + what + ".\n" + why.get());
     }
 }

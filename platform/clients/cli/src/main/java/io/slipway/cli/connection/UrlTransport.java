@@ -12,13 +12,10 @@ import java.net.ConnectException;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
-import java.net.URLEncoder;
 import java.net.UnknownHostException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
@@ -58,7 +55,7 @@ final class UrlTransport implements HttpTransport {
 
     private HttpResponse.Full exchange(HttpRequest request) throws IOException {
         HttpURLConnection connection =
-                (HttpURLConnection) URI.create(url(request)).toURL().openConnection(Proxy.NO_PROXY);
+                (HttpURLConnection) request.url(base.toString()).toURL().openConnection(Proxy.NO_PROXY);
         if (tls.isPresent() && connection instanceof HttpsURLConnection secure) {
             secure.setSSLSocketFactory(tls.get().getSocketFactory());
         }
@@ -96,23 +93,6 @@ final class UrlTransport implements HttpTransport {
             }
         }
         return headers;
-    }
-
-    private String url(HttpRequest request) {
-        String text = base.toString();
-        StringBuilder url = new StringBuilder(text.endsWith("/") ? text.substring(0, text.length() - 1) : text);
-        for (String segment : request.path().substring(1).split("/", -1)) {
-            url.append('/').append(encoded(segment));
-        }
-        StringJoiner query = new StringJoiner("&", "?", "").setEmptyValue("");
-        request.query()
-                .values()
-                .forEach((name, values) -> values.forEach(value -> query.add(encoded(name) + "=" + encoded(value))));
-        return url.append(query).toString();
-    }
-
-    private static String encoded(String text) {
-        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
     private static IOException explained(IOException e) {

@@ -3,6 +3,7 @@ package io.slipway.cli.deploy;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Format;
 import io.slipway.client.ClientException;
+import io.slipway.runtime.time.Retry;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
@@ -22,13 +23,13 @@ final class OutageRetry {
 
     private final Context context;
     private final Duration limit;
-    private final long start;
+    private final Retry.Attempts attempts;
 
     /** @param limit how long to retry from now on; zero for a single attempt */
     OutageRetry(Context context, Duration limit) {
         this.context = context;
         this.limit = limit;
-        this.start = context.clock().nanoTime();
+        this.attempts = context.retry(STEP, limit).start();
     }
 
     /** The same time limit, starting now. */
@@ -38,8 +39,7 @@ final class OutageRetry {
 
     /** Whether there is time for a retry. */
     boolean hasTimeLeft() {
-        return context.clock().nanoTime() - start < limit.toNanos()
-                && !Thread.currentThread().isInterrupted();
+        return attempts.hasNext();
     }
 
     /**
@@ -66,7 +66,7 @@ final class OutageRetry {
                                     + Format.duration(limit));
                     reported = true;
                 }
-                context.pause().pause(STEP);
+                attempts.again();
             }
         }
     }

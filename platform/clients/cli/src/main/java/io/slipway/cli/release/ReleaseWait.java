@@ -5,6 +5,7 @@ import io.slipway.cli.connection.Context;
 import io.slipway.cli.connection.Poller;
 import io.slipway.client.ClientException;
 import io.slipway.client.Release;
+import io.slipway.runtime.time.Retry;
 import java.time.Duration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -38,19 +39,15 @@ final class ReleaseWait extends ApiCommand {
     protected void run() {
         Release now = Releases.get(client(), id);
         ReleaseProgress progress = new ReleaseProgress();
-        long answered = context().clock().nanoTime();
+        Retry outage = context().retry(Poller.INTERVAL, OUTAGE);
+        String release = now.id();
         while (!now.hasEnded() && !(untilHold && now.isHeld())) {
             progress.news(now).forEach(terminal()::note);
             context().pause().pause(Poller.INTERVAL);
-            try {
-                now = client().releases().get(now.id());
-                answered = context().clock().nanoTime();
-            } catch (ClientException e) {
-                if ((e.code() == ClientException.Code.REFUSED && e.status() < 500)
-                        || context().clock().nanoTime() - answered > OUTAGE.toNanos()) {
-                    throw e;
-                }
-            }
+            now = outage.call(
+                    () -> client().releases().get(release),
+                    e -> e instanceof ClientException failure
+                            && (failure.code() != ClientException.Code.REFUSED || failure.status() >= 500));
         }
         if (json()) {
             terminal().json(now.json());

@@ -3,12 +3,11 @@ package io.slipway.dns.copy;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.dns.Directory;
 import io.slipway.dns.names.Entry;
+import io.slipway.http.VersionedFeed;
 import io.slipway.json.Json;
 import io.slipway.runtime.collections.PersistentMap;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * The leader's side: it remembers what it has sent, which costs little because versions share their entries, and sends
@@ -23,25 +22,23 @@ public final class ZoneChanges {
     private static final int VERSIONS = 32;
 
     private final Directory directory;
-    private final String process;
-    private final Map<String, PersistentMap<String, Entry>> sent = new LinkedHashMap<>(16, 0.75f, true);
-    private long versions;
+    private final VersionedFeed<PersistentMap<String, Entry>> sent;
 
     /** @param process tells its versions from those of other masters and earlier processes */
     public ZoneChanges(Directory directory, String process) {
         this.directory = directory;
-        this.process = process;
+        this.sent = new VersionedFeed<>(process, VERSIONS);
     }
 
     /** The changes after a version; with {@code reset}, if that is unknown, those after nothing. */
     public synchronized ObjectNode since(String version) {
         boolean complete = directory.isComplete();
         PersistentMap<String, Entry> present = directory.zone().entries();
-        PersistentMap<String, Entry> reached = sent.getOrDefault(version, PersistentMap.of());
+        PersistentMap<String, Entry> reached = sent.at(version).orElse(PersistentMap.of());
         List<String> keys = new ArrayList<>();
         reached.changesTo(present, (key, before, after) -> keys.add(key));
         ObjectNode page = Json.object()
-                .put("reset", !sent.containsKey(version))
+                .put("reset", sent.at(version).isEmpty())
                 .put("more", keys.size() > PAGE)
                 .put("complete", complete);
         for (String key : keys.subList(0, Math.min(PAGE, keys.size()))) {
@@ -54,11 +51,7 @@ public final class ZoneChanges {
                 reached = reached.with(key, entry);
             }
         }
-        String next = keys.isEmpty() && sent.containsKey(version) ? version : process + "-" + ++versions;
-        sent.put(next, keys.size() > PAGE ? reached : present);
-        if (sent.size() > VERSIONS) {
-            sent.remove(sent.keySet().iterator().next());
-        }
-        return page.put("version", next);
+        boolean unchanged = keys.isEmpty() && sent.at(version).isPresent();
+        return page.put("version", unchanged ? version : sent.publish(keys.size() > PAGE ? reached : present));
     }
 }

@@ -4,11 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.dns.Directory;
 import io.slipway.dns.names.Entry;
-import io.slipway.http.HttpResponse;
-import io.slipway.http.LoopbackTransport;
 import io.slipway.json.Json;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -24,14 +21,10 @@ class ZoneCopyTest {
     }
 
     private void update() {
-        copy.update(
-                new LoopbackTransport(request -> {
-                    byte[] page = Json.bytes(
-                            changes.since(request.query().first("since").orElse("")));
-                    bytes = page.length;
-                    return CompletableFuture.completedStage(HttpResponse.json(200, page));
-                }),
-                Runnable::run);
+        byte[] page =
+                Json.bytes(changes.since(copy.request().query().first("since").orElse("")));
+        bytes = page.length;
+        copy.accept(page);
     }
 
     private static Entry task(int number) {

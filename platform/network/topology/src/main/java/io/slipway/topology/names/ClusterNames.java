@@ -9,6 +9,7 @@ import io.slipway.dns.names.Zone;
 import io.slipway.dns.server.DnsServer;
 import io.slipway.dns.source.Names;
 import io.slipway.endpoints.EndpointFeed;
+import io.slipway.http.FeedFollower;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpTransport;
 import io.slipway.master.http.MasterAccess;
@@ -56,7 +57,7 @@ public final class ClusterNames implements AutoCloseable {
 
     private final AtomicBoolean readingDue = new AtomicBoolean();
     private final Directory directory = new Directory(Directory.Resolver.SYSTEM, resolving);
-    private final ZoneCopy copy = new ZoneCopy(directory, () -> !leads());
+    private final FeedFollower copy;
     private final ZoneChanges changes;
     private final Clock clock;
     private final MasterAccess master;
@@ -64,7 +65,6 @@ public final class ClusterNames implements AutoCloseable {
     private final RaftLog log;
     private final Leadership leadership;
     private final List<EventLoop.Timer> timers;
-    private final HttpTransport leader;
     private volatile long lastReadNanos;
 
     /** Written by the loop. */
@@ -81,7 +81,6 @@ public final class ClusterNames implements AutoCloseable {
             RaftLog log,
             Leadership leadership,
             HttpTransport leader) {
-        this.leader = leader;
         EventLoop loop = context.loop();
         this.clock = context.clock();
         this.changes = new ZoneChanges(directory, context.ids().hex(4));
@@ -90,6 +89,8 @@ public final class ClusterNames implements AutoCloseable {
         this.lastReadNanos = clock.nanoTime();
         this.log = log;
         this.leadership = leadership;
+        this.copy =
+                new FeedFollower("names-copy", () -> List.of(() -> leader), new ZoneCopy(directory, () -> !leads()));
         this.timers = List.of(loop.every(TICK, this::follow), loop.every(RESOLVE_AGAIN, directory::refresh));
         feed.subscribe((before, after) -> readEndpointsSoon());
     }
@@ -135,8 +136,6 @@ public final class ClusterNames implements AutoCloseable {
 
         if (leads()) {
             lead();
-        } else if (leadership.leader() instanceof LeaderLocation.Remote) {
-            copy.update(leader, blocking);
         }
     }
 
@@ -201,6 +200,7 @@ public final class ClusterNames implements AutoCloseable {
     @Override
     public void close() {
         timers.forEach(EventLoop.Timer::cancel);
+        copy.close();
         reading.shutdownNow();
         blocking.shutdownNow();
         resolving.shutdownNow();

@@ -1,13 +1,10 @@
 package io.slipway.vips.copy;
 
-import io.slipway.http.LongPolls;
+import io.slipway.http.VersionedFeed;
 import io.slipway.json.Json;
 import io.slipway.vips.table.VipJson;
 import io.slipway.vips.table.VipTable;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -21,65 +18,38 @@ public final class VipChanges {
 
     private static final int VERSIONS = 32;
 
-    private final String process;
-    private final Map<String, VipTable> tables = new LinkedHashMap<>();
-    private final LongPolls waiting = new LongPolls();
-
-    /** The changes up to the present version, by where they begin: most nodes ask for the same. */
-    private final Map<String, byte[]> written = new HashMap<>();
-
-    private String version = "";
-    private long versions;
+    private final VersionedFeed<VipTable> feed;
 
     /** @param process tells its versions from those of other masters and earlier processes */
     public VipChanges(String process) {
-        this.process = process;
+        this.feed = new VersionedFeed<>(process, VERSIONS);
     }
 
     /** The last table; empty if this master does not lead, or has none yet. */
-    public synchronized Optional<VipTable> table() {
-        return Optional.ofNullable(tables.get(version));
+    public Optional<VipTable> table() {
+        return feed.present();
     }
 
     /** Makes a table the present one. */
     public void publish(VipTable table) {
-        synchronized (this) {
-            if (table.equals(tables.get(version))) {
-                return;
-            }
-            version = process + "-" + ++versions;
-            tables.put(version, table);
-            if (tables.size() > VERSIONS) {
-                tables.remove(tables.keySet().iterator().next());
-            }
-            written.clear();
+        if (!table().equals(Optional.of(table))) {
+            feed.publish(table);
         }
-        waiting.wake();
     }
 
     /** This master no longer leads. */
     public void withdraw() {
-        synchronized (this) {
-            version = "";
-            tables.clear();
-            written.clear();
-        }
-        waiting.wake();
+        feed.withdraw();
     }
 
     /** The changes after a version, when there are any or after {@link #WAIT}; empty without a table. */
-    public synchronized CompletableFuture<Optional<byte[]>> since(String known) {
-        if (version.isEmpty() || !version.equals(known)) {
-            return CompletableFuture.completedFuture(now(known));
-        }
-        return waiting.await(WAIT).thenApply(any -> now(known));
+    public CompletableFuture<Optional<byte[]>> since(String known) {
+        return feed.awaitChange(known, WAIT).thenApply(any -> feed.page(known, VipChanges::page));
     }
 
-    private synchronized Optional<byte[]> now(String known) {
-        return table().map(table -> written.computeIfAbsent(
-                tables.containsKey(known) ? known : "",
-                from -> Json.bytes(VipJson.changes(tables.getOrDefault(from, VipTable.EMPTY), table)
-                        .put("reset", from.isEmpty())
-                        .put("version", version))));
+    private static byte[] page(Optional<VipTable> known, VipTable table, String version) {
+        return Json.bytes(VipJson.changes(known.orElse(VipTable.EMPTY), table)
+                .put("reset", known.isEmpty())
+                .put("version", version));
     }
 }

@@ -2,6 +2,7 @@ package io.slipway.vips.copy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.http.FeedFollower;
 import io.slipway.http.HttpTransport;
 import io.slipway.http.LoopbackTransport;
 import io.slipway.vips.TestTables;
@@ -26,7 +27,7 @@ class VipCopyTest {
         VipChanges first = new VipChanges("a");
         VipChanges second = new VipChanges("b");
         BlockingQueue<VipTable> received = new LinkedBlockingQueue<>();
-        VipCopy copy = VipCopy.start(() -> List.of(master(first), master(second)), received::add);
+        FeedFollower copy = VipCopy.start(() -> List.of(master(first), master(second)), received::add);
         try (copy) {
             for (VipTable table :
                     List.of(TestTables.of("tcp", 80, 1), TestTables.of("tcp", 80, 2), TestTables.of("udp", 80, 2))) {

@@ -5,15 +5,14 @@ import io.slipway.dns.Directory;
 import io.slipway.dns.copy.ZoneCopy;
 import io.slipway.dns.names.Answer;
 import io.slipway.dns.source.MasterNames;
+import io.slipway.http.FeedFollower;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpTransport;
 import io.slipway.json.Json;
-import io.slipway.runtime.loop.ThreadEventLoop;
 import io.slipway.runtime.time.Clock;
 import io.slipway.vips.copy.VipCopy;
 import io.slipway.vips.table.Backend;
 import java.net.URI;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,13 +32,11 @@ final class Observers implements AutoCloseable {
     private static final int EDGES = 3;
 
     /** As often as a master that does not lead. */
-    private static final Duration COPY = Duration.ofMillis(250);
-
     private static final String NAME = APP + ".marathon";
 
     private final HttpTransport master;
-    private final ThreadEventLoop loop = ControlPlane.loop("observers");
-    private final List<VipCopy> copies = new ArrayList<>();
+
+    private final List<FeedFollower> copies = new ArrayList<>();
     private final Map<String, List<Predicate<String>>> byKind = new LinkedHashMap<>();
     private volatile boolean closed;
 
@@ -73,8 +70,7 @@ final class Observers implements AutoCloseable {
 
     private Predicate<String> followerNames() {
         Directory directory = new Directory(name -> List.of(), Runnable::run);
-        ZoneCopy copy = new ZoneCopy(directory, () -> true);
-        var unused = loop.every(COPY, () -> copy.update(master, Runnable::run));
+        copies.add(new FeedFollower("names-copy", () -> List.of(() -> master), new ZoneCopy(directory, () -> true)));
         return ip -> directory.zone().find(NAME).orElse(List.of()).contains(new Answer.Address(ip));
     }
 
@@ -118,7 +114,6 @@ final class Observers implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        copies.forEach(VipCopy::close);
-        loop.close();
+        copies.forEach(FeedFollower::close);
     }
 }

@@ -1,6 +1,6 @@
 package io.slipway.universe.cassandra.maintenance;
 
-import io.slipway.runtime.time.Pause;
+import io.slipway.runtime.time.Retry;
 import io.slipway.universe.cassandra.beans.CassandraException;
 import io.slipway.universe.cassandra.beans.MBeans;
 import io.slipway.universe.cassandra.beans.StorageService;
@@ -37,22 +37,19 @@ record Repair(MBeans beans, boolean firstRanges) {
 
     private void await(String keyspace, int command) throws InterruptedException {
         try {
-            while (true) {
+            Retry.every(Duration.ofSeconds(1)).await(() -> {
                 // Notifications can be lost, the status cannot.
                 Object answer = beans.call(StorageService.NAME, "getParentRepairStatus", command);
                 List<?> status = answer instanceof List<?> list ? list : List.of();
                 String state = status.isEmpty() ? "" : String.valueOf(status.get(0));
-                if (state.equals("COMPLETED")) {
-                    return;
-                }
                 if (state.equals("FAILED")) {
                     throw new CassandraException(
                             "the repair of " + keyspace + " failed: " + status.subList(1, status.size())
                                     + "; see the log of this node, and run it again when all nodes serve",
                             null);
                 }
-                Pause.sleep(Duration.ofSeconds(1));
-            }
+                return state.equals("COMPLETED");
+            });
         } catch (InterruptedException e) {
             Object unused = beans.call(StorageService.NAME, "forceTerminateAllRepairSessions");
             throw e;

@@ -1,6 +1,7 @@
 package io.slipway.universe.edge.haproxy;
 
-import io.slipway.runtime.time.Pause;
+import io.slipway.runtime.time.Clock;
+import io.slipway.runtime.time.Retry;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
@@ -89,11 +90,9 @@ public final class HaProxy implements AutoCloseable {
         } else {
             signal("USR2", present);
         }
-        for (long waited = 0; List.of("", before).contains(worker()); waited += POLL_MS) {
-            if (hasEnded() || waited > TimeUnit.SECONDS.toMillis(START_SECONDS)) {
-                throw new IOException("HAProxy has not started with its configuration; the task's stderr says why");
-            }
-            Pause.sleep(Duration.ofMillis(POLL_MS));
+        Retry start = Retry.every(Duration.ofMillis(POLL_MS)).within(Clock.system(), Duration.ofSeconds(START_SECONDS));
+        if (!start.await(() -> hasEnded() || !List.of("", before).contains(worker())) || hasEnded()) {
+            throw new IOException("HAProxy has not started with its configuration; the task's stderr says why");
         }
     }
 

@@ -2,7 +2,7 @@ package io.slipway.universe.kafka.operation;
 
 import static io.slipway.universe.kafka.operation.KafkaAdmin.get;
 
-import io.slipway.runtime.time.Pause;
+import io.slipway.runtime.time.Retry;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
@@ -69,13 +69,11 @@ final class FeatureUpgrade {
 
     /** Brokers get the new levels with the metadata. What they say counts, not that the request was accepted. */
     private static void awaitLevels(Admin admin) throws InterruptedException {
-        Map<String, String> left = Map.of();
-        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            left = levels(get(admin.describeFeatures().featureMetadata()));
-            if (left.isEmpty()) {
-                return;
-            }
-            Pause.unlessInterrupted(INTERVAL);
+        Map<String, String> left = Retry.every(INTERVAL)
+                .attempts(ATTEMPTS)
+                .poll(() -> levels(get(admin.describeFeatures().featureMetadata())), Map::isEmpty);
+        if (left.isEmpty()) {
+            return;
         }
         throw new IllegalStateException("Kafka accepted the new levels, but has not raised " + text(left)
                 + ". Repeat the step with 'plan retry'");

@@ -3,6 +3,7 @@ package io.slipway.universe.kafka.operation;
 import static io.slipway.universe.kafka.operation.KafkaAdmin.get;
 
 import io.slipway.runtime.time.Pause;
+import io.slipway.runtime.time.Retry;
 import io.slipway.universe.discovery.Discovery;
 import io.slipway.universe.discovery.operation.NodeOperation;
 import io.slipway.universe.kafka.access.BrokerConnection;
@@ -68,9 +69,7 @@ public final class QuorumMember {
     public void keep() {
         Thread thread = new Thread(
                 () -> {
-                    while (!KafkaOperations.isListening(broker.address()) && !Thread.interrupted()) {
-                        Pause.unlessInterrupted(INTERVAL_START);
-                    }
+                    Retry.every(INTERVAL_START).poll(broker::address, KafkaOperations::isListening);
                     while (!Thread.interrupted()) {
                         String before = obstacle;
                         boolean done = attempt();

@@ -5,6 +5,7 @@ import io.slipway.client.ClientException;
 import io.slipway.client.SlipwayClient;
 import io.slipway.runtime.time.Clock;
 import io.slipway.runtime.time.Pause;
+import io.slipway.runtime.time.Retry;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Map;
@@ -43,14 +44,7 @@ public final class Discovery {
      */
     public static Discovery ofTask(Map<String, String> environment, PrintStream progress) {
         SlipwayClient client = new SlipwayClient(TaskConnection.of(environment));
-        return new Discovery(id -> client.apps().find(id), Clock.system(), Discovery::pause, progress);
-    }
-
-    private static void pause(Duration duration) {
-        Pause.unlessInterrupted(duration);
-        if (Thread.currentThread().isInterrupted()) {
-            throw new DiscoveryException("interrupted while waiting");
-        }
+        return new Discovery(id -> client.apps().find(id), Clock.system(), Pause::unlessInterrupted, progress);
     }
 
     /**
@@ -74,7 +68,8 @@ public final class Discovery {
         long start = clock.nanoTime();
         long printedAt = start - PROGRESS_INTERVAL.toNanos();
         String last = "";
-        Duration wait = MIN_PAUSE;
+        Retry.Attempts attempts =
+                Retry.doubling(MIN_PAUSE, MAX_PAUSE).pausing(pause).start();
         while (true) {
             Duration waited = Duration.ofNanos(clock.nanoTime() - start);
             String seen;
@@ -97,8 +92,9 @@ public final class Discovery {
                 last = seen;
                 printedAt = clock.nanoTime();
             }
-            pause.accept(wait);
-            wait = wait.multipliedBy(2).compareTo(MAX_PAUSE) > 0 ? MAX_PAUSE : wait.multipliedBy(2);
+            if (!attempts.again()) {
+                throw new DiscoveryException("interrupted while waiting");
+            }
         }
     }
 }

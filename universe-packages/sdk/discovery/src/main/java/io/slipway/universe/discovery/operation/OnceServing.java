@@ -1,6 +1,6 @@
 package io.slipway.universe.discovery.operation;
 
-import io.slipway.runtime.time.Pause;
+import io.slipway.runtime.time.Retry;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -22,9 +22,9 @@ public record OnceServing(BooleanSupplier serves, NodeOperation operation) imple
 
     @Override
     public String run(Map<String, String> parameters, Progress progress) throws InterruptedException {
-        while (!serves.getAsBoolean()) {
+        if (!serves.getAsBoolean()) {
             progress.report(0, 1, "nodes started");
-            Pause.sleep(Duration.ofMillis(POLL_INTERVAL_MS));
+            Retry.every(Duration.ofMillis(POLL_INTERVAL_MS)).await(serves::getAsBoolean);
         }
         progress.report(0, 0, "");
         return operation.run(parameters, progress);

@@ -3,6 +3,7 @@ package io.slipway.universe.discovery.shutdown;
 import io.slipway.client.ClientException;
 import io.slipway.runtime.time.Clock;
 import io.slipway.runtime.time.Pause;
+import io.slipway.runtime.time.Retry;
 import io.slipway.universe.discovery.AppState;
 import io.slipway.universe.discovery.Discovery;
 import java.io.IOException;
@@ -118,9 +119,12 @@ public final class GracefulShutdown {
     }
 
     private boolean isSurplus() {
-        long start = clock.nanoTime();
+        Retry.Attempts attempts = Retry.every(POLL_INTERVAL)
+                .within(clock, STATE_TIMEOUT)
+                .pausing(pause)
+                .start();
         String why = "it still lists this node";
-        while (clock.nanoTime() - start < STATE_TIMEOUT.toNanos()) {
+        do {
             try {
                 Optional<AppState> state = app.get();
                 // The response may be older than the kill; it is current once this instance is missing.
@@ -131,8 +135,7 @@ public final class GracefulShutdown {
             } catch (ClientException e) {
                 why = String.valueOf(e.getMessage());
             }
-            pause.accept(POLL_INTERVAL);
-        }
+        } while (attempts.again());
         log.println("cannot find out from the front door whether the app was scaled in (" + why + "): stopping as"
                 + " for a restart");
         return false;
