@@ -9,7 +9,7 @@ import io.slipway.endpoints.EndpointFeed;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
-import io.slipway.http.LongPolls;
+import io.slipway.http.VersionedFeed;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Need;
 import io.slipway.json.Json;
@@ -34,63 +34,49 @@ public final class EndpointsApi implements HttpHandler, AutoCloseable {
 
     private static final Duration WAIT = Duration.ofSeconds(10);
 
-    private final String process;
-    private final LongPolls waiting = new LongPolls();
-    private PersistentMap<PathId, AppEndpoints> apps = PersistentMap.of();
-    private long changes;
-
-    private boolean closed;
+    private final VersionedFeed<PersistentMap<PathId, AppEndpoints>> versions;
 
     /** @param process tells its versions from those of other masters and earlier processes */
     public EndpointsApi(EndpointFeed feed, String process) {
-        this.process = process;
+        this.versions = new VersionedFeed<>(process, 1);
+        versions.publish(PersistentMap.of());
         feed.subscribe((before, after) -> before.changesTo(after, (id, old, app) -> changed(id, app)));
     }
 
     private synchronized void changed(PathId id, @Nullable AppEndpoints app) {
-        if (app != null
-                && (app.app().isBalanced()
-                        || !app.definitions(AppDefinition::isBalanced).isEmpty())) {
-            apps = apps.with(id, app);
-        } else if (apps.containsKey(id)) {
-            apps = apps.without(id);
-        } else {
-            return;
-        }
-        changes++;
-        waiting.wake();
+        versions.present().ifPresent(apps -> {
+            if (app != null
+                    && (app.app().isBalanced()
+                            || !app.definitions(AppDefinition::isBalanced).isEmpty())) {
+                versions.publish(apps.with(id, app));
+            } else if (apps.containsKey(id)) {
+                versions.publish(apps.without(id));
+            }
+        });
     }
 
     @Override
-    public synchronized CompletionStage<HttpResponse> handle(HttpRequest request) {
+    public CompletionStage<HttpResponse> handle(HttpRequest request) {
         if (!request.path().equals(PATH)) {
             return CompletableFuture.completedStage(HttpResponse.message(404, "expected " + PATH));
-        } else if (closed) {
-            return CompletableFuture.completedStage(HttpResponse.message(503, "this master is stopping"));
         }
-        boolean known = request.query().first("since").orElse("").equals(version());
-        return waiting.await(known ? WAIT : Duration.ZERO).thenApplyAsync(any -> page()); // not on the feed's thread
+        String known = request.query().first("since").orElse("");
+        // Not on the feed's thread.
+        return versions.awaitChange(known, WAIT)
+                .thenApplyAsync(any -> versions.page("", (none, apps, version) -> page(apps, version))
+                        .map(page -> HttpResponse.json(200, page))
+                        .orElseGet(() -> HttpResponse.message(503, "this master is stopping")));
     }
 
     /** Answers the requests that wait, which would delay the end of the server. */
     @Override
     public synchronized void close() {
-        closed = true;
-        waiting.wake();
+        versions.withdraw();
     }
 
-    private String version() {
-        return process + "-" + changes;
-    }
-
-    private HttpResponse page() {
-        ObjectNode page = Json.object();
-        PersistentMap<PathId, AppEndpoints> present;
-        synchronized (this) {
-            page.put("version", version());
-            present = apps;
-        }
-        return HttpResponse.json(200, Json.bytes(page.set("apps", Json.array(present.values(), EndpointsApi::json))));
+    private static byte[] page(PersistentMap<PathId, AppEndpoints> apps, String version) {
+        return Json.bytes(
+                Json.object().put("version", version).set("apps", Json.array(apps.values(), EndpointsApi::json)));
     }
 
     /** Load balancers that do not read {@code versions} use the labels of the one that gets most requests. */

@@ -1,6 +1,8 @@
 package io.slipway.runtime.web;
 
 import java.io.IOException;
+import java.net.Authenticator;
+import java.net.PasswordAuthentication;
 import java.net.Proxy;
 import java.net.ProxySelector;
 import java.net.SocketAddress;
@@ -71,6 +73,19 @@ public final class Proxies extends ProxySelector {
         String setting = variable((uri.getScheme() + "_proxy").toLowerCase(Locale.ROOT));
         setting = setting == null ? variable("all_proxy") : setting;
         return Optional.ofNullable(setting).map(ProxyAddress::parse);
+    }
+
+    /** The password of the proxy for an address, for libraries with their own client; servers never get it. */
+    public Optional<Authenticator> authenticator(URI uri) {
+        return ofVariables(uri).filter(proxy -> !proxy.user().isEmpty()).map(proxy -> new Authenticator() {
+            @Override
+            protected @Nullable PasswordAuthentication getPasswordAuthentication() {
+                return getRequestorType() == RequestorType.PROXY
+                        ? new PasswordAuthentication(
+                                proxy.user(), proxy.password().toCharArray())
+                        : null;
+            }
+        });
     }
 
     private @Nullable String variable(String name) {

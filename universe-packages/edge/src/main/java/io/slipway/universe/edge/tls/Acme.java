@@ -1,10 +1,12 @@
 package io.slipway.universe.edge.tls;
 
+import io.slipway.runtime.web.Proxies;
 import io.slipway.universe.edge.SecretFolder;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
@@ -141,10 +143,20 @@ public final class Acme {
                 .toList();
     }
 
+    /** acme4j builds its own HTTP client. */
+    static Session session(String directory, Proxies proxies) {
+        Session session = new Session(directory);
+        session.networkSettings().setProxySelector(proxies);
+        proxies.authenticator(URI.create(
+                        session.provider().resolve(session.getServerUri()).toString()))
+                .ifPresent(session.networkSettings()::setAuthenticator);
+        return session;
+    }
+
     private String order(String host, KeyPair accountKey) throws AcmeException, IOException, InterruptedException {
         AccountBuilder builder = new AccountBuilder().agreeToTermsOfService().useKeyPair(accountKey);
         Account account = (settings.email().isEmpty() ? builder : builder.addEmail(settings.email()))
-                .create(new Session(settings.directory()));
+                .create(session(settings.directory(), Proxies.ofProcess()));
         Order order = account.newOrder().domain(host).create();
         for (Authorization authorization : order.getAuthorizations()) {
             if (authorization.getStatus() != Status.VALID) {
