@@ -4,6 +4,7 @@ import io.slipway.installer.host.Host;
 import io.slipway.installer.host.HostException;
 import io.slipway.installer.host.Hosts;
 import io.slipway.installer.inventory.HostSpec;
+import io.slipway.runtime.loop.Daemons;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -33,11 +34,7 @@ public final class Fleet implements AutoCloseable {
     /** @param parallel maximum number of hosts in parallel */
     public Fleet(Hosts hosts, int parallel) {
         this.hosts = hosts;
-        this.workers = Executors.newFixedThreadPool(parallel, work -> {
-            Thread thread = new Thread(work, "installer-host");
-            thread.setDaemon(true);
-            return thread;
-        });
+        this.workers = Executors.newFixedThreadPool(parallel, Daemons.named("installer-host"));
     }
 
     /** Runs the work on all of these hosts and waits for all. The outcomes are in the order of the hosts. */

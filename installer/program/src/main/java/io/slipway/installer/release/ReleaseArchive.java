@@ -2,6 +2,7 @@ package io.slipway.installer.release;
 
 import io.slipway.installer.plan.BundledJava;
 import io.slipway.installer.plan.ReleaseId;
+import io.slipway.runtime.files.Sha256;
 import io.slipway.runtime.files.WholeFile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -13,7 +14,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -149,7 +149,7 @@ public record ReleaseArchive(Path file, ReleaseId id) {
 
     /** A digest of names and contents that does not depend on file times. */
     private static String contentDigest(Path folder) {
-        MessageDigest digest = sha256();
+        MessageDigest digest = Sha256.digest();
         try (Stream<Path> files = Files.walk(folder)) {
             for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
                 String name = folder.relativize(file).toString();
@@ -164,21 +164,13 @@ public record ReleaseArchive(Path file, ReleaseId id) {
     }
 
     private static String digest(Path file) {
-        MessageDigest digest = sha256();
+        MessageDigest digest = Sha256.digest();
         try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest)) {
             in.transferTo(java.io.OutputStream.nullOutputStream());
         } catch (IOException e) {
             throw new ReleaseException("cannot read " + file + ": " + e);
         }
         return HexFormat.of().formatHex(digest.digest());
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
     }
 
     private static List<String> output(List<String> command) {

@@ -1,5 +1,6 @@
 package io.slipway.installer.state;
 
+import io.slipway.runtime.files.FileTree;
 import io.slipway.runtime.files.WholeFile;
 import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.time.Clock;
@@ -12,10 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -167,9 +166,9 @@ public final class StateFolder implements AutoCloseable {
 
     /** Deletes everything except the logs. */
     public void forget() {
-        try (Stream<Path> files = Files.walk(folder)) {
+        try {
             Path logs = folder.resolve("logs");
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+            for (Path file : FileTree.deepestFirst(folder)) {
                 boolean kept = file.equals(folder) || file.startsWith(logs) || file.endsWith("lock");
                 if (!kept) {
                     Files.delete(file);

@@ -1,14 +1,11 @@
 package io.slipway.installer.web;
 
 import io.slipway.installer.inventory.ClusterYamlTemplate;
+import io.slipway.runtime.files.Sha256;
 import io.slipway.runtime.files.WholeFile;
 import io.slipway.runtime.text.TextReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
@@ -50,7 +47,7 @@ final class ClusterYamlFile {
             return new Content(ClusterYamlTemplate.file(nothing), false, "");
         }
         String text = new TextReader().read(file).text();
-        return new Content(text, true, digest(text));
+        return new Content(text, true, Sha256.of(text));
     }
 
     /**
@@ -65,14 +62,5 @@ final class ClusterYamlFile {
         }
         WholeFile.writeText(file, text);
         return true;
-    }
-
-    private static String digest(String text) {
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(digest);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
     }
 }

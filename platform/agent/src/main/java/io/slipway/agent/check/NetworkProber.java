@@ -4,6 +4,8 @@ import io.slipway.agent.container.Container;
 import io.slipway.http.tls.TlsContexts;
 import io.slipway.mesosapi.CheckResults;
 import io.slipway.mesosapi.HealthCheck;
+import io.slipway.runtime.loop.Daemons;
+import io.slipway.runtime.loop.Failures;
 import io.slipway.runtime.web.WebClient;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -23,7 +25,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -60,12 +61,8 @@ public final class NetworkProber {
     }
 
     NetworkProber(Executor threads, HostLookup.Resolver resolver) {
-        ThreadPoolExecutor own =
-                new ThreadPoolExecutor(THREADS, THREADS, 30, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
-                    Thread thread = new Thread(task, "health-checks");
-                    thread.setDaemon(true);
-                    return thread;
-                });
+        ThreadPoolExecutor own = new ThreadPoolExecutor(
+                THREADS, THREADS, 30, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), Daemons.named("health-checks"));
         own.allowCoreThreadTimeOut(true);
         this.hosts = new HostLookup(resolver, own);
         this.client = WebClient.plain()
@@ -129,8 +126,7 @@ public final class NetworkProber {
     }
 
     private static boolean isRefusal(@Nullable Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = failure == null ? null : Failures.cause(failure);
         return cause instanceof ConnectException;
     }
 
@@ -287,8 +283,7 @@ public final class NetworkProber {
     }
 
     private static String words(@Nullable Throwable failure, Duration timeout) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = failure == null ? null : Failures.cause(failure);
         if (cause instanceof HttpTimeoutException) {
             return "no answer within " + timeout.toMillis() + " ms";
         }

@@ -1,5 +1,6 @@
 package io.slipway.agent.container;
 
+import io.slipway.runtime.loop.Daemons;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
@@ -68,17 +69,12 @@ public record Exec(
 
     /** Starts a thread that copies one of the streams. Its failure needs no report: the command's exit follows. */
     public static Thread copying(Copy copy) {
-        Thread thread = new Thread(
-                () -> {
-                    try {
-                        copy.run();
-                    } catch (IOException | InterruptedException e) {
-                        LoggerFactory.getLogger(Exec.class).debug("a stream of a command has ended", e);
-                    }
-                },
-                "exec-stream");
-        thread.setDaemon(true);
-        thread.start();
-        return thread;
+        return Daemons.start("exec-stream", () -> {
+            try {
+                copy.run();
+            } catch (IOException | InterruptedException e) {
+                LoggerFactory.getLogger(Exec.class).debug("a stream of a command has ended", e);
+            }
+        });
     }
 }

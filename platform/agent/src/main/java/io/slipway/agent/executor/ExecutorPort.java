@@ -2,7 +2,6 @@ package io.slipway.agent.executor;
 
 import io.slipway.agent.checkpoint.Checkpoints;
 import io.slipway.agent.checkpoint.TaskRecord;
-import io.slipway.artifacts.cache.Sha256;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.jetty.HttpServer;
@@ -10,6 +9,7 @@ import io.slipway.http.jetty.HttpServerConfig;
 import io.slipway.http.jetty.HttpServerException;
 import io.slipway.mesosapi.ContainerId;
 import io.slipway.mesosapi.ExecutorInfo;
+import io.slipway.runtime.files.Sha256;
 import io.slipway.runtime.id.Ids;
 import java.io.IOException;
 import java.util.Map;

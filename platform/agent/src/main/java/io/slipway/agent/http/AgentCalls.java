@@ -13,6 +13,7 @@ import io.slipway.mesosapi.json.OperatorJson;
 import io.slipway.mesoswire.Format;
 import io.slipway.mesoswire.MessageType;
 import io.slipway.mesoswire.Refusal;
+import io.slipway.runtime.loop.Failures;
 import io.slipway.runtime.time.Clock;
 import java.util.List;
 import java.util.Locale;
@@ -61,8 +62,7 @@ record AgentCalls(
     }
 
     private static HttpResponse problem(Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = Failures.cause(failure);
         if (cause instanceof Refusal refusal) {
             return refusal.response();
         }

@@ -1,6 +1,6 @@
 package io.slipway.agent.sandbox;
 
-import io.slipway.artifacts.cache.Sha256;
+import io.slipway.runtime.files.Sha256;
 import java.nio.charset.StandardCharsets;
 
 /** Converts ids that others choose to names of folders. */

@@ -1,9 +1,9 @@
 package io.slipway.artifacts;
 
-import io.slipway.artifacts.cache.Sha256;
 import io.slipway.artifacts.maven.MavenUri;
 import io.slipway.artifacts.transfer.ArtifactException;
 import io.slipway.artifacts.transfer.ArtifactException.Code;
+import io.slipway.runtime.files.Sha256;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;

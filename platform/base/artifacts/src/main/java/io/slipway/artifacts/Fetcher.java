@@ -16,6 +16,7 @@ import io.slipway.artifacts.web.Downloads;
 import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.jdk.JavaBuild;
 import io.slipway.runtime.jdk.JavaSource;
+import io.slipway.runtime.loop.Daemons;
 import io.slipway.runtime.time.Clock;
 import io.slipway.runtime.web.Proxies;
 import java.net.URI;
@@ -224,11 +225,7 @@ public final class Fetcher implements AutoCloseable {
     }
 
     private <T> T run(ClusterFiles cluster, FetchListener listener, Cancellation cancellation, Function<Job, T> work) {
-        ExecutorService workers = Executors.newFixedThreadPool(config.parallel() + 1, runnable -> {
-            Thread thread = new Thread(runnable, "fetch");
-            thread.setDaemon(true);
-            return thread;
-        });
+        ExecutorService workers = Executors.newFixedThreadPool(config.parallel() + 1, Daemons.named("fetch"));
         Job job = new Job(workers, new TransferMeter(), cancellation, cluster);
         try {
             return await(workers.submit(() -> work.apply(job)), job, listener);

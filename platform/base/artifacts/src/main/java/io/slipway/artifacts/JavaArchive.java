@@ -2,9 +2,9 @@ package io.slipway.artifacts;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.slipway.artifacts.cache.Sha256;
 import io.slipway.artifacts.transfer.ArtifactException;
 import io.slipway.artifacts.transfer.ArtifactException.Code;
+import io.slipway.runtime.files.Sha256;
 import io.slipway.runtime.jdk.JavaBuild;
 import io.slipway.runtime.jdk.JavaSource;
 import java.io.IOException;

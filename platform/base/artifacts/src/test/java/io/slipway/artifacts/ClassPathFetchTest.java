@@ -5,7 +5,6 @@ import static io.slipway.artifacts.testing.MavenFolder.jarBytes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.slipway.artifacts.cache.Sha256;
 import io.slipway.artifacts.maven.Coordinate;
 import io.slipway.artifacts.maven.LockFile;
 import io.slipway.artifacts.maven.MavenUri;
@@ -15,6 +14,7 @@ import io.slipway.artifacts.testing.ScriptedServer;
 import io.slipway.artifacts.transfer.ArtifactException;
 import io.slipway.artifacts.transfer.ArtifactException.Code;
 import io.slipway.artifacts.transfer.Cancellation;
+import io.slipway.runtime.files.Sha256;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

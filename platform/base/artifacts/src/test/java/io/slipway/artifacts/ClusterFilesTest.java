@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
-import io.slipway.artifacts.cache.Sha256;
 import io.slipway.artifacts.testing.Fetchers;
 import io.slipway.artifacts.testing.MavenFolder;
 import io.slipway.artifacts.testing.ScriptedServer;
 import io.slipway.artifacts.transfer.ArtifactException;
 import io.slipway.artifacts.transfer.Cancellation;
+import io.slipway.runtime.files.Sha256;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -3,13 +3,13 @@ package io.slipway.artifacts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.slipway.artifacts.cache.Sha256;
 import io.slipway.artifacts.testing.Fetchers;
 import io.slipway.artifacts.testing.ScriptedServer;
 import io.slipway.artifacts.transfer.ArtifactException;
 import io.slipway.artifacts.transfer.ArtifactException.Code;
 import io.slipway.artifacts.transfer.Cancellation;
 import io.slipway.artifacts.transfer.FetchProgress;
+import io.slipway.runtime.files.Sha256;
 import io.slipway.runtime.loop.Blocking;
 import java.io.IOException;
 import java.net.URI;

@@ -3,10 +3,10 @@ package io.slipway.artifacts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.slipway.artifacts.cache.Sha256;
 import io.slipway.artifacts.testing.Fetchers;
 import io.slipway.artifacts.testing.ScriptedServer;
 import io.slipway.artifacts.transfer.Cancellation;
+import io.slipway.runtime.files.Sha256;
 import io.slipway.runtime.jdk.JavaBuild;
 import io.slipway.runtime.jdk.JavaSource;
 import io.slipway.runtime.loop.Blocking;

@@ -2,9 +2,9 @@ package io.slipway.artifacts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slipway.artifacts.cache.Sha256;
 import io.slipway.artifacts.testing.FetchMain;
 import io.slipway.artifacts.testing.ScriptedServer;
+import io.slipway.runtime.files.Sha256;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

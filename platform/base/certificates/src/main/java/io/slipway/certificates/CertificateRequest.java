@@ -1,16 +1,14 @@
 package io.slipway.certificates;
 
+import io.slipway.runtime.files.Sha256;
 import io.slipway.runtime.pem.Pem;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.cert.X509Certificate;
-import java.util.HexFormat;
 import java.util.List;
 import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.x509.Extension;
@@ -145,13 +143,7 @@ public final class CertificateRequest {
 
     /** The SHA-256 of its public key in lower-case hexadecimal. */
     public String keyFingerprint() {
-        try {
-            return HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256")
-                            .digest(publicKey().getEncoded()));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is missing in this Java", e);
-        }
+        return Sha256.of(publicKey().getEncoded());
     }
 
     private GeneralNames names() {

@@ -1,16 +1,15 @@
 package io.slipway.certificates;
 
+import io.slipway.runtime.pem.Pem;
 import io.slipway.runtime.time.Clock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
-import java.security.MessageDigest;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 
 /**
@@ -119,12 +118,7 @@ public final class ClusterCa {
 
     /** The SHA-256 of the root certificate in lower-case hexadecimal, for the setting {@code ca-fingerprint}. */
     public String fingerprint() {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            return HexFormat.of().formatHex(digest.digest(root.certificate().getEncoded()));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("the root's certificate has no fingerprint", e);
-        }
+        return Pem.fingerprint(root.certificate());
     }
 
     /** When the first of the three authorities expires. */

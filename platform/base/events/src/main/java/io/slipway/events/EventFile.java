@@ -7,6 +7,7 @@ import io.slipway.json.Json;
 import io.slipway.json.JsonException;
 import io.slipway.runtime.events.EventLog;
 import io.slipway.runtime.files.FileTree;
+import io.slipway.runtime.loop.Daemons;
 import io.slipway.runtime.metrics.Meter;
 import io.slipway.runtime.metrics.Metrics;
 import io.slipway.runtime.time.Clock;
@@ -71,11 +72,8 @@ public final class EventFile implements EventLog, AutoCloseable {
         this.bytesMax = bytesMax;
         this.clock = clock;
         this.metrics = metrics;
-        this.thread = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new ArrayBlockingQueue<>(QUEUE_MAX), task -> {
-            Thread worker = new Thread(task, "event-log");
-            worker.setDaemon(true);
-            return worker;
-        });
+        this.thread = new ThreadPoolExecutor(
+                1, 1, 0, TimeUnit.SECONDS, new ArrayBlockingQueue<>(QUEUE_MAX), Daemons.named("event-log"));
         metrics.declare(METERS);
     }
 

@@ -1,8 +1,7 @@
 package io.slipway.http;
 
-import java.nio.charset.StandardCharsets;
+import io.slipway.runtime.files.Sha256;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.List;
 
 /**
@@ -54,11 +53,7 @@ public final class BearerToken {
 
     /** Compares digests, so that not even the token's length can be measured. */
     private static byte[] digest(String text) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is missing in this Java", e);
-        }
+        return Sha256.bytes(text);
     }
 
     @Override

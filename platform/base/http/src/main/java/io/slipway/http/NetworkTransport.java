@@ -1,6 +1,7 @@
 package io.slipway.http;
 
 import io.slipway.http.tls.TlsContexts;
+import io.slipway.runtime.loop.Failures;
 import io.slipway.runtime.web.WebClient;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -145,8 +146,7 @@ public final class NetworkTransport implements HttpTransport {
     }
 
     private IOException explain(String what, Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = Failures.cause(failure);
         if (cause.getCause() instanceof UnresolvedAddressException) {
             return new IOException(what + ": the host name cannot be resolved; check the address " + base, cause);
         }

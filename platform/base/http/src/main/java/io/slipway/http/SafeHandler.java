@@ -1,8 +1,8 @@
 package io.slipway.http;
 
+import io.slipway.runtime.loop.Failures;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
@@ -46,8 +46,7 @@ public final class SafeHandler implements HttpHandler {
     }
 
     private static HttpResponse failed(HttpRequest request, Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = Failures.cause(failure);
         String what = request.method() + " " + request.path();
         String id = request.headers().first(RequestIds.FIELD).orElse("-");
         if (cause instanceof RejectedExecutionException) {

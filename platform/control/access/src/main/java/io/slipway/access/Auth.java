@@ -21,6 +21,7 @@ import io.slipway.replication.ReplicatedLog;
 import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.events.EventLog;
 import io.slipway.runtime.id.Ids;
+import io.slipway.runtime.loop.Daemons;
 import io.slipway.runtime.loop.EventLoop;
 import io.slipway.runtime.metrics.Metrics;
 import java.time.Instant;
@@ -129,11 +130,7 @@ public final class Auth implements AutoCloseable {
 
     private static ThreadPoolExecutor worker() {
         ThreadPoolExecutor worker = new ThreadPoolExecutor(
-                WORKERS, WORKERS, 30, TimeUnit.SECONDS, new LinkedBlockingQueue<>(QUEUE), task -> {
-                    Thread thread = new Thread(task, "auth");
-                    thread.setDaemon(true);
-                    return thread;
-                });
+                WORKERS, WORKERS, 30, TimeUnit.SECONDS, new LinkedBlockingQueue<>(QUEUE), Daemons.named("auth"));
         worker.allowCoreThreadTimeOut(true);
         return worker;
     }

@@ -6,15 +6,12 @@ import io.slipway.replication.LogException;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.replication.Shell;
 import io.slipway.runtime.component.ComponentContext;
+import io.slipway.runtime.files.Sha256;
 import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.loop.EventLoop;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -104,7 +101,7 @@ public final class Admission {
             if (book.tokens().size() - records.size() >= TOKENS_MAX) {
                 throw new IllegalStateException("there are " + TOKENS_MAX + " join tokens already; revoke some");
             }
-            JoinToken token = new JoinToken(id, digest(secret), name, time, time.plus(validity), Optional.empty());
+            JoinToken token = new JoinToken(id, Sha256.of(secret), name, time, time.plus(validity), Optional.empty());
             records.add(new AdmissionRecord.Made(token));
             return new Decision<>(records, List.of(), new New(token, id + "." + secret));
         });
@@ -212,16 +209,7 @@ public final class Admission {
 
     private static boolean isSecretOf(JoinToken token, String text) {
         String secret = text.substring(text.indexOf('.') + 1);
-        return new BearerToken(token.digest()).isSameAs(digest(secret));
-    }
-
-    private static String digest(String secret) {
-        try {
-            return HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256").digest(secret.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
+        return new BearerToken(token.digest()).isSameAs(Sha256.of(secret));
     }
 
     /** There is no state besides that of the log, and other components report a failed log. */

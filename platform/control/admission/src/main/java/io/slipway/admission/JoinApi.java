@@ -18,6 +18,7 @@ import io.slipway.json.Json;
 import io.slipway.membership.RetryResponses;
 import io.slipway.replication.NotLeadingException;
 import io.slipway.runtime.config.Setting;
+import io.slipway.runtime.loop.Failures;
 import io.slipway.runtime.pem.Pem;
 import io.slipway.runtime.time.Clock;
 import java.io.UncheckedIOException;
@@ -261,8 +262,7 @@ public final class JoinApi implements HttpHandler {
     }
 
     private static HttpResponse failed(Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = Failures.cause(failure);
         String why = String.valueOf(cause.getMessage());
         if (cause instanceof NotLeadingException) {
             return RetryResponses.notLeading(why);

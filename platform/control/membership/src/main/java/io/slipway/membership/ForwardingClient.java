@@ -7,13 +7,13 @@ import io.slipway.http.HttpResponse;
 import io.slipway.http.HttpTransport;
 import io.slipway.http.RecentTransports;
 import io.slipway.http.ResponseReader;
+import io.slipway.runtime.loop.Failures;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpConnectTimeoutException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -143,8 +143,7 @@ final class ForwardingClient {
     }
 
     private static NoResponseException noResponse(Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = Failures.cause(failure);
         Throwable root = cause.getCause() == null ? cause : cause.getCause();
         boolean sent = !(root instanceof ConnectException || root instanceof HttpConnectTimeoutException);
         return new NoResponseException(String.valueOf(cause.getMessage()), sent);

@@ -10,10 +10,10 @@ import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.PathTable;
 import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.loop.EventLoop;
+import io.slipway.runtime.loop.Failures;
 import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -249,8 +249,7 @@ public final class LeaderForwarder implements HttpHandler {
     }
 
     private CompletionStage<HttpResponse> handleFailure(Pending pending, Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = Failures.cause(failure);
         String reason = String.valueOf(cause.getMessage());
         boolean sent = !(cause instanceof ForwardingClient.NoResponseException known) || known.sent();
         if (!sent || RequestKind.isRead(pending.request())) {

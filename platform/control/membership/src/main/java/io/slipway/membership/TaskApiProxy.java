@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -128,9 +127,7 @@ public final class TaskApiProxy implements HttpHandler {
                         return CompletableFuture.completedFuture(
                                 redirect ? LeaderForwarder.redirect(request, rule, master) : response);
                     }
-                    Throwable cause = failure instanceof CompletionException && failure.getCause() != null
-                            ? failure.getCause()
-                            : failure;
+                    Throwable cause = Failures.cause(failure);
                     String next = master + ": " + cause.getMessage();
                     boolean sent = !(cause instanceof ForwardingClient.NoResponseException known) || known.sent();
                     return sent && !redirect && !Idempotency.isRepeatable(request)

@@ -18,6 +18,7 @@ import io.slipway.json.Json;
 import io.slipway.mesoswire.Refusal;
 import io.slipway.runtime.files.WholeFile;
 import io.slipway.runtime.loop.Blocking;
+import io.slipway.runtime.loop.Daemons;
 import io.slipway.runtime.time.Clock;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -156,9 +157,7 @@ public final class DiagnosticsApi implements HttpHandler {
                 .orElse(open);
         ObjectNode started = bundle(id, "InProgress", clock.now());
         unfinished = started;
-        Thread thread = new Thread(() -> collect(id, started, asUser), "diagnostics");
-        thread.setDaemon(true);
-        thread.start();
+        Daemons.start("diagnostics", () -> collect(id, started, asUser));
         return started;
     }
 

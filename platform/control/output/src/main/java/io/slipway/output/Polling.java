@@ -9,6 +9,7 @@ import io.slipway.json.JsonException;
 import io.slipway.mesoswire.Refusal;
 import io.slipway.replication.NotLeadingException;
 import io.slipway.runtime.loop.Blocking;
+import io.slipway.runtime.loop.Failures;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -70,9 +71,7 @@ final class Polling {
         return CompletableFuture.completedStage(answer)
                 .<HttpResponse>thenCompose(supplier -> supplier.get().thenApply(response -> response))
                 .exceptionally(failure -> {
-                    Throwable cause = failure instanceof CompletionException && failure.getCause() != null
-                            ? failure.getCause()
-                            : failure;
+                    Throwable cause = Failures.cause(failure);
                     if (cause instanceof Refusal refusal) {
                         return refusal.response();
                     }

@@ -27,6 +27,7 @@ import io.slipway.overview.rows.ServiceRows;
 import io.slipway.overview.rows.ServiceStatus;
 import io.slipway.replication.NotLeadingException;
 import io.slipway.runtime.component.ComponentContext;
+import io.slipway.runtime.loop.Failures;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -108,8 +109,7 @@ public final class OverviewApi implements HttpHandler {
     }
 
     private static HttpResponse failed(Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = Failures.cause(failure);
         if (cause instanceof ApiError error) {
             return HttpResponse.json(error.status(), Json.bytes(error.body()));
         }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.endpoints.TaskTraffic;
 import io.slipway.json.Json;
 import io.slipway.runtime.health.UnitHealth;
+import io.slipway.runtime.loop.Daemons;
 import io.slipway.runtime.time.Clock;
 import io.slipway.vips.copy.VipFile;
 import io.slipway.vips.liveness.BackendWatch;
@@ -48,11 +49,8 @@ public final class NodeVips implements AutoCloseable {
     private final Clock clock;
     private final VipFile file;
     private final BackendWatch watch;
-    private final ScheduledExecutorService worker = Executors.newSingleThreadScheduledExecutor(work -> {
-        Thread thread = new Thread(work, "vip-path");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService worker =
+            Executors.newSingleThreadScheduledExecutor(Daemons.named("vip-path"));
     private volatile @Nullable VipTable wanted;
     private volatile @Nullable VipTable applied;
     private volatile Mode mode;

@@ -2,6 +2,7 @@ package io.slipway.universe.cassandra;
 
 import io.slipway.client.json.Json;
 import io.slipway.runtime.config.ConfigException;
+import io.slipway.runtime.loop.Daemons;
 import io.slipway.runtime.time.Pause;
 import io.slipway.universe.cassandra.beans.CassandraException;
 import io.slipway.universe.cassandra.beans.MBeans;
@@ -68,7 +69,7 @@ public final class CassandraNode {
                     environment, node.appId(), node.index(), new NodeDecommission(cassandra, peers, data));
             Housekeeping housekeeping = new Housekeeping(
                     cassandra.storage(), peers, Objects.requireNonNull(operations.get("cleanup")), data, System.err);
-            startDaemon("housekeeping", () -> {
+            Daemons.start("housekeeping", () -> {
                 markOnceJoined(probe, cassandra, data);
                 housekeeping.run();
             });
@@ -91,12 +92,6 @@ public final class CassandraNode {
             System.err.println("Cassandra failed: " + e.getCause());
             System.exit(3);
         }
-    }
-
-    private static void startDaemon(String name, Runnable work) {
-        Thread thread = new Thread(work, name);
-        thread.setDaemon(true);
-        thread.start();
     }
 
     /** The keyspaces of clients, as {@code {"keyspaces":["shop"]}}. */

@@ -1,10 +1,10 @@
 package io.slipway.universe.cassandra;
 
+import io.slipway.runtime.files.FileTree;
 import io.slipway.runtime.files.WholeFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -47,7 +47,7 @@ final class DataMarkers {
         Path mark = data.resolve(LEFT);
         for (Path file : entries(data)) {
             if (!file.equals(mark)) {
-                delete(file);
+                FileTree.delete(file);
             }
         }
         Files.deleteIfExists(mark);
@@ -62,7 +62,7 @@ final class DataMarkers {
         for (Path file : entries(data)) {
             if (!file.equals(aside) && !file.endsWith(JOINED)) {
                 Path target = aside.resolve(file.getFileName());
-                delete(target);
+                FileTree.delete(target);
                 Files.move(file, target);
             }
         }
@@ -74,17 +74,6 @@ final class DataMarkers {
     private static List<Path> entries(Path data) throws IOException {
         try (Stream<Path> files = Files.list(data)) {
             return files.filter(file -> !file.endsWith(Rack.NAME)).toList();
-        }
-    }
-
-    private static void delete(Path tree) throws IOException {
-        if (Files.notExists(tree)) {
-            return;
-        }
-        try (Stream<Path> all = Files.walk(tree)) {
-            for (Path file : all.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.slipway.universe.cassandra;
 
+import io.slipway.runtime.loop.Daemons;
 import io.slipway.universe.cassandra.cluster.NodeReport;
 import io.slipway.universe.discovery.AppState;
 import java.io.File;
@@ -38,9 +39,7 @@ final class RingEndpoint implements UnaryOperator<String> {
     public String apply(String found) {
         RingView view = cassandra.ring();
         if (view.unreachable().contains(found) && removing.compareAndSet(false, true)) {
-            Thread thread = new Thread(this::removeLost, "remove-member");
-            thread.setDaemon(true);
-            thread.start();
+            Daemons.start("remove-member", this::removeLost);
         }
         return view.json()
                 .with(NodeReport.FIELD, NodeReport.of(cassandra.storage(), data).json())

@@ -3,8 +3,8 @@ package io.slipway.universe.checks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.artifacts.ProgramLibraries;
-import io.slipway.artifacts.cache.Sha256;
 import io.slipway.artifacts.maven.LockFile;
+import io.slipway.runtime.files.Sha256;
 import io.slipway.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,10 +2,10 @@ package io.slipway.universe.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slipway.artifacts.cache.Sha256;
 import io.slipway.artifacts.maven.Coordinate;
 import io.slipway.artifacts.maven.LockFile;
 import io.slipway.packages.repository.LocalCatalog;
+import io.slipway.runtime.files.Sha256;
 import io.slipway.testing.Checkout;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

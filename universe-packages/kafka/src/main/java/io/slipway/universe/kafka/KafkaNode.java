@@ -1,6 +1,7 @@
 package io.slipway.universe.kafka;
 
 import io.slipway.runtime.config.ConfigException;
+import io.slipway.runtime.loop.Daemons;
 import io.slipway.runtime.time.Clock;
 import io.slipway.universe.discovery.Discovery;
 import io.slipway.universe.discovery.DiscoveryException;
@@ -99,9 +100,7 @@ public final class KafkaNode {
         OperationServer.serve(health, environment, node.appId(), node.index(), operations);
         GracefulShutdown.onSigterm(environment, node.appId(), node.index(), leaving);
         ClusterSettings.minInSync(node.more()).ifPresent(value -> {
-            Thread thread = new Thread(() -> ClusterSettings.apply(broker, value), "cluster-settings");
-            thread.setDaemon(true);
-            thread.start();
+            Daemons.start("cluster-settings", () -> ClusterSettings.apply(broker, value));
         });
         format(node, access, file);
         member.keep();

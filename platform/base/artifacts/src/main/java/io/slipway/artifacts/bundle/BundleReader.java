@@ -1,8 +1,8 @@
 package io.slipway.artifacts.bundle;
 
-import io.slipway.artifacts.cache.Sha256;
 import io.slipway.artifacts.transfer.ArtifactException;
 import io.slipway.artifacts.transfer.ArtifactException.Code;
+import io.slipway.runtime.files.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.slipway.artifacts.transfer.ArtifactException;
 import io.slipway.artifacts.transfer.Cancellation;
+import io.slipway.runtime.files.Sha256;
 import io.slipway.runtime.files.WholeFile;
 import io.slipway.runtime.time.Clock;
 import java.io.IOException;

@@ -2,7 +2,6 @@ package io.slipway.artifacts.image;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.artifacts.cache.ArtifactCache;
-import io.slipway.artifacts.cache.Sha256;
 import io.slipway.artifacts.cache.StoredFile;
 import io.slipway.artifacts.transfer.ArtifactException;
 import io.slipway.artifacts.transfer.ArtifactException.Code;
@@ -10,6 +9,7 @@ import io.slipway.artifacts.transfer.Cancellation;
 import io.slipway.artifacts.transfer.TransferMeter;
 import io.slipway.artifacts.web.Downloads;
 import io.slipway.artifacts.web.Validator;
+import io.slipway.runtime.files.Sha256;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -2,11 +2,11 @@ package io.slipway.artifacts.image;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.slipway.artifacts.cache.Sha256;
 import io.slipway.artifacts.transfer.ArtifactException;
 import io.slipway.artifacts.transfer.ArtifactException.Code;
 import io.slipway.artifacts.transfer.Cancellation;
 import io.slipway.artifacts.web.Downloads;
+import io.slipway.runtime.files.Sha256;
 import io.slipway.runtime.web.WebClient;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,8 +1,8 @@
 package io.slipway.artifacts.maven;
 
-import io.slipway.artifacts.cache.Sha256;
 import io.slipway.artifacts.transfer.ArtifactException;
 import io.slipway.artifacts.transfer.ArtifactException.Code;
+import io.slipway.runtime.files.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slipway.artifacts.bundle.Manifest.Item;
 import io.slipway.artifacts.bundle.Manifest.Packaged;
-import io.slipway.artifacts.cache.Sha256;
 import io.slipway.artifacts.transfer.ArtifactException;
+import io.slipway.runtime.files.Sha256;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slipway.artifacts.transfer.Cancellation;
+import io.slipway.runtime.files.Sha256;
 import io.slipway.runtime.testing.SimulatedTime;
 import io.slipway.runtime.time.Clock;
 import java.io.IOException;

@@ -1,6 +1,7 @@
 package io.slipway.replication.raft;
 
 import io.slipway.replication.LogException;
+import io.slipway.runtime.files.Sha256;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -10,7 +11,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -109,12 +109,8 @@ record Backup(String cluster, long index, Snapshot snapshot) {
     }
 
     private static byte[] digest(byte[] bytes, int length) {
-        try {
-            MessageDigest sha = MessageDigest.getInstance("SHA-256");
-            sha.update(bytes, 0, length);
-            return sha.digest();
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is missing in this Java", e);
-        }
+        MessageDigest sha = Sha256.digest();
+        sha.update(bytes, 0, length);
+        return sha.digest();
     }
 }

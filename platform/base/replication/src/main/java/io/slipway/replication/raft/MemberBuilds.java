@@ -1,6 +1,7 @@
 package io.slipway.replication.raft;
 
 import io.slipway.replication.LogException;
+import io.slipway.runtime.loop.Daemons;
 import io.slipway.runtime.version.Build;
 import java.io.IOException;
 import java.util.List;
@@ -42,9 +43,7 @@ final class MemberBuilds {
 
     private CompletableFuture<Void> call(RaftLogConfig.Member member) {
         CompletableFuture<Void> done = new CompletableFuture<>();
-        Thread thread = new Thread(() -> ask(member, done), "member-build");
-        thread.setDaemon(true);
-        thread.start();
+        Daemons.start("member-build", () -> ask(member, done));
         return done.completeOnTimeout(null, WAIT_MS, TimeUnit.MILLISECONDS);
     }
 

@@ -1,6 +1,7 @@
 package io.slipway.replication.raft;
 
 import io.slipway.replication.LogException;
+import io.slipway.runtime.loop.Failures;
 import java.io.IOException;
 import java.lang.Thread.UncaughtExceptionHandler;
 import java.nio.charset.StandardCharsets;
@@ -9,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -270,10 +270,7 @@ final class RatisMember implements AutoCloseable {
         }
         reply.whenComplete((answer, failure) -> {
             if (failure != null) {
-                failed.accept(
-                        failure instanceof CompletionException && failure.getCause() != null
-                                ? failure.getCause()
-                                : failure);
+                failed.accept(Failures.cause(failure));
             } else if (answer.getException() != null) {
                 failed.accept(answer.getException());
             }

@@ -9,11 +9,7 @@ import java.util.concurrent.Executors;
  */
 public final class Blocking {
     /** Starts each task at once, on a daemon thread. */
-    public static final Executor THREADS = Executors.newCachedThreadPool(task -> {
-        Thread thread = new Thread(task, "blocking");
-        thread.setDaemon(true);
-        return thread;
-    });
+    public static final Executor THREADS = Executors.newCachedThreadPool(Daemons.named("blocking"));
 
     private Blocking() {}
 }

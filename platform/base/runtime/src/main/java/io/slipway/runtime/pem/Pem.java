@@ -1,11 +1,10 @@
 package io.slipway.runtime.pem;
 
+import io.slipway.runtime.files.Sha256;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.PrivateKey;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
@@ -13,7 +12,6 @@ import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -118,8 +116,8 @@ public final class Pem {
      */
     public static String fingerprint(X509Certificate certificate) {
         try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(certificate.getEncoded()));
-        } catch (CertificateException | NoSuchAlgorithmException e) {
+            return Sha256.of(certificate.getEncoded());
+        } catch (CertificateException e) {
             throw new IllegalArgumentException("cannot encode the certificate", e);
         }
     }
@@ -129,13 +127,7 @@ public final class Pem {
      * renewed.
      */
     public static String keyFingerprint(X509Certificate certificate) {
-        try {
-            return HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256")
-                            .digest(certificate.getPublicKey().getEncoded()));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is missing in this Java", e);
-        }
+        return Sha256.of(certificate.getPublicKey().getEncoded());
     }
 
     /**

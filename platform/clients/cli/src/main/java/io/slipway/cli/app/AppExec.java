@@ -9,6 +9,7 @@ import io.slipway.client.App;
 import io.slipway.client.ClientException;
 import io.slipway.client.Task;
 import io.slipway.client.TaskCommand;
+import io.slipway.runtime.loop.Daemons;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -128,10 +129,7 @@ final class AppExec extends ApiCommand {
     private int follow(TaskCommand running, boolean withInput) throws IOException {
         Thread stop = new Thread(() -> stop(running), "stop-command");
         Runtime.getRuntime().addShutdownHook(stop);
-        Thread input =
-                new Thread(() -> feed(running, withInput ? context().in() : InputStream.nullInputStream()), "input");
-        input.setDaemon(true);
-        input.start();
+        Daemons.start("input", () -> feed(running, withInput ? context().in() : InputStream.nullInputStream()));
         return running.await((error, bytes) -> {
             PrintStream stream = error ? System.err : System.out;
             stream.write(bytes, 0, bytes.length);

@@ -3,6 +3,7 @@ package io.slipway.cli.connection;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.HttpTransport;
+import io.slipway.runtime.loop.Failures;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.SocketTimeoutException;
@@ -10,7 +11,6 @@ import java.net.UnknownHostException;
 import java.net.http.HttpConnectTimeoutException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -45,9 +45,7 @@ final class FailoverTransport implements HttpTransport {
                         last.set(index);
                         return CompletableFuture.completedFuture(answer);
                     }
-                    Throwable cause = failure instanceof CompletionException && failure.getCause() != null
-                            ? failure.getCause()
-                            : failure;
+                    Throwable cause = Failures.cause(failure);
                     return left > 1 && notConnected(cause)
                             ? send(request, next, left - 1)
                             : CompletableFuture.<HttpResponse.Full>failedFuture(cause);

@@ -6,6 +6,7 @@ import io.slipway.cli.connection.Poller;
 import io.slipway.client.App;
 import io.slipway.client.SlipwayClient;
 import io.slipway.http.HttpRequest;
+import io.slipway.runtime.files.FileTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -164,7 +165,7 @@ final class CiDemo {
         boolean any = answers && resources().remove(yes);
         any |= Files.exists(folder);
         try {
-            SampleRepository.remove(folder);
+            FileTree.delete(folder);
         } catch (IOException e) {
             throw new CommandException("cannot remove " + folder + ": " + e + ".");
         }

@@ -1,6 +1,7 @@
 package io.slipway.cli.demo;
 
 import io.slipway.cli.command.CommandException;
+import io.slipway.runtime.files.FileTree;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -8,7 +9,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -22,7 +22,7 @@ record SampleRepository(Path folder) {
             throw new CommandException("the sample service is not at " + sample + "; is this distribution complete?");
         }
         try {
-            remove(folder);
+            FileTree.delete(folder);
             try (Stream<Path> files = Files.walk(sample)) {
                 for (Path file : files.toList()) {
                     Path target = folder.resolve(sample.relativize(file).toString());
@@ -93,17 +93,6 @@ record SampleRepository(Path folder) {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CommandException("interrupted while running git");
-        }
-    }
-
-    /** Deletes a folder with its contents if it exists. */
-    static void remove(Path folder) throws IOException {
-        if (Files.exists(folder)) {
-            try (Stream<Path> all = Files.walk(folder)) {
-                for (Path each : all.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(each);
-                }
-            }
         }
     }
 }

@@ -6,15 +6,13 @@ import io.slipway.cli.terminal.Progress;
 import io.slipway.cli.terminal.Terminal;
 import io.slipway.client.Spark;
 import io.slipway.client.json.Json;
+import io.slipway.runtime.files.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.List;
 
 /** Uploads files of this machine to the Spark service. Files that it has already are not sent again. */
@@ -65,7 +63,7 @@ record Upload(Spark spark, Terminal terminal) {
     private String send(Path path) {
         try (Progress progress = terminal.progress()) {
             long size = Files.size(path);
-            String hash = hash(path);
+            String hash = Sha256.of(path);
             Json known = spark.file(hash);
             long offset = known.get("received").number(0);
             if (!known.get("complete").flag(false)) {
@@ -85,20 +83,6 @@ record Upload(Spark spark, Terminal terminal) {
             return known.get("address").text("") + name.replace("+", "%20");
         } catch (IOException e) {
             throw new CommandException("cannot read " + path + ": " + e.getMessage() + ".");
-        }
-    }
-
-    private static String hash(Path path) throws IOException {
-        try (InputStream in = Files.newInputStream(path)) {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            byte[] piece = in.readNBytes(PIECE_BYTES);
-            while (piece.length > 0) {
-                digest.update(piece);
-                piece = in.readNBytes(PIECE_BYTES);
-            }
-            return HexFormat.of().formatHex(digest.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
         }
     }
 }

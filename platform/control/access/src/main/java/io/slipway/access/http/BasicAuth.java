@@ -3,12 +3,10 @@ package io.slipway.access.http;
 import io.slipway.access.tokens.Sessions;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
+import io.slipway.runtime.files.Sha256;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.util.Base64;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -107,11 +105,6 @@ final class BasicAuth {
     }
 
     private String hash(String uid, String password) {
-        try {
-            byte[] text = (salt + "\0" + uid + "\0" + password).getBytes(StandardCharsets.UTF_8);
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
+        return Sha256.of(salt + "\0" + uid + "\0" + password);
     }
 }

@@ -10,6 +10,7 @@ import io.slipway.http.Router;
 import io.slipway.json.Json;
 import io.slipway.json.JsonException;
 import io.slipway.replication.NotLeadingException;
+import io.slipway.runtime.loop.Failures;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -112,8 +113,7 @@ final class SecretsApi {
             return done(error(e));
         }
         return answer.exceptionally(failure -> {
-            Throwable cause =
-                    failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+            Throwable cause = Failures.cause(failure);
             if (cause instanceof SecretError error) {
                 return error(error);
             }

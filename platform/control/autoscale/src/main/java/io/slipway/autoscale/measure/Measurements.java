@@ -10,6 +10,7 @@ import io.slipway.json.Json;
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.Autoscale;
 import io.slipway.runtime.loop.EventLoop;
+import io.slipway.runtime.loop.Failures;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -19,7 +20,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalDouble;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
@@ -231,8 +231,7 @@ public final class Measurements {
 
     /** The text of a failure, short enough for the log. */
     public static String message(Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = Failures.cause(failure);
         String text = Objects.requireNonNullElse(cause.getMessage(), cause.toString());
         return text.length() <= MESSAGE_MAX ? text : text.substring(0, MESSAGE_MAX) + "...";
     }

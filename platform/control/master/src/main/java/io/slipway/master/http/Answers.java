@@ -6,6 +6,7 @@ import io.slipway.json.Json;
 import io.slipway.json.JsonException;
 import io.slipway.mesoswire.Refusal;
 import io.slipway.replication.NotLeadingException;
+import io.slipway.runtime.loop.Failures;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -40,8 +41,7 @@ final class Answers {
     }
 
     static HttpResponse problem(Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = Failures.cause(failure);
         if (cause instanceof Refusal refusal) {
             return refusal.response();
         }

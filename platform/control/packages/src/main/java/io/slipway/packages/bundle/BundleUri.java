@@ -1,7 +1,7 @@
 package io.slipway.packages.bundle;
 
-import io.slipway.artifacts.cache.Sha256;
 import io.slipway.cosmosapi.Repository;
+import io.slipway.runtime.files.Sha256;
 import java.util.Optional;
 
 /** The URL of an imported bundle in the list of repositories: {@code bundle:<SHA-256 of its manifest>}. Pure. */

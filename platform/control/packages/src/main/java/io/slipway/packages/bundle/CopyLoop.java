@@ -1,6 +1,7 @@
 package io.slipway.packages.bundle;
 
 import io.slipway.http.HttpTransport;
+import io.slipway.runtime.loop.Daemons;
 import io.slipway.runtime.loop.EventLoop;
 import java.time.Duration;
 import java.util.List;
@@ -21,11 +22,7 @@ public final class CopyLoop implements AutoCloseable {
     private final BundleCopies copies;
     private final BooleanSupplier leads;
     private final AtomicBoolean running = new AtomicBoolean();
-    private final ExecutorService thread = Executors.newSingleThreadExecutor(task -> {
-        Thread made = new Thread(task, "bundle-copies");
-        made.setDaemon(true);
-        return made;
-    });
+    private final ExecutorService thread = Executors.newSingleThreadExecutor(Daemons.named("bundle-copies"));
 
     public CopyLoop(EventLoop loop, BundleCopies copies, BooleanSupplier leads) {
         this.loop = loop;

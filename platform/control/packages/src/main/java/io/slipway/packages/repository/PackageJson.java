@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.cosmosapi.CosmosError;
 import io.slipway.cosmosapi.PackageDefinition;
+import io.slipway.runtime.files.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -142,7 +143,7 @@ final class PackageJson {
             parser.nextToken();
             byte[] text = parser.getValueAsString("").getBytes(StandardCharsets.UTF_8);
             parser.skipChildren();
-            if (SourceFolder.sha256(text).equals(sha256)) {
+            if (Sha256.of(text).equals(sha256)) {
                 sizes.accept(text.length);
                 locks.put(sha256, text);
             } else {

@@ -5,6 +5,7 @@ import io.slipway.cosmosapi.CosmosException;
 import io.slipway.cosmosapi.MediaType;
 import io.slipway.cosmosapi.MediaTypes;
 import io.slipway.cosmosapi.Repository;
+import io.slipway.runtime.loop.Failures;
 import io.slipway.runtime.web.WebClient;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
@@ -147,8 +147,7 @@ final class RemoteRepository {
     }
 
     private static CosmosError unreachable(Repository repository, Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = Failures.cause(failure);
         return CosmosError.of(
                         "RepositoryUriConnection",
                         "Could not access data at URI for repository [" + repository.name() + "] [" + repository.uri()

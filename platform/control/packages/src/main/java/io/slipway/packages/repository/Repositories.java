@@ -11,6 +11,7 @@ import io.slipway.replication.LogException;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.replication.Shell;
 import io.slipway.runtime.loop.EventLoop;
+import io.slipway.runtime.loop.Failures;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -129,8 +130,7 @@ public final class Repositories {
 
     /** An error status of a repository that is being added is a mistake in the request, so the status becomes 400. */
     private static RuntimeException whileAdding(Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = Failures.cause(failure);
         if (cause instanceof CosmosException known && known.error().type().equals("UniverseClientHttpError")) {
             return new CosmosException(known.error().withStatus(400), cause);
         }

@@ -8,6 +8,7 @@ import io.slipway.cosmosapi.CosmosException;
 import io.slipway.cosmosapi.Repository;
 import io.slipway.packages.bundle.BundleStore;
 import io.slipway.packages.bundle.BundleUri;
+import io.slipway.runtime.loop.Failures;
 import io.slipway.runtime.time.Clock;
 import java.io.IOException;
 import java.net.URI;
@@ -20,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -282,8 +282,7 @@ final class RepositoryCache {
     }
 
     private static CosmosError errorOf(Repository repository, Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = Failures.cause(failure);
         return cause instanceof CosmosException known
                 ? known.error()
                 : unreadable(repository, cause.toString(), cause).error();

@@ -2,14 +2,12 @@ package io.slipway.packages.repository;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.cosmosapi.PackageDefinition;
+import io.slipway.runtime.files.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongConsumer;
@@ -75,7 +73,7 @@ public final class SourceFolder {
         Map<String, byte[]> locks = new HashMap<>();
         for (Path file : lockFiles()) {
             byte[] content = Files.readAllBytes(file);
-            locks.put(sha256(content), content);
+            locks.put(Sha256.of(content), content);
         }
         return locks;
     }
@@ -86,14 +84,6 @@ public final class SourceFolder {
             return files.filter(path -> path.toString().endsWith(".lock"))
                     .filter(Files::isRegularFile)
                     .toList();
-        }
-    }
-
-    static String sha256(byte[] content) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
         }
     }
 

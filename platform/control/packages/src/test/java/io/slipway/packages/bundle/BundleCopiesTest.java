@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slipway.artifacts.bundle.Manifest;
 import io.slipway.artifacts.bundle.Manifest.Item;
-import io.slipway.artifacts.cache.Sha256;
 import io.slipway.cosmosapi.Repository;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.LoopbackTransport;
+import io.slipway.runtime.files.Sha256;
 import io.slipway.runtime.time.Clock;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -5,6 +5,7 @@ import io.slipway.endpoints.ProxyKind;
 import io.slipway.marathonapi.ReleaseCheck;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.Staging;
+import io.slipway.runtime.loop.Failures;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.release.Stage;
 import io.slipway.scheduler.release.Stage.Verdict;
@@ -16,7 +17,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalDouble;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -57,8 +57,7 @@ final class Analysis {
         }
 
         private static Comparison failed(Throwable failure) {
-            Throwable cause =
-                    failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+            Throwable cause = Failures.cause(failure);
             return new Comparison(
                     Verdict.NO_DATA,
                     "it cannot be evaluated: " + Objects.requireNonNullElse(cause.getMessage(), cause));

@@ -2,10 +2,10 @@ package io.slipway.scheduler.http;
 
 import io.slipway.http.HttpRequest;
 import io.slipway.marathonapi.ApiError;
+import io.slipway.runtime.files.Sha256;
 import io.slipway.scheduler.deployment.Answered;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -37,14 +37,10 @@ final class IdempotencyKey {
     }
 
     private static String digest(HttpRequest request) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            String line = request.method() + " " + request.path() + " "
-                    + new TreeMap<>(request.query().values()) + "\n";
-            digest.update(line.getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(digest.digest(request.body()), 0, 16);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
+        MessageDigest digest = Sha256.digest();
+        String line = request.method() + " " + request.path() + " "
+                + new TreeMap<>(request.query().values()) + "\n";
+        digest.update(line.getBytes(StandardCharsets.UTF_8));
+        return HexFormat.of().formatHex(digest.digest(request.body()), 0, 16);
     }
 }

@@ -20,6 +20,7 @@ import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.Timestamps;
 import io.slipway.membership.RetryResponses;
 import io.slipway.replication.NotLeadingException;
+import io.slipway.runtime.loop.Failures;
 import io.slipway.services.plan.PhaseRun;
 import io.slipway.services.plan.PlanChange;
 import io.slipway.services.plan.Planner;
@@ -397,8 +398,7 @@ public final class ServicesApi implements HttpHandler {
     }
 
     private static HttpResponse failed(Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = Failures.cause(failure);
         String why = String.valueOf(cause.getMessage());
         if (cause instanceof NotLeadingException) {
             return RetryResponses.notLeading(why);

@@ -6,13 +6,13 @@ import io.slipway.http.HttpResponse;
 import io.slipway.http.HttpTransport;
 import io.slipway.json.Json;
 import io.slipway.json.JsonException;
+import io.slipway.runtime.loop.Failures;
 import io.slipway.services.plan.PlanMachine;
 import io.slipway.services.plan.Reply;
 import io.slipway.services.plan.ServiceState;
 import java.net.URI;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 
 /** Asks the nodes of services, at their port {@value PlanMachine#PORT}. Thread-safe. */
@@ -108,8 +108,7 @@ public final class NodeCalls {
     }
 
     private static Reply unreachable(Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = Failures.cause(failure);
         return new Reply.Unreachable(
                 cause instanceof JsonException
                         ? "the response is " + cause.getMessage()

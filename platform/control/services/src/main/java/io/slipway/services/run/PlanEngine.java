@@ -13,6 +13,7 @@ import io.slipway.runtime.events.EventLog;
 import io.slipway.runtime.health.UnitHealth;
 import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.loop.EventLoop;
+import io.slipway.runtime.loop.Failures;
 import io.slipway.services.journal.PlanCore;
 import io.slipway.services.plan.PlanChange;
 import io.slipway.services.plan.PlanMachine;
@@ -32,7 +33,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -451,8 +451,7 @@ public final class PlanEngine {
     }
 
     static String message(Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = Failures.cause(failure);
         return Objects.requireNonNullElse(cause.getMessage(), cause.toString());
     }
 

@@ -3,6 +3,7 @@ package io.slipway.dns.server;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.dns.source.Names;
 import io.slipway.dns.source.VipNames;
+import io.slipway.runtime.loop.Daemons;
 import io.slipway.runtime.time.Clock;
 import io.slipway.runtime.time.Pause;
 import java.io.BufferedInputStream;
@@ -80,8 +81,8 @@ public final class DnsServer implements AutoCloseable {
                                     ? ""
                                     : ", not at port " + config.port() + " of "
                                             + config.addresses().get(0) + ": " + first.getMessage());
-                    thread("dns-udp", server::receive);
-                    thread("dns-tcp", server::accept);
+                    Daemons.start("dns-udp", server::receive);
+                    Daemons.start("dns-tcp", server::accept);
                     return server;
                 } catch (IOException e) {
                     first = first == null ? e : first;
@@ -169,7 +170,7 @@ public final class DnsServer implements AutoCloseable {
                 if (oldest != null) {
                     closeQuietly(oldest);
                 }
-                thread("dns-connection", () -> serve(connection));
+                Daemons.start("dns-connection", () -> serve(connection));
             } catch (IOException e) {
                 LOG.debug("cannot accept a connection", e);
                 Pause.unlessInterrupted(Duration.ofNanos(ACCEPT_PAUSE_NANOS));
@@ -199,12 +200,6 @@ public final class DnsServer implements AutoCloseable {
         } finally {
             connections.remove(connection);
         }
-    }
-
-    private static void thread(String name, Runnable work) {
-        Thread thread = new Thread(work, name);
-        thread.setDaemon(true);
-        thread.start();
     }
 
     private static void closeQuietly(Closeable socket) {

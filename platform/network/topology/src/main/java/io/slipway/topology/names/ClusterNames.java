@@ -18,6 +18,7 @@ import io.slipway.membership.Leadership;
 import io.slipway.replication.raft.MemberStatus;
 import io.slipway.replication.raft.RaftLog;
 import io.slipway.runtime.component.ComponentContext;
+import io.slipway.runtime.loop.Daemons;
 import io.slipway.runtime.loop.EventLoop;
 import io.slipway.runtime.time.Clock;
 import io.slipway.runtime.version.Build;
@@ -29,7 +30,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -53,7 +53,7 @@ public final class ClusterNames implements AutoCloseable {
 
     /** Reads the endpoints. It refuses nothing after its end, because the scheduler's thread gives it work. */
     private final ScheduledExecutorService reading =
-            new ScheduledThreadPoolExecutor(1, daemons("listed-tasks"), new ThreadPoolExecutor.DiscardPolicy());
+            new ScheduledThreadPoolExecutor(1, Daemons.named("listed-tasks"), new ThreadPoolExecutor.DiscardPolicy());
 
     private final AtomicBoolean readingDue = new AtomicBoolean();
     private final Directory directory = new Directory(Directory.Resolver.SYSTEM, resolving);
@@ -96,15 +96,7 @@ public final class ClusterNames implements AutoCloseable {
     }
 
     private static ExecutorService threads(String name) {
-        return Executors.newFixedThreadPool(THREADS, daemons(name));
-    }
-
-    private static ThreadFactory daemons(String name) {
-        return work -> {
-            Thread thread = new Thread(work, name);
-            thread.setDaemon(true);
-            return thread;
-        };
+        return Executors.newFixedThreadPool(THREADS, Daemons.named(name));
     }
 
     /** The present zone. */

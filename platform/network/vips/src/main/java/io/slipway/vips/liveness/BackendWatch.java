@@ -1,5 +1,6 @@
 package io.slipway.vips.liveness;
 
+import io.slipway.runtime.loop.Daemons;
 import io.slipway.runtime.time.Clock;
 import io.slipway.vips.table.VipTable;
 import java.util.Set;
@@ -25,9 +26,7 @@ public final class BackendWatch implements AutoCloseable {
 
     /** @param changed called on its thread when {@link #dead} has changed */
     public void start(Supplier<VipTable> table, Runnable changed) {
-        Thread thread = new Thread(() -> watch(table, changed), "vip-backends");
-        thread.setDaemon(true);
-        thread.start();
+        Daemons.start("vip-backends", () -> watch(table, changed));
     }
 
     private void watch(Supplier<VipTable> table, Runnable changed) {

@@ -1,5 +1,6 @@
 package io.slipway.universe.cassandra.backup;
 
+import io.slipway.runtime.files.Sha256;
 import io.slipway.runtime.time.Clock;
 import io.slipway.universe.cassandra.maintenance.Parameters;
 import io.slipway.universe.discovery.operation.NodeOperation;
@@ -116,7 +117,7 @@ record Backup(Database database, Supplier<BackupStore> stores, String service, C
                     Files.getLastModifiedTime(local.path()).toMillis(),
                     "");
             StoredFile same = known.get(identity(file));
-            String sha256 = same == null ? Checksum.of(local.path()) : same.sha256();
+            String sha256 = same == null ? Sha256.of(local.path()) : same.sha256();
             String key = folder + sha256;
             if (present.add(key)) {
                 archive.store().put(key, local.path());

@@ -1,19 +1,18 @@
 package io.slipway.universe.cassandra.backup;
 
+import io.slipway.runtime.files.FileTree;
+import io.slipway.runtime.files.Sha256;
 import io.slipway.universe.cassandra.maintenance.Parameters;
 import io.slipway.universe.discovery.operation.NodeOperation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Restores this node's share of a backup, after {@link PrepareRestore} ran on one node. Loading a file twice changes
@@ -92,7 +91,7 @@ record Restore(Database database, Supplier<BackupStore> stores, String service, 
     private void load(Archive archive, String hostId, List<StoredFile> files, boolean local)
             throws IOException, InterruptedException {
         StoredFile first = files.get(0);
-        delete(staging);
+        FileTree.delete(staging);
         try {
             Path folder =
                     Files.createDirectories(staging.resolve(first.keyspace()).resolve(first.table()));
@@ -102,7 +101,7 @@ record Restore(Database database, Supplier<BackupStore> stores, String service, 
                 }
                 Path target = folder.resolve(file.name());
                 archive.store().fetch(archive.filesOf(hostId) + file.sha256(), target);
-                String sha256 = Checksum.of(target);
+                String sha256 = Sha256.of(target);
                 if (!sha256.equals(file.sha256())) {
                     throw new IllegalStateException("the file " + file.name() + " of " + file.keyspace() + "."
                             + file.table() + " in the store is damaged: its SHA-256 is " + sha256 + ", expected "
@@ -115,19 +114,7 @@ record Restore(Database database, Supplier<BackupStore> stores, String service, 
                 database.stream(first.keyspace(), first.table(), folder);
             }
         } finally {
-            delete(staging);
-        }
-    }
-
-    private static void delete(Path tree) throws IOException {
-        if (Files.exists(tree)) {
-            List<Path> all;
-            try (Stream<Path> walk = Files.walk(tree)) {
-                all = new ArrayList<>(walk.sorted(Comparator.reverseOrder()).toList());
-            }
-            for (Path file : all) {
-                Files.deleteIfExists(file);
-            }
+            FileTree.delete(staging);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.slipway.universe.cassandra.maintenance;
 
+import io.slipway.runtime.loop.Daemons;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -18,9 +19,7 @@ final class LongCall {
      */
     static <T> T run(Supplier<T> call, Runnable tick, Runnable stop) throws InterruptedException {
         FutureTask<T> task = new FutureTask<>(call::get);
-        Thread thread = new Thread(task, Thread.currentThread().getName() + "-call");
-        thread.setDaemon(true);
-        thread.start();
+        Daemons.start(Thread.currentThread().getName() + "-call", task);
         while (true) {
             try {
                 return task.get(1, TimeUnit.SECONDS);

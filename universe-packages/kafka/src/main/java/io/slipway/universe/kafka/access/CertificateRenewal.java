@@ -1,6 +1,7 @@
 package io.slipway.universe.kafka.access;
 
 import io.slipway.runtime.config.ConfigException;
+import io.slipway.runtime.loop.Daemons;
 import io.slipway.runtime.time.Pause;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -45,21 +46,17 @@ public final class CertificateRenewal {
 
     /** Looks for new certificates on a thread that ends with the process. */
     public void watch(PrintStream log) {
-        Thread thread = new Thread(
-                () -> {
-                    String last = "";
-                    while (!Thread.currentThread().isInterrupted()) {
-                        Pause.unlessInterrupted(INTERVAL);
-                        String result = tried();
-                        if (!result.equals(last)) {
-                            log.println(result);
-                            last = result;
-                        }
-                    }
-                },
-                "certificates");
-        thread.setDaemon(true);
-        thread.start();
+        Daemons.start("certificates", () -> {
+            String last = "";
+            while (!Thread.currentThread().isInterrupted()) {
+                Pause.unlessInterrupted(INTERVAL);
+                String result = tried();
+                if (!result.equals(last)) {
+                    log.println(result);
+                    last = result;
+                }
+            }
+        });
     }
 
     private String tried() {

@@ -1,5 +1,6 @@
 package io.slipway.universe.kafka.disk;
 
+import io.slipway.runtime.loop.Daemons;
 import io.slipway.runtime.time.Clock;
 import io.slipway.runtime.time.Pause;
 import io.slipway.universe.kafka.access.BrokerConnection;
@@ -79,9 +80,7 @@ public final class DiskGuard {
      * @param serves whether the broker has ever responded; before that it is left alone
      */
     public void start(BooleanSupplier serves) {
-        Thread thread = new Thread(() -> run(serves), "disk-guard");
-        thread.setDaemon(true);
-        thread.start();
+        Daemons.start("disk-guard", () -> run(serves));
     }
 
     private void run(BooleanSupplier serves) {

@@ -2,6 +2,7 @@ package io.slipway.universe.kafka.operation;
 
 import static io.slipway.universe.kafka.operation.KafkaAdmin.get;
 
+import io.slipway.runtime.loop.Daemons;
 import io.slipway.runtime.time.Pause;
 import io.slipway.runtime.time.Retry;
 import io.slipway.universe.discovery.Discovery;
@@ -67,21 +68,17 @@ public final class QuorumMember {
 
     /** Checks and changes the membership until the process ends. */
     public void keep() {
-        Thread thread = new Thread(
-                () -> {
-                    Retry.every(INTERVAL_START).poll(broker::address, KafkaOperations::isListening);
-                    while (!Thread.interrupted()) {
-                        String before = obstacle;
-                        boolean done = attempt();
-                        if (!obstacle.equals(before) && !obstacle.isEmpty()) {
-                            log.println("this node is not ready in the quorum: " + obstacle);
-                        }
-                        Pause.unlessInterrupted(done ? INTERVAL : INTERVAL_CHANGING);
-                    }
-                },
-                "quorum-member");
-        thread.setDaemon(true);
-        thread.start();
+        Daemons.start("quorum-member", () -> {
+            Retry.every(INTERVAL_START).poll(broker::address, KafkaOperations::isListening);
+            while (!Thread.interrupted()) {
+                String before = obstacle;
+                boolean done = attempt();
+                if (!obstacle.equals(before) && !obstacle.isEmpty()) {
+                    log.println("this node is not ready in the quorum: " + obstacle);
+                }
+                Pause.unlessInterrupted(done ? INTERVAL : INTERVAL_CHANGING);
+            }
+        });
     }
 
     /** Why the node is not in the quorum as it should be; empty if it is. */

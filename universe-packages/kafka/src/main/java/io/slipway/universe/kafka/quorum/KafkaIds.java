@@ -1,8 +1,6 @@
 package io.slipway.universe.kafka.quorum;
 
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import io.slipway.runtime.files.Sha256;
 import java.util.Arrays;
 import java.util.Base64;
 
@@ -21,14 +19,10 @@ public final class KafkaIds {
     }
 
     private static String of(String text) {
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-            byte[] id = Arrays.copyOf(hash, 16);
-            // As an argument, an id with a leading dash would be parsed as an option.
-            id[0] &= 0x7f;
-            return Base64.getUrlEncoder().withoutPadding().encodeToString(id);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        byte[] hash = Sha256.bytes(text);
+        byte[] id = Arrays.copyOf(hash, 16);
+        // As an argument, an id with a leading dash would be parsed as an option.
+        id[0] &= 0x7f;
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(id);
     }
 }

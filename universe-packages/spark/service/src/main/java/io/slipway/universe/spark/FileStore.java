@@ -1,11 +1,10 @@
 package io.slipway.universe.spark;
 
+import io.slipway.runtime.files.Sha256;
 import io.slipway.runtime.files.WholeFile;
 import io.slipway.universe.spark.http.UploadException;
 import io.slipway.universe.spark.http.Uploads;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -13,11 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
-import java.security.DigestInputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Comparator;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -110,25 +105,13 @@ final class FileStore implements Uploads {
     }
 
     private void complete(String sha256, Path part) throws IOException {
-        String actual = hash(part);
+        String actual = Sha256.of(part);
         if (!actual.equals(sha256)) {
             Files.delete(part);
             throw new UploadException("the file has the SHA-256 " + actual + ", expected " + sha256
                     + "; it changed during the upload, so send it again");
         }
         WholeFile.commit(part, folder.resolve(sha256));
-    }
-
-    private static String hash(Path file) throws IOException {
-        try (InputStream in = Files.newInputStream(file)) {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            try (DigestInputStream read = new DigestInputStream(in, digest)) {
-                read.transferTo(OutputStream.nullOutputStream());
-            }
-            return HexFormat.of().formatHex(digest.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
     }
 
     private long latest() throws IOException {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
+import io.slipway.runtime.loop.Daemons;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -47,19 +48,13 @@ public final class HealthServer implements AutoCloseable {
             String host, int port, Supplier<Optional<String>> problem, Map<String, UnaryOperator<String>> more) {
         try {
             HttpServer server = HttpServer.create(new InetSocketAddress(host, port), 16);
-            server.setExecutor(Executors.newSingleThreadExecutor(runnable -> {
-                Thread thread = new Thread(runnable, "health");
-                thread.setDaemon(true);
-                return thread;
-            }));
+            server.setExecutor(Executors.newSingleThreadExecutor(Daemons.named("health")));
             HealthServer health = new HealthServer(server, problem);
             server.createContext("/health", health::serveHealth);
             more.forEach((path, json) -> server.createContext(path, exchange -> serveJson(exchange, json)));
             // The server's thread inherits the daemon flag from the thread that starts it.
-            Thread starter = new Thread(server::start, "health-start");
-            starter.setDaemon(true);
-            starter.start();
-            starter.join(); // a server that is closed before it was started would throw in that thread
+            Daemons.start("health-start", server::start)
+                    .join(); // a server that is closed before it was started would throw in that thread
             return health;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

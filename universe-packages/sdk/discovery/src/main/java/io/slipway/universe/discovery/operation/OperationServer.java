@@ -3,6 +3,7 @@ package io.slipway.universe.discovery.operation;
 import com.sun.net.httpserver.HttpExchange;
 import io.slipway.client.json.Json;
 import io.slipway.client.json.JsonException;
+import io.slipway.runtime.loop.Daemons;
 import io.slipway.universe.discovery.TaskConnection;
 import io.slipway.universe.discovery.health.HealthServer;
 import java.io.IOException;
@@ -81,12 +82,8 @@ public final class OperationServer {
 
     /** Each path has a thread of its own, so that a slow question does not delay the start of an operation. */
     private static void serve(HealthServer server, String path, Responder responder) {
-        ThreadPoolExecutor executor =
-                new ThreadPoolExecutor(1, 1, 1, TimeUnit.MINUTES, new ArrayBlockingQueue<>(MAX_WAITING), runnable -> {
-                    Thread thread = new Thread(runnable, path.substring(1));
-                    thread.setDaemon(true);
-                    return thread;
-                });
+        ThreadPoolExecutor executor = new ThreadPoolExecutor(
+                1, 1, 1, TimeUnit.MINUTES, new ArrayBlockingQueue<>(MAX_WAITING), Daemons.named(path.substring(1)));
         server.serve(path, exchange -> enqueue(exchange, executor, responder));
     }
 

@@ -1,6 +1,7 @@
 package io.slipway.universe.discovery.shutdown;
 
 import io.slipway.client.ClientException;
+import io.slipway.runtime.loop.Daemons;
 import io.slipway.runtime.time.Clock;
 import io.slipway.runtime.time.Pause;
 import io.slipway.runtime.time.Retry;
@@ -151,19 +152,15 @@ public final class GracefulShutdown {
 
     /** Writes to a file regularly, so that {@link NodeScript} does not kill this process. */
     private void writeHeartbeats(Path file) {
-        Thread thread = new Thread(
-                () -> {
-                    try {
-                        for (int beat = 0; ; beat++) {
-                            Files.writeString(file, Integer.toString(beat));
-                            Pause.unlessInterrupted(HEARTBEAT_INTERVAL);
-                        }
-                    } catch (IOException e) {
-                        log.println("cannot write the heartbeat file " + file.toAbsolutePath() + ": " + e);
-                    }
-                },
-                "heartbeat");
-        thread.setDaemon(true);
-        thread.start();
+        Daemons.start("heartbeat", () -> {
+            try {
+                for (int beat = 0; ; beat++) {
+                    Files.writeString(file, Integer.toString(beat));
+                    Pause.unlessInterrupted(HEARTBEAT_INTERVAL);
+                }
+            } catch (IOException e) {
+                log.println("cannot write the heartbeat file " + file.toAbsolutePath() + ": " + e);
+            }
+        });
     }
 }

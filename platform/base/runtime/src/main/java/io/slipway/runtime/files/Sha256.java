@@ -1,4 +1,4 @@
-package io.slipway.artifacts.cache;
+package io.slipway.runtime.files;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -48,7 +48,13 @@ public final class Sha256 {
         return HEX.matcher(text).matches();
     }
 
-    private static MessageDigest digest() {
+    /** The 32 bytes of the hash of a text in UTF-8. */
+    public static byte[] bytes(String text) {
+        return digest().digest(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** For content that comes in parts. */
+    public static MessageDigest digest() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
