@@ -65,18 +65,20 @@ public record AgentConfig(
      * @param logins a Docker configuration with the logins that all tasks use; null for none
      * @param pullStall a pull fails when it has made no progress for so long
      * @param nameServers for containers with a network of their own; empty for those of the engine
+     * @param publishAt the addresses of published ports; empty for the agent's and loopback
      */
     public record Docker(
             boolean enabled,
             @Nullable Path socket,
             @Nullable Path logins,
             Duration pullStall,
-            List<String> nameServers) {
+            List<String> nameServers,
+            List<String> publishAt) {
         /** With the engine that the machine has; pulls may stall for 5 minutes. */
-        public static final Docker DEFAULT = new Docker(true, null, null, Duration.ofMinutes(5), List.of());
+        public static final Docker DEFAULT = new Docker(true, null, null, Duration.ofMinutes(5), List.of(), List.of());
 
         /** Only processes are run. */
-        public static final Docker NONE = new Docker(false, null, null, DEFAULT.pullStall(), List.of());
+        public static final Docker NONE = new Docker(false, null, null, DEFAULT.pullStall(), List.of(), List.of());
     }
 
     /** Reports all problems at once. @throws io.slipway.runtime.config.ConfigException when there is one */

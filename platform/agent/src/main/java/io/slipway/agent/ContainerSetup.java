@@ -1,7 +1,6 @@
 package io.slipway.agent;
 
 import io.slipway.agent.container.ContainerKind;
-import io.slipway.agent.container.Containerizer;
 import io.slipway.agent.container.Containerizers;
 import io.slipway.agent.container.docker.DockerContainerizer;
 import io.slipway.agent.container.docker.DockerSettings;
@@ -60,7 +59,7 @@ record ContainerSetup(
                 containment.maxProcesses(),
                 containment.logBytes(),
                 containment.logFiles());
-        Containerizer processes = new ProcessContainerizer(settings, loop, blocking);
+        ProcessContainerizer processes = new ProcessContainerizer(settings, loop, blocking);
         if (socket == null) {
             return new Containerizers(Map.of(ContainerKind.PROCESS, processes));
         }
@@ -72,6 +71,7 @@ record ContainerSetup(
                 config.docker().logins(),
                 config.docker().pullStall(),
                 config.docker().nameServers(),
+                config.docker().publishAt(),
                 new DockerSettings.Limits(
                         containment.controlGroups(),
                         containment.capCpu(),

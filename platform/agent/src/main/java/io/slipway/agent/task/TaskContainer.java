@@ -204,7 +204,7 @@ final class TaskContainer {
                 image == null
                         ? TaskVariables.of(
                                 record, secrets.variables(), agentId, jdk, services.agentEnvironment(), record.user())
-                        : TaskVariables.inImage(record, secrets.variables(), agentId),
+                        : TaskVariables.inImage(record, secrets.variables(), agentId, services.agentEnvironment()),
                 record.user(),
                 ContainerLimits.of(task.resources(), task.options()),
                 task.command().secrets().variables().keySet(),

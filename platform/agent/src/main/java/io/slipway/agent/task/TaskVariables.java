@@ -52,6 +52,7 @@ final class TaskVariables {
             variables.put("USER", user);
             variables.put("LOGNAME", user);
         }
+        variables.putAll(ProxyVariables.of(agentEnvironment, given, false));
         variables.putAll(given);
         if (jdk != null && !given.containsKey("JAVA_HOME")) {
             variables.put("JAVA_HOME", jdk.home().toString());
@@ -61,11 +62,16 @@ final class TaskVariables {
     }
 
     /** All variables of a task with an image, which brings its own {@code PATH}, home and language. */
-    static Map<String, String> inImage(TaskRecord record, Map<String, String> secrets, AgentId agent) {
+    static Map<String, String> inImage(
+            TaskRecord record, Map<String, String> secrets, AgentId agent, Map<String, String> agentEnvironment) {
         Map<String, String> variables =
                 new LinkedHashMap<>(record.task().command().environment());
         variables.putAll(secrets);
         variables.remove(ContainerInfo.PULL_CONFIG_VARIABLE);
+        ContainerInfo container = record.task().container();
+        ContainerInfo.Network network = container == null ? null : container.network();
+        boolean ownNetwork = network != null && network.mode() != ContainerInfo.Network.Mode.HOST;
+        variables.putAll(ProxyVariables.of(agentEnvironment, variables, ownNetwork));
         return withIdentity(variables, record, agent, ImageSpec.SANDBOX);
     }
 

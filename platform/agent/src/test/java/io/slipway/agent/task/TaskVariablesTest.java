@@ -84,4 +84,36 @@ class TaskVariablesTest {
                 .containsEntry("MESOS_AGENT_ID", "agent-1");
         assertThat(variables(Map.of("PATH", "/opt/bin"))).containsEntry("PATH", "/jdk/bin:/opt/bin");
     }
+
+    @Test
+    void processesAndContainersGetTheAgentsProxyExceptForTheCluster() {
+        Map<String, String> agent = Map.of("HTTPS_PROXY", "http://proxy:3128", "no_proxy", ".example, localhost");
+        Map<String, String> given = Map.of("HOST", "10.0.0.4", "SLIPWAY_URL", "http://m1:7070");
+        TaskRecord record = new TaskRecord(
+                TestTasks.FRAMEWORK,
+                TestTasks.shell("t", "true"),
+                new ContainerId("c"),
+                Path.of("/sandbox"),
+                Instant.EPOCH);
+
+        assertThat(List.of(
+                        TaskVariables.of(record, given, RecordingMaster.AGENT, JDK, agent, null),
+                        TaskVariables.inImage(record, given, RecordingMaster.AGENT, agent)))
+                .allSatisfy(variables -> assertThat(variables)
+                        .containsEntry("https_proxy", "http://proxy:3128")
+                        .containsEntry(
+                                "NO_PROXY",
+                                ".example,localhost,127.0.0.1,.mesos,.thisdcos.directory,.thisdcos.global,10.0.0.4,m1")
+                        .doesNotContainKey("http_proxy"));
+    }
+
+    @Test
+    void aProxyIsWithheldIfItIsUnwantedUnreachableOrHasAPassword() {
+        Map<String, String> local = Map.of("http_proxy", "http://127.0.0.1:3128");
+        assertThat(ProxyVariables.of(local, Map.of(), false)).containsAllEntriesOf(local);
+        assertThat(ProxyVariables.of(local, Map.of(), true)).isEmpty();
+        assertThat(ProxyVariables.of(local, Map.of("HTTP_PROXY", ""), false)).isEmpty();
+        assertThat(ProxyVariables.of(Map.of("http_proxy", "http://me:pw@proxy"), Map.of(), false))
+                .isEmpty();
+    }
 }

@@ -110,6 +110,14 @@ public final class AgentKeys {
     public static final Setting<Duration> PULL_STALL = Setting.duration(
                     "pull-stall", "Time without progress after which the pull of an image fails.")
             .or("5m");
+    public static final Setting<List<String>> PUBLISH_AT = Setting.of(
+                    "publish-at",
+                    "an IP address",
+                    text -> Setting.require(text, DnsKeys.isAddress(text)),
+                    "Addresses at which the host ports of containers are open; `0.0.0.0` for all."
+                            + " Default: that of `hostname`, and 127.0.0.1.")
+            .or("")
+            .list();
     public static final Setting<Boolean> STOP_TASKS = Setting.flag(
                     "stop-tasks", "Whether stopping the agent also stops its tasks.")
             .or("false");
@@ -143,6 +151,7 @@ public final class AgentKeys {
             DOCKER_CONFIG,
             PULL_STALL,
             DnsKeys.CONTAINERS,
+            PUBLISH_AT,
             STOP_TASKS,
             DnsKeys.ON,
             DnsKeys.PORT,

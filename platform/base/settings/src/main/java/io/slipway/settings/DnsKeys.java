@@ -91,7 +91,7 @@ public final class DnsKeys {
                                 || Integer.parseInt(parts.group(2)) <= (text.contains(":") ? maxV6 : maxV4)));
     }
 
-    private static boolean isAddress(String text) {
+    static boolean isAddress(String text) {
         if (!text.matches("[0-9a-fA-F.]*:[0-9a-fA-F:.]*")) {
             return text.matches(V4);
         }

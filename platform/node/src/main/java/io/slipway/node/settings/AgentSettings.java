@@ -122,6 +122,7 @@ public record AgentSettings(
                 engine.startsWith("/") ? Path.of(engine) : null,
                 values.get(AgentKeys.DOCKER_CONFIG).orElse(null),
                 values.get(AgentKeys.PULL_STALL),
-                values.get(DnsKeys.CONTAINERS));
+                values.get(DnsKeys.CONTAINERS),
+                values.get(AgentKeys.PUBLISH_AT));
     }
 }

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -266,6 +267,43 @@ class ContainersSystemTest {
 
         awaitOutput("visitor", "in the image");
         awaitOutput("client", "in the image");
+        assertThat(engine.docker("ps", "--format", "{{.Ports}}"))
+                .contains(network.address("node") + ":31998")
+                .doesNotContain("0.0.0.0");
+    }
+
+    @Test
+    void programsBelowAShellGetTheSignalAndTheirTime() throws IOException {
+        Path files = Path.of(write("saves", TestImages.SAVES)).getParent();
+        Map<String, String> commands = Map.of(
+                "list", "'cmd':'sh /host/saves /host/list TERM; echo'",
+                "pipe", "'cmd':'sh /host/saves /host/pipe INT | cat'",
+                "args", "'args':['dash','-c','sh /host/saves /host/args TERM']");
+        commands.forEach((id, command) ->
+                post("{'id':'" + id + "','cpus':0.25,'mem':32,'taskKillGracePeriodSeconds':3600," + command
+                        + ",'container':{'docker':{" + NGINX
+                        + (id.equals("pipe") ? ",'parameters':[{'key':'stop-signal','value':'SIGINT'}]" : "")
+                        + "},'volumes':[{'containerPath':'/host','hostPath':'" + files + "','mode':'RW'}]}}"));
+        commands.keySet().forEach(id -> Await.until(id + " to run", () -> Files.exists(files.resolve(id))));
+        theParentOfContainersWeighs(0.75);
+
+        removeApps();
+
+        assertThat(commands.keySet())
+                .allSatisfy(id -> assertThat(files.resolve(id)).hasContent("saved"));
+    }
+
+    private static void theParentOfContainersWeighs(double cpus) {
+        String parent = engine.docker(
+                        "inspect",
+                        "-f",
+                        "{{.HostConfig.CgroupParent}}",
+                        engine.docker("ps", "-lq").strip())
+                .strip();
+        Path shares = Path.of("/sys/fs/cgroup/cpu", parent, "cpu.shares");
+        Path file = Files.exists(shares) ? shares : Path.of("/sys/fs/cgroup", parent, "cpu.weight");
+        long weight = Math.round(cpus * (file.equals(shares) ? 1024 : 100));
+        Await.until(weight + " in " + file, () -> Files.readString(file).equals(weight + "\n"));
     }
 
     @Test

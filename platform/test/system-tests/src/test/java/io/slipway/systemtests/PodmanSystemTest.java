@@ -3,6 +3,7 @@ package io.slipway.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.testing.Await;
 import io.slipway.testing.Commands;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
@@ -94,6 +95,7 @@ class PodmanSystemTest {
                         folder.resolve("podman.sock").toString()));
                 try (RoleProcess agent = new RoleProcess("agent", folder, "agent", settings).on(Optional.of(host))) {
                     agent.start();
+                    aProgramBelowAShellGetsTheSignalAndItsTime();
                     useContainers(agent);
                 }
             }
@@ -142,5 +144,17 @@ class PodmanSystemTest {
                 () -> Commands.run(podman("ps", "-aq"), "").isBlank() ? true : null);
         assertThat(slipway.send("POST", prune, "").body()).contains(IMAGE);
         assertThat(Commands.run(podman("images", "-q"), "")).isBlank();
+    }
+
+    private void aProgramBelowAShellGetsTheSignalAndItsTime() throws IOException {
+        Path saves = Files.writeString(folder.resolve("saves"), TestImages.SAVES);
+        Path saved = folder.resolve("saved");
+        String app = "{'id':'saves','cpus':0.1,'mem':32,'taskKillGracePeriodSeconds':3600,'cmd':'sh " + saves + " "
+                + saved + " TERM | cat','container':{'docker':{'image':'" + IMAGE + "'},'volumes':[{'containerPath':'"
+                + folder + "','hostPath':'" + folder + "','mode':'RW'}]}}";
+        slipway.send("POST", "/v2/apps", app.replace('\'', '"'));
+        Await.until("the program to run", () -> Files.exists(saved));
+        slipway.send("DELETE", "/v2/apps/saves?force=true", "");
+        Await.until("its last words", () -> Files.readString(saved).equals("saved\n"));
     }
 }

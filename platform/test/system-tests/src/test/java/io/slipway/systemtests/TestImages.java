@@ -19,6 +19,9 @@ final class TestImages {
 
     static final String HTPASSWD = "alice:$2b$04$GSxPbcKjw1exjQzwe./70unC9SIhsoJEX.Wzj5nibkz/FvET5Hkq2";
 
+    /** A script that creates the file $1, and after the signal $2 takes a second to write "saved" into it. */
+    static final String SAVES = "trap 'sleep 1; echo saved >$1; exit' $2; : >$1; while :; do sleep 0.2; done";
+
     private static final String PACK = """
             set -eu
             mkdir -p "$1/root/bin" "$1/root/etc" "$1/root/www" "$1/root/tmp"
@@ -28,6 +31,10 @@ final class TestImages {
             for program in $(bin/busybox --list); do [ -e "bin/$program" ] || ln -s busybox "bin/$program"; done
             printf 'root:x:0:0::/:/bin/sh\\nweb:x:101:102::/:/bin/sh\\n' >etc/passwd
             echo 'in the image' >www/index.html
+            if [ -x /bin/dash ]; then
+              cp /bin/dash bin/dash
+              for library in $(ldd bin/dash | grep -o '/[^ )]*'); do cp --parents "$library" .; done
+            fi
             tar --create --file ../image.tar .
             """;
 

@@ -25,7 +25,11 @@ import java.util.function.Function;
  * @param inSandbox the path on the host for one that is relative to the sandbox
  */
 record ContainerRequest(
-        DockerSettings settings, ContainerSpec spec, ImageSpec image, Function<String, Path> inSandbox) {
+        DockerSettings settings,
+        EngineHost machine,
+        ContainerSpec spec,
+        ImageSpec image,
+        Function<String, Path> inSandbox) {
     /** The label with {@link DockerSettings#agent}. */
     static final String AGENT_LABEL = "slipway.agent";
 
@@ -66,8 +70,9 @@ record ContainerRequest(
             }
         }
         ObjectNode host = request.putObject("HostConfig").put("Privileged", container.privileged());
-        // A shell that is the first process of a container ignores SIGTERM.
-        host.put("Init", image.entrypoint() != null);
+        if (image.entrypoint() != null) {
+            host.put("Init", true); // the first process only gets the signals that it handles
+        }
         if (spec.terminal()) {
             request.put("Tty", true).put("OpenStdin", true);
         }
@@ -76,6 +81,8 @@ record ContainerRequest(
         addNetwork(request);
         addMounts(host);
         Parameters.apply(container.parameters(), request);
+        ShellCommand.supervise(request, inspected.path("Config"));
+        host.put("Init", host.path("Init").asBoolean()); // whatever the default of the engine is
         complete(request);
         return request;
     }
@@ -113,6 +120,9 @@ record ContainerRequest(
         }
         ContainerLimits limits = spec.limits();
         host.put("CpuShares", Math.max(2, limits.cpuMilli() * 1024 / 1000));
+        if (!machine.cgroupParent().isEmpty()) {
+            host.put("CgroupParent", machine.cgroupParent());
+        }
         host.put("Memory", limits.memoryBytes());
         host.put("PidsLimit", settings.limits().maxProcesses());
         limits.cpuQuotaUs(settings.limits().capCpu()).ifPresent(quota -> putQuota(host, quota));
@@ -154,15 +164,15 @@ record ContainerRequest(
                 .put(
                         "NetworkMode",
                         network != null && named ? network.name() : mode.name().toLowerCase(Locale.ROOT));
-        // The ports of a cluster on loopback must not be open to the network.
-        String address = settings.hostname().matches("127(\\.[0-9]+){3}") ? settings.hostname() : "";
-        image.container()
-                .portMappings()
-                .forEach(port -> publish(
+        for (ContainerInfo.PortMapping port : image.container().portMappings()) {
+            for (String address : machine.addresses()) {
+                publish(
                         request,
                         port.containerPort() + "/" + port.protocol(),
                         address,
-                        String.valueOf(port.hostPort())));
+                        String.valueOf(port.hostPort()));
+            }
+        }
     }
 
     /** @param port in the container, such as {@code 80/tcp} */
@@ -176,9 +186,9 @@ record ContainerRequest(
     }
 
     private void addMounts(ObjectNode host) {
-        bind(host, spec.sandbox(), ImageSpec.SANDBOX, false);
+        bindOwn(host, spec.sandbox(), ImageSpec.SANDBOX);
         // The sandbox has links to these.
-        spec.folders().forEach(folder -> bind(host, folder, folder.toString(), false));
+        spec.folders().forEach(folder -> bindOwn(host, folder, folder.toString()));
         for (Mount mount : image.container().mounts()) {
             String path = mount.containerPath();
             String target = path.startsWith("/") ? path : ImageSpec.SANDBOX + "/" + path;
@@ -204,6 +214,18 @@ record ContainerRequest(
             host.withArrayProperty("Binds").add(source + ":" + target + (readOnly ? ":ro" : ":rw"));
         } else {
             bind(host, inSandbox.apply(source), target, readOnly);
+        }
+    }
+
+    /**
+     * A folder that the agent has created. Only the form with colons can label it, with all in it, for SELinux; the label
+     * is the shared one, because other containers of a pod and later tasks use it too.
+     */
+    private void bindOwn(ObjectNode host, Path source, String target) {
+        if (machine.selinux() && !source.toString().contains(":")) {
+            host.withArrayProperty("Binds").add(source + ":" + target + ":rw,z");
+        } else {
+            bind(host, source, target, false);
         }
     }
 

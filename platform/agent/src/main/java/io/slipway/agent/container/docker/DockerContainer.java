@@ -27,6 +27,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,6 +57,7 @@ final class DockerContainer implements Container {
     private final CountDownLatch ended = new CountDownLatch(1);
     private final CompletableFuture<ContainerExit> exited = new CompletableFuture<>();
     private final CompletableFuture<String> warning = new CompletableFuture<>();
+    private final AtomicLong cpuMilli;
     private volatile boolean stopping;
     private volatile boolean lostNetwork;
 
@@ -66,6 +68,12 @@ final class DockerContainer implements Container {
         this.started = started;
         this.output = output;
         this.path = "/containers/" + started.id();
+        this.cpuMilli = new AtomicLong(spec.limits().cpuMilli());
+    }
+
+    /** Its share of the processors. */
+    long cpuMilli() {
+        return cpuMilli.get();
     }
 
     /** Starts watching, until the container has ended or the engine's threads are closed. */
@@ -332,6 +340,7 @@ final class DockerContainer implements Container {
                 ObjectNode update =
                         ContainerRequest.raised(engine.get(path + "/json").path("HostConfig"), limits);
                 JsonNode unused = update.isEmpty() ? update : engine.send(Engine.Call.post(path + "/update", update));
+                cpuMilli.accumulateAndGet(limits.cpuMilli(), Math::max);
                 raised.complete(null);
             } catch (EngineException e) {
                 raised.completeExceptionally(e);

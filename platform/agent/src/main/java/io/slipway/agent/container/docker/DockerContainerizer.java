@@ -12,6 +12,7 @@ import io.slipway.agent.container.ImageSource;
 import io.slipway.agent.container.ImageSpec;
 import io.slipway.agent.container.LaunchException;
 import io.slipway.agent.container.Owner;
+import io.slipway.agent.container.process.ProcessContainerizer;
 import io.slipway.artifacts.image.ImageName;
 import io.slipway.json.Json;
 import io.slipway.mesosapi.ContainerId;
@@ -52,6 +53,7 @@ public final class DockerContainerizer implements Containerizer {
     private final EngineCleanup cleanup;
     private final GroupNetworks networks;
     private final Gpus gpus;
+    private final Optional<ContainerWeights> weights;
     private final Semaphore launches = new Semaphore(LAUNCHES_AT_ONCE, true);
     private final Semaphore cleanups = new Semaphore(1);
 
@@ -64,9 +66,10 @@ public final class DockerContainerizer implements Containerizer {
      * Blocks, but does not connect to the engine yet.
      *
      * @param loop for timers
-     * @param processes knows the users of this machine
+     * @param processes knows the users and the cgroups of this machine
      */
-    public DockerContainerizer(DockerSettings settings, EventLoop loop, Containerizer processes) throws IOException {
+    public DockerContainerizer(DockerSettings settings, EventLoop loop, ProcessContainerizer processes)
+            throws IOException {
         this.settings = settings;
         this.loop = loop;
         this.processes = processes;
@@ -76,6 +79,7 @@ public final class DockerContainerizer implements Containerizer {
         this.cleanup = new EngineCleanup(engine, settings, records);
         this.networks = new GroupNetworks(engine);
         this.gpus = new Gpus(engine);
+        this.weights = processes.cpuWeights().map(machine -> new ContainerWeights(machine, engine, loop));
     }
 
     private static ImageSpec image(ContainerSpec spec) {
@@ -118,7 +122,8 @@ public final class DockerContainerizer implements Containerizer {
         Images.Present present = images.find(ImageName.parse(image.name()))
                 .orElseThrow(
                         () -> new EngineException(404, "the image " + image.name() + " was deleted meanwhile", null));
-        ContainerRequest requests = new ContainerRequest(settings, spec, image, path -> inSandbox(spec, path));
+        ContainerRequest requests = new ContainerRequest(
+                settings, EngineHost.of(engine.info(), settings), spec, image, path -> inSandbox(spec, path));
         ObjectNode request = requests.json(present.inspected());
         request.put("Image", present.name());
         Optional<ContainerId> holder = GroupNetworks.holderOf(image);
@@ -208,6 +213,7 @@ public final class DockerContainerizer implements Containerizer {
             container.exited().thenRun(() -> engine.run(() -> networks.leave(spec.id())));
             container.endWithNetwork(ContainerRequest.name(holder));
         });
+        weights.ifPresent(all -> all.add(container));
         container.watch();
         return container;
     }
@@ -309,5 +315,6 @@ public final class DockerContainerizer implements Containerizer {
             running.cancel();
         }
         engine.close();
+        weights.ifPresent(ContainerWeights::close);
     }
 }

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param logins a Docker configuration with the logins that all tasks use; null for none
  * @param pullStall a pull fails when it has made no progress for so long
  * @param nameServers for containers with a network of their own; empty for those of the engine
+ * @param publishAt the addresses of published ports; empty for the agent's and loopback
  * @param limits of each container
  */
 public record DockerSettings(
@@ -25,6 +26,7 @@ public record DockerSettings(
         @Nullable Path logins,
         Duration pullStall,
         List<String> nameServers,
+        List<String> publishAt,
         Limits limits) {
     /** The folder with the seccomp profiles that tasks can name. */
     Path profiles() {

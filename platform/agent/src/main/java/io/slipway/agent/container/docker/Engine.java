@@ -100,6 +100,11 @@ final class Engine implements AutoCloseable {
         return send(Call.of("GET", path));
     }
 
+    /** What it says about itself. That changes with its settings, so it is not kept. */
+    JsonNode info() throws EngineException {
+        return get("/info");
+    }
+
     /** Empty if the engine does not have it. */
     Optional<JsonNode> find(String path) throws EngineException {
         try {

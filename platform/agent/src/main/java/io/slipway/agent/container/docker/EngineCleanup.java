@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,6 +28,7 @@ record EngineCleanup(Engine engine, DockerSettings settings, ImageRecords images
     private static final double TOO_FULL = 0.85;
 
     private static final double ENOUGH = 0.75;
+    private static final Pattern ROOT = Pattern.compile("(?m)^\\s*root\\s*=\\s*[\"']([^\"']+)");
     private static final Duration MIN_AGE = Duration.ofHours(1);
 
     /** The part of a disk that is used, 0 to 1. */
@@ -58,11 +61,28 @@ record EngineCleanup(Engine engine, DockerSettings settings, ImageRecords images
 
     /** Does nothing if the engine's disk is not one of this machine. */
     void deleteImages(Instant now) throws IOException {
-        Path root = Path.of(engine.get("/info").path("DockerRootDir").asText(""));
+        Path root = imageFolder(engine.info(), Path.of("/etc/containerd/config.toml"));
         if (root.isAbsolute() && Files.isDirectory(root)) {
             FileStore disk = Files.getFileStore(root);
             deleteImages(images, now, () -> 1 - (double) disk.getUsableSpace() / disk.getTotalSpace(), this::delete);
         }
+    }
+
+    /**
+     * With the image store of containerd, images lie in the root of that daemon, unless Docker runs one of its own.
+     *
+     * @param containerd the settings of the machine's containerd
+     */
+    static Path imageFolder(JsonNode info, Path containerd) throws IOException {
+        Path docker = Path.of(info.path("DockerRootDir").asText(""));
+        if (!info.path("DriverStatus").toString().contains("io.containerd.snapshotter")
+                || !Files.isDirectory(docker)
+                || Files.isDirectory(docker.resolve("containerd/daemon"))) {
+            return docker;
+        }
+        String settings = Files.isReadable(containerd) ? Files.readString(containerd) : "";
+        Matcher root = ROOT.matcher(settings.split("(?m)^\\s*\\[", 2)[0]); // plugins have roots too
+        return Path.of(root.find() ? root.group(1) : "/var/lib/containerd");
     }
 
     static void deleteImages(ImageRecords images, Instant now, Disk disk, Deletion deletion) throws IOException {

@@ -37,7 +37,7 @@ final class PauseImage {
         if (engine.find("/images/" + NAME + "/json").isPresent()) {
             return;
         }
-        byte[] program = program(engine.get("/info").path("Architecture").asText());
+        byte[] program = program(engine.info().path("Architecture").asText());
         Engine.Call call = new Engine.Call(
                 "POST",
                 "/images/create?fromSrc=-&repo=" + Engine.encode(NAME),

@@ -39,8 +39,12 @@ final class PullProgress {
     }
 
     private synchronized void add(JsonNode message) throws EngineException {
-        if (message.hasNonNull("error")) {
-            throw new EngineException(500, message.path("error").asText(), null);
+        if (message.hasNonNull("error") || message.path("errorDetail").hasNonNull("message")) {
+            throw new EngineException(
+                    500,
+                    message.at("/errorDetail/message")
+                            .asText(message.path("error").asText()),
+                    null);
         }
         Layer layer = layers.computeIfAbsent(message.path("id").asText(), id -> new Layer());
         String status = message.path("status").asText();

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -101,6 +102,16 @@ final class Cgroups {
         return group;
     }
 
+    /** Empty without the controller {@code cpu}. */
+    Optional<CpuWeights> cpuWeights(int processors) {
+        return Optional.ofNullable(v2 == null ? v1.get("cpu") : v2)
+                .map(base -> new CpuWeights(
+                        base.resolve("../..").normalize(),
+                        v2 != null,
+                        base.getFileName().toString(),
+                        processors));
+    }
+
     /** Which cgroups are used, or why none are; for people. */
     String describe() {
         String why = notes.isEmpty() ? "" : " (" + String.join("; ", notes) + ")";
@@ -152,7 +163,7 @@ final class Cgroups {
         }
     }
 
-    private static boolean isEmpty(Path group) {
+    static boolean isEmpty(Path group) {
         try {
             return CgroupFiles.processes(group).isEmpty()
                     && below(group).stream().allMatch(Cgroups::isEmpty);
@@ -161,7 +172,7 @@ final class Cgroups {
         }
     }
 
-    private static List<Path> below(Path folder) {
+    static List<Path> below(Path folder) {
         List<Path> folders = new ArrayList<>();
         try (DirectoryStream<Path> found = Files.newDirectoryStream(folder, Files::isDirectory)) {
             found.forEach(folders::add);

@@ -139,6 +139,11 @@ public final class ProcessContainerizer implements Containerizer {
         return users.resolve(user).map(users::command).orElse(List.of());
     }
 
+    /** What weighs its processes against containers; empty without cgroups. */
+    public Optional<CpuWeights> cpuWeights() {
+        return cgroups.cpuWeights(Runtime.getRuntime().availableProcessors());
+    }
+
     @Override
     public String isolation() {
         String user =

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.agent.container.ContainerLimits;
 import io.slipway.agent.container.ContainerSpec;
 import io.slipway.agent.container.ImageSpec;
@@ -27,8 +28,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ContainerRequestTest {
-    private static JsonNode request(
-            String hostname, ContainerInfo.Type type, List<Mount> mounts, Parameter... options) {
+    private final ObjectNode engine = Json.object();
+    private final ObjectNode inspected = Json.object();
+
+    private JsonNode request(String hostname, ContainerInfo.Type type, List<Mount> mounts, Parameter... options) {
         ContainerInfo info = new ContainerInfo(
                 type,
                 "web",
@@ -60,12 +63,15 @@ class ContainerRequestTest {
                 null,
                 Duration.ofMinutes(5),
                 List.of(),
+                List.of(),
                 new DockerSettings.Limits(true, false, 100, 1024, 1));
-        return new ContainerRequest(settings, spec, image, path -> Path.of("/real", path)).json(Json.object());
+        return new ContainerRequest(
+                        settings, EngineHost.of(engine, settings), spec, image, path -> Path.of("/real", path))
+                .json(inspected);
     }
 
-    private static JsonNode with(Parameter... options) {
-        return request("10.0.0.4", ContainerInfo.Type.DOCKER, List.of(), options);
+    private JsonNode with(Parameter... options) {
+        return request("203.0.113.4", ContainerInfo.Type.DOCKER, List.of(), options);
     }
 
     private static String text(JsonNode json) {
@@ -84,7 +90,7 @@ class ContainerRequestTest {
 
     @Test
     void theTypeMesosRunsAsTheTasksUserInTheSandbox() {
-        JsonNode request = request("10.0.0.4", ContainerInfo.Type.MESOS, List.of());
+        JsonNode request = request("203.0.113.4", ContainerInfo.Type.MESOS, List.of());
         assertThat(text(request)).contains("'User':'alice'", "'WorkingDir':'/mnt/mesos/sandbox'");
     }
 
@@ -100,12 +106,13 @@ class ContainerRequestTest {
                 new Mount("/var/lib/db", false, new Source.HostPath("data")),
                 new Mount("logs", true, new Source.HostPath("/var/log")),
                 new Mount("/x", false, new Source.EngineVolume("rexray", "disk1", Map.of("size", "5"))));
-        assertThat(text(request("a", ContainerInfo.Type.DOCKER, mounts)))
+        assertThat(text(request("127.0.0.1", ContainerInfo.Type.DOCKER, mounts)))
                 .contains("'Source':'/real/data','Target':'/var/lib/db'")
                 .contains("'Source':'/volumes/a:b','Target':'/volumes/a:b'")
                 .contains("'Binds':['/var/log:/mnt/mesos/sandbox/logs:ro']")
                 .contains("'DriverConfig':{'Name':'rexray','Options':{'size':'5'}}");
-        assertThat(text(request("a", ContainerInfo.Type.DOCKER, mounts, new Parameter("volume-driver", "rexray"))))
+        assertThat(text(request(
+                        "127.0.0.1", ContainerInfo.Type.DOCKER, mounts, new Parameter("volume-driver", "rexray"))))
                 .contains("'data:/var/lib/db:rw'", "'VolumeDriver':'rexray'");
     }
 
@@ -151,5 +158,40 @@ class ContainerRequestTest {
         assertThat(ContainerUsers.of("101:7", passwd)).contains(new Owner(101, 7));
         assertThat(ContainerUsers.of("5000", "")).contains(new Owner(5000, 0));
         assertThat(ContainerUsers.of("nobody", passwd)).isEmpty();
+    }
+
+    @Test
+    void portsArePublishedAtTheAgentsAddressIfItsMachineHasThat() {
+        assertThat(EngineHost.addresses("a1", name -> List.of("10.0.0.4"))).containsExactly("10.0.0.4", "127.0.0.1");
+        assertThat(EngineHost.addresses("behind-nat", name -> List.of())).containsExactly("");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "systemd,name=seccomp,slipway-agent1.slice",
+        "cgroupfs,name=seccomp,/slipway.slice/agent1",
+        "systemd,name=rootless,''",
+        "none,name=seccomp,''"
+    })
+    void theContainersOfAnAgentHaveOneParent(String driver, String security, String parent) {
+        engine.put("CgroupDriver", driver).putArray("SecurityOptions").add(security);
+        assertThat(with().at("/HostConfig/CgroupParent").asText()).isEqualTo(parent);
+    }
+
+    @Test
+    void onlyTheAgentsOwnFoldersAreLabelledForSelinux() {
+        engine.putArray("SecurityOptions").add("name=selinux");
+        List<Mount> mounts = List.of(new Mount("/logs", true, new Source.HostPath("/var/log")));
+        assertThat(text(request("127.0.0.1", ContainerInfo.Type.DOCKER, mounts)))
+                .contains("'Binds':['/sandbox:/mnt/mesos/sandbox:rw,z','/var/log:/logs:ro']");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"redis-server --dir /data,true", "exec 2>&1; serve,true", "prepare && exec serve,false", "/init,false"})
+    void theShellCommandOfAnImageIsSupervisedUnlessItsProgramIsToBeFirst(String script, boolean supervised) {
+        inspected.withArray("/Config/Cmd").add("/bin/sh").add("-c").add(script);
+        assertThat(with().at("/HostConfig/Init").asBoolean()).isEqualTo(supervised);
+        assertThat(with().at("/Cmd/2").asText()).isEqualTo(supervised ? script : "");
+        assertThat(with(new Parameter("init", "false")).has("Entrypoint")).isFalse();
     }
 }

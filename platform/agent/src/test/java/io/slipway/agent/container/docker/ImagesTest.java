@@ -3,8 +3,10 @@ package io.slipway.agent.container.docker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.artifacts.image.ImageName;
 import io.slipway.artifacts.image.RegistryLogin;
+import io.slipway.json.Json;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -117,5 +119,27 @@ class ImagesTest {
         assertThat(Logins.find(image, config.formatted("secret"), sandbox, ofAgent)
                         .map(RegistryLogin::user))
                 .contains("secret");
+    }
+
+    @Test
+    void anErrorMayHaveOnlyItsDetail() {
+        assertThatThrownBy(() -> read(new PullProgress(), "{'errorDetail':{'message':'no space'}}"))
+                .hasMessage("no space");
+    }
+
+    @Test
+    void watchesTheDiskOfContainerdIfThatHasTheImages() throws IOException {
+        Path settings = folder.resolve("config.toml");
+        ObjectNode info = Json.object().put("DockerRootDir", folder.toString());
+        assertThat(EngineCleanup.imageFolder(info, settings)).isEqualTo(folder);
+
+        info.putArray("DriverStatus").addArray().add("driver-type").add("io.containerd.snapshotter.v1");
+        Files.writeString(settings, "#root = '/old'\n[plugins.a]\nroot = '/plugin'\n");
+        assertThat(EngineCleanup.imageFolder(info, settings)).hasToString("/var/lib/containerd");
+        Files.writeString(settings, "version = 2\nroot = \"/data/images\"\n");
+        assertThat(EngineCleanup.imageFolder(info, settings)).hasToString("/data/images");
+
+        Files.createDirectories(folder.resolve("containerd/daemon"));
+        assertThat(EngineCleanup.imageFolder(info, settings)).isEqualTo(folder);
     }
 }

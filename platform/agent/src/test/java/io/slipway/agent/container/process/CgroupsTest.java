@@ -7,11 +7,14 @@ import io.slipway.agent.container.ContainerLimits;
 import io.slipway.mesosapi.ContainerId;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** On plain folders: which settings are written where. What the kernel makes of them, ProcessContainerizerTest tells. */
 class CgroupsTest {
@@ -178,5 +181,39 @@ class CgroupsTest {
     void quotesForTheShell() {
         assertThat(ShellText.exports(Map.of("A", "it's"))).isEqualTo("export A='it'\\''s'\n");
         assertThat(ShellText.exports(Map.of("a.b", "$x"))).isEqualTo("set -- /usr/bin/env 'a.b=$x' \"$@\"\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "cgroup,cpu.shares,1024,me",
+        "cgroup,cpu.shares,1024,slipway-me.slice",
+        "cgroup2,cpu.weight,100,me",
+        "cgroup2,cpu.weight,100,slipway-me.slice"
+    })
+    void processesAndContainersWeighAsMuchAsTheirCpus(String type, String file, int one, String parent)
+            throws Exception {
+        mount(type, "cpu", "cpu");
+        CpuWeights weights =
+                Cgroups.discover(mountInfo, own, "me").cpuWeights(8).orElseThrow();
+        Path processes = root.resolve("cpu/slipway");
+        Path containers = root.resolve("cpu/slipway.slice");
+        for (String task : List.of("me/kafka", "other/cassandra", "me/ended")) {
+            Path group = Files.createDirectories(processes.resolve(task));
+            Files.writeString(group.resolve(file), String.valueOf(2 * one));
+            Files.writeString(group.resolve("cgroup.procs"), task.endsWith("ended") ? "" : "7\n");
+        }
+        Path members =
+                Files.createDirectories(containers.resolve(parent).resolve("c")).resolve("cgroup.procs");
+
+        // The cpus of the containers, then both weights, in thousandths.
+        for (int[] row : new int[][] {{2000, 2000, 1000}, {12_000, 1000, 3000}, {250, 8000, 500}, {0, 1000, 1000}}) {
+            for (Path group : List.of(processes, containers, containers.resolve(parent))) {
+                settings(group, file);
+            }
+            Files.writeString(members, row[0] == 0 ? "" : "8\n");
+            weights.balance(row[0]);
+            assertThat(value(processes, file)).isEqualTo(String.valueOf(row[1] * one / 1000));
+            assertThat(value(containers, file)).isEqualTo(String.valueOf(row[2] * one / 1000));
+        }
     }
 }

@@ -1,0 +1,92 @@
+package io.slipway.agent.container.process;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * Divides processor time between the processes and the containers of a machine by the sums of their {@code cpus}.
+ * Weights only count among siblings, and both kinds cannot have one parent: an engine that uses systemd needs a slice,
+ * in which others may not create cgroups. The sums are read from the cgroups, so several agents agree. Blocks.
+ */
+public final class CpuWeights {
+    private static final String SLICE = Cgroups.TOP + ".slice";
+
+    /** By at most this factor, or the number of processors, tasks outweigh the services of the machine. */
+    private static final int LEAD = 4;
+
+    private final Path root;
+    private final Scale scale;
+    private final String agent;
+    private final int processors;
+
+    /** @param usual the default weight, and that of one processor */
+    private record Scale(String file, long least, long usual, long most) {
+        static final Scale V1 = new Scale("cpu.shares", 2, 1024, 262_144);
+        static final Scale V2 = new Scale("cpu.weight", 1, 100, 10_000);
+    }
+
+    /** @param root of the hierarchy with the controller {@code cpu} */
+    CpuWeights(Path root, boolean unified, String agent, int processors) {
+        this.root = root;
+        this.scale = unified ? Scale.V2 : Scale.V1;
+        this.agent = agent;
+        this.processors = processors;
+    }
+
+    /** The parent of an agent's containers, as an engine with this cgroup driver wants it; empty without a driver. */
+    public static String parent(String driver, String agent) {
+        return switch (driver) {
+            case "systemd" -> Cgroups.TOP + "-" + agent + ".slice";
+            case "cgroupfs" -> "/" + SLICE + "/" + agent;
+            default -> "";
+        };
+    }
+
+    /**
+     * Call it regularly: tasks come and go, and systemd resets the weights of slices when it reloads.
+     *
+     * @param cpuMilli of all containers of this agent
+     */
+    public void balance(long cpuMilli) throws IOException {
+        Path slice = root.resolve(SLICE);
+        double own = cpuMilli == 0 ? 1 : cpuMilli / 1000.0; // the next container must be able to start
+        set(slice.resolve(agent), own);
+        set(slice.resolve(parent("systemd", agent)), own);
+
+        Path top = root.resolve(Cgroups.TOP);
+        double containers = sumBelow(slice);
+        double processes =
+                Cgroups.below(top).stream().mapToDouble(this::sumBelow).sum();
+        if (containers == 0 || processes == 0) {
+            set(top, 1);
+            set(slice, 1);
+            return;
+        }
+        double unit =
+                Math.max(Math.min(processes, containers), Math.max(processes, containers) / Math.max(LEAD, processors));
+        set(top, processes / unit);
+        set(slice, containers / unit);
+    }
+
+    private long sumBelow(Path parent) {
+        return Cgroups.below(parent).stream()
+                .filter(group -> !Cgroups.isEmpty(group))
+                .mapToLong(group -> CgroupFiles.number(group.resolve(scale.file())))
+                .sum();
+    }
+
+    private void set(Path group, double factor) throws IOException {
+        long weight = Math.max(scale.least(), Math.min(scale.most(), Math.round(factor * scale.usual())));
+        if (CgroupFiles.number(group.resolve(scale.file())) != weight) {
+            CgroupFiles.writeIfThere(group, scale.file(), Long.toString(weight));
+        }
+    }
+
+    /** Removes the parent that an engine without systemd has created in each hierarchy, unless it has containers. */
+    public void removeIfUnused() {
+        for (Path hierarchy : scale.equals(Scale.V2) ? List.of(root) : Cgroups.below(root.resolve(".."))) {
+            CgroupFiles.removeIfUnused(hierarchy.resolve(SLICE).resolve(agent));
+        }
+    }
+}
