@@ -50,6 +50,7 @@ class InstallEngineAndNamesTest {
         UserDoor door = UserDoor.logIn(installer, master);
         Map<TestHost, String> running = startContainers(door);
         namesResolveEverywhere();
+        postflightFindsAFirewallThatOnlyStopsContainers();
         aRestartOfTheEngineLeaves(running);
 
         install("dns: false", "docker-insecure-registries: [" + OFFICE + ":5000, 10.9.0.0/16]");
@@ -149,6 +150,15 @@ class InstallEngineAndNamesTest {
             awaitOutput(agent, inside + "timeout 5 wget -qO- http://" + OFFICE + ":5000/v2/_catalog", "web");
             awaitOutput(agent, inside + "timeout 5 wget -qO- http://web.marathon.l4lb.thisdcos.directory/", "hello");
         }
+    }
+
+    private void postflightFindsAFirewallThatOnlyStopsContainers() {
+        TestHost closed = agents.get(0);
+        closed.root("iptables -I INPUT -i docker0 -j DROP");
+        Commands.Outcome outcome = installer.run("postflight");
+        closed.root("iptables -D INPUT -i docker0 -j DROP");
+        assertThat(outcome.exitCode()).as(outcome.said()).isNotZero();
+        assertThat(outcome.said()).contains("from a container", "dns:" + closed.address());
     }
 
     private void aRestartOfTheEngineLeaves(Map<TestHost, String> running) {

@@ -145,6 +145,7 @@ abstract class HostsCommand extends PhaseCommand {
         List<Node> nodes = rollout.nodes(inventory.hosts());
         List<Finding> findings = new ArrayList<>(new Postflight(
                         session.fleet(),
+                        inventory,
                         session.cluster(),
                         nodes,
                         context().clock(),

@@ -14,6 +14,7 @@ import picocli.CommandLine.Option;
             InitCommand.class,
             ValidateCommand.class,
             PlanCommand.class,
+            FirewallCommand.class,
             PreflightCommand.class,
             DeployCommand.class,
             PostflightCommand.class,

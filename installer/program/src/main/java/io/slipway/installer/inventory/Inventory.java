@@ -1,8 +1,13 @@
 package io.slipway.installer.inventory;
 
+import io.slipway.runtime.text.ClusterDomains;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The desired cluster.
@@ -97,5 +102,30 @@ public record Inventory(
                 resolvers,
                 docker,
                 dns);
+    }
+
+    /**
+     * The variables that make programs on a host use the proxy; none without one.
+     *
+     * @param direct further addresses of the cluster
+     */
+    public Map<String, String> proxyVariables(List<String> direct) {
+        Map<String, String> variables = new TreeMap<>();
+        String none = Stream.of(
+                        proxy.none(),
+                        ClusterDomains.NO_PROXY,
+                        hosts.stream().map(HostSpec::address).toList(),
+                        direct)
+                .flatMap(List::stream)
+                .distinct()
+                .collect(Collectors.joining(","));
+        Map.of("http_proxy", proxy.http(), "https_proxy", proxy.https(), "no_proxy", none)
+                .forEach((name, value) -> {
+                    if (proxy.isSet() && !value.isEmpty()) {
+                        variables.put(name, value);
+                        variables.put(name.toUpperCase(Locale.ROOT), value);
+                    }
+                });
+        return variables;
     }
 }

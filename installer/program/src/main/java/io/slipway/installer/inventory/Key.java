@@ -68,14 +68,14 @@ public enum Key {
             "http_proxy",
             "a URL",
             "none",
-            "Proxy through which agents fetch artefacts. Tasks do not inherit it: set it in their `env`."),
+            "Proxy for masters, agents, their tasks and Docker. Tasks do not get one with a password."),
     HTTPS_PROXY("https-proxy", "https_proxy", "a URL", "none", "The same for https."),
     NO_PROXY(
             "no-proxy",
             "no_proxy",
             "names, addresses",
             "none",
-            "Hosts that are reached without the proxy. The hosts of the cluster and the loopback address are added."),
+            "Hosts that are reached without the proxy. The cluster's hosts and domains and loopback are added."),
     MASTER_SETTINGS(
             "master-settings",
             "",

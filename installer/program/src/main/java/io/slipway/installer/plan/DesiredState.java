@@ -1,6 +1,7 @@
 package io.slipway.installer.plan;
 
 import io.slipway.installer.inventory.Inventory;
+import io.slipway.installer.inventory.Proxy;
 import io.slipway.installer.inventory.Role;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +53,7 @@ public final class DesiredState {
             services.add(daemon(items, "master", MASTER_USER, masterSettings(node), node));
         }
         if (node.spec().runsTasks()) {
-            inventory.docker().map(DesiredState::engine).ifPresent(items::add);
+            inventory.docker().map(this::engine).ifPresent(items::add);
             services.add(daemon(items, "agent", "root", agentSettings(node), node));
         }
         items.add(new Item.Resolver(nameServers(node)));
@@ -76,10 +77,16 @@ public final class DesiredState {
                         node.address(), others.get(Math.floorMod(node.address().hashCode(), others.size())));
     }
 
-    private static Item engine(Inventory.Docker docker) {
+    private Item engine(Inventory.Docker docker) {
         String insecure =
                 docker.insecureRegistries().stream().map(one -> '"' + one + '"').collect(Collectors.joining(", "));
-        return new Item.Engine("{\"live-restore\": true, \"insecure-registries\": [" + insecure + "]}\n");
+        // Only a change of the first line restarts the engine, so that a new host does not restart all others.
+        Proxy proxy = inventory.proxy();
+        String variables = proxy.isSet()
+                ? "# " + Item.sha256(proxy.http() + " " + proxy.https() + " " + proxy.none()) + "\n"
+                        + Units.environment(proxyVariables())
+                : "";
+        return new Item.Engine("{\"live-restore\": true, \"insecure-registries\": [" + insecure + "]}\n", variables);
     }
 
     private Item daemon(List<Item> items, String role, String owner, Map<String, String> settings, Node node) {
@@ -107,7 +114,7 @@ public final class DesiredState {
             all.add(proxy());
         }
         if (role.equals("agent")) { // it looks for an engine when it starts
-            inventory.docker().map(DesiredState::engine).ifPresent(all::add);
+            inventory.docker().map(this::engine).ifPresent(all::add);
         }
         all.add(new Item.Link(Layout.CURRENT, Layout.release(release.id())));
         return new Item.Service(Layout.unit(role), Item.digest(all));
@@ -247,24 +254,6 @@ public final class DesiredState {
     }
 
     private Map<String, String> proxyVariables() {
-        Map<String, String> variables = new TreeMap<>();
-        if (inventory.proxy().isSet()) {
-            List<String> none = new ArrayList<>(inventory.proxy().none());
-            none.add("localhost");
-            none.add("127.0.0.1");
-            inventory.hosts().forEach(host -> none.add(host.address()));
-            masters().forEach(master -> none.add(master.address()));
-            put(variables, "http_proxy", inventory.proxy().http());
-            put(variables, "https_proxy", inventory.proxy().https());
-            put(variables, "no_proxy", none.stream().distinct().collect(Collectors.joining(",")));
-        }
-        return variables;
-    }
-
-    private static void put(Map<String, String> variables, String name, String value) {
-        if (!value.isEmpty()) {
-            variables.put(name, value);
-            variables.put(name.toUpperCase(java.util.Locale.ROOT), value);
-        }
+        return inventory.proxyVariables(masters().stream().map(Node::address).toList());
     }
 }

@@ -207,8 +207,9 @@ public sealed interface Item {
      * Docker, installed and running.
      *
      * @param settings its {@code daemon.json}, unless somebody else has written one
+     * @param proxy a file with the variables for its installation and its pulls; empty without a proxy
      */
-    record Engine(String settings) implements Item {
+    record Engine(String settings, String proxy) implements Item {
         @Override
         public Kind kind() {
             return Kind.ENGINE;
@@ -226,12 +227,17 @@ public sealed interface Item {
 
         @Override
         public String look() {
-            return "look_engine " + sha256(settings);
+            return "look_engine " + sha256(settings) + " " + sha256(proxy);
         }
 
         @Override
         public String make() {
-            return "make_engine <<'END'\n" + base64(settings) + "END";
+            return "make_engine '" + base64(proxy) + "' <<'END'\n" + base64(settings) + "END";
+        }
+
+        @Override
+        public String toString() {
+            return id();
         }
     }
 

@@ -4,6 +4,7 @@ import io.slipway.installer.inventory.HostSpec;
 import io.slipway.installer.inventory.Inventory;
 import io.slipway.installer.inventory.Ports;
 import io.slipway.installer.plan.BundledJava;
+import io.slipway.installer.plan.Firewall;
 import io.slipway.runtime.jdk.JavaAdvice;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -318,9 +319,7 @@ final class Checks {
                     firewall ? "firewall" : "software",
                     unit + " runs",
                     firewall ? "none, or one that allows the ports of the cluster" : "no other cluster manager",
-                    firewall
-                            ? "allow " + needed(host, inventory.ports()).keySet() + " and 31000-32000 from the cluster"
-                            : "stop it: systemctl disable --now " + unit);
+                    firewall ? new Firewall(inventory, host).advice() : "stop it: systemctl disable --now " + unit);
         }
         for (String folder : facts.all("leftover")) {
             add(Severity.WARNING, "software", folder + " exists", "no DC/OS", "uninstall DC/OS first");

@@ -20,12 +20,17 @@ final class EngineChecks {
     static List<Finding> of(HostSpec host, Facts facts, Inventory inventory) {
         EngineChecks checks = new EngineChecks(host);
         Optional<Inventory.Docker> wanted = inventory.docker().filter(docker -> host.runsTasks());
-        checks.check(
-                true,
-                "docker",
-                facts.one("docker").orElse(wanted.isPresent() ? "will be installed" : "none"),
-                "optional",
-                "");
+        String offered = facts.one("docker-package").orElse("");
+        if (wanted.isPresent() && (offered.equals("none") || offered.equals("unknown"))) {
+            checks.noPackage(offered.equals("none"));
+        } else {
+            checks.check(
+                    true,
+                    "docker",
+                    facts.one("docker").orElse(wanted.isPresent() ? "will be installed" : "none"),
+                    "optional",
+                    "");
+        }
         boolean ownFile = facts.one("docker-file").isPresent();
         String[] settings = facts.one("docker-settings").orElse("").split(" ", 3);
         if (host.runsTasks() && settings.length == 3 && !settings[1].isEmpty()) {
@@ -45,6 +50,16 @@ final class EngineChecks {
                     "docker-insecure-registries has no effect here; add them to that file, or delete it");
         }
         return checks.findings;
+    }
+
+    private void noPackage(boolean certain) {
+        findings.add(new Finding(
+                host.address(),
+                "docker",
+                certain ? Severity.ERROR : Severity.WARNING,
+                certain ? "no repository has it" : "dnf cannot list its packages",
+                "the package docker-ce, moby-engine or docker",
+                "add Docker's repository to the host, or install an engine yourself and remove 'docker: true'"));
     }
 
     /** @param managed whether the installer will write its settings */

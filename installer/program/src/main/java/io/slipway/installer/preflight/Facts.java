@@ -8,16 +8,11 @@ import io.slipway.installer.inventory.HostSpec;
 import io.slipway.installer.inventory.Inventory;
 import io.slipway.installer.plan.BundledJava;
 import io.slipway.runtime.time.Clock;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -61,15 +56,10 @@ public record Facts(Map<String, List<String>> values, Duration skew) {
         String others = inventory.hosts().stream().map(HostSpec::address).collect(Collectors.joining(" "));
         return "others=" + Shell.quoted(others) + "\nfolders=" + Shell.quoted(FOLDERS) + "\ndetect="
                 + Shell.quoted(inventory.ipDetect().orElse("")) + "\njava_home="
-                + Shell.quoted(inventory.javaHome().orElse("")) + "\n" + resource("facts.sh");
-    }
-
-    private static String resource(String name) {
-        try (InputStream in = Objects.requireNonNull(Facts.class.getResourceAsStream(name), name)) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+                + Shell.quoted(inventory.javaHome().orElse("")) + "\nengine="
+                + (inventory.docker().isPresent() ? "yes" : "") + "\nproxy="
+                + Shell.quoted(Shell.exports(inventory.proxyVariables(List.of()))) + "\n"
+                + Shell.script(Facts.class, "facts.sh");
     }
 
     /**

@@ -62,14 +62,10 @@ record PackageJavaCheck(Fleet fleet, Inventory inventory, Map<HostSpec, Facts> f
     }
 
     private String program(URI index, JavaBuild build) {
-        List<String> direct = new ArrayList<>(inventory.proxy().none());
-        direct.addAll(List.of("localhost", "127.0.0.1"));
-        inventory.hosts().forEach(host -> direct.add(host.address()));
+
         return "index=" + Shell.quoted(index.getScheme().equals("file") ? index.getPath() : index.toString())
                 + "\narchive=" + Shell.quoted(build.filePattern())
-                + "\nexport http_proxy=" + Shell.quoted(inventory.proxy().http())
-                + " https_proxy=" + Shell.quoted(inventory.proxy().https())
-                + " no_proxy=" + Shell.quoted(String.join(",", direct)) + "\n" + LOOK_UP;
+                + "\nunset http_proxy https_proxy\n" + Shell.exports(inventory.proxyVariables(List.of())) + LOOK_UP;
     }
 
     private Finding warning(HostSpec spec, String found) {

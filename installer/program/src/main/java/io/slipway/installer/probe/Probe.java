@@ -1,5 +1,6 @@
 package io.slipway.installer.probe;
 
+import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -20,7 +21,8 @@ import java.util.concurrent.TimeUnit;
  * Checks connections. It runs on the hosts on its own: {@code listen SECONDS HOST [PORT...]} echoes what it receives,
  * {@code reach PLACE...} checks whether others respond ({@code HOST:PORT} for a probe; {@code HOST:PORT?} for another
  * program that may be starting, where a refused connection counts as reachable; {@code http://...} for a page; {@code
- * dns:ADDRESS} for a name server), and {@code serve PORT} is an HTTP server. It consists of one class, so that only one
+ * dns:ADDRESS} or {@code dns:ADDRESS/NAME} for a name server),
+ * and {@code serve PORT} is an HTTP server. It consists of one class, so that only one
  * file has to be copied.
  */
 public final class Probe {
@@ -153,11 +155,13 @@ public final class Probe {
         }
     }
 
-    /** Sends a query for the root zone, which every name server can answer. */
-    private static String nameServer(String place) {
+    /** Sends a query for a name, or for the root zone, which every name server can answer. */
+    private static String nameServer(String placeAndName) {
+        String[] parts = placeAndName.split("/", 2);
+        String place = parts[0];
         int mark = place.indexOf('@');
         int port = mark < 0 ? DNS_PORT : Integer.parseInt(place.substring(0, mark));
-        byte[] question = {0x53, 0x57, 1, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 0, 2, 0, 1};
+        byte[] question = question(parts.length == 1 ? "" : parts[1] + ".");
         try (DatagramSocket socket = new DatagramSocket()) {
             socket.setSoTimeout(DNS_TIMEOUT_MS);
             socket.connect(InetAddress.getByName(place.substring(mark + 1)), port);
@@ -177,6 +181,17 @@ public final class Probe {
         } catch (IOException e) {
             return "failed " + e.getMessage();
         }
+    }
+
+    private static byte[] question(String name) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        bytes.writeBytes(new byte[] {0x53, 0x57, 1, 0, 0, 1, 0, 0, 0, 0, 0, 0});
+        for (String label : name.split("\\.", -1)) {
+            bytes.write(label.length());
+            bytes.writeBytes(label.getBytes(StandardCharsets.US_ASCII));
+        }
+        bytes.writeBytes(new byte[] {0, (byte) (name.isEmpty() ? 2 : 1), 0, 1}); // NS or A, in the class IN
+        return bytes.toByteArray();
     }
 
     private static void serve(int port) throws Exception {

@@ -12,6 +12,7 @@ import io.slipway.installer.host.Host;
 import io.slipway.installer.host.Result;
 import io.slipway.installer.host.Shell;
 import io.slipway.installer.inventory.HostSpec;
+import io.slipway.installer.inventory.Inventory;
 import io.slipway.installer.inventory.Role;
 import io.slipway.installer.plan.Layout;
 import io.slipway.installer.plan.Node;
@@ -26,18 +27,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
  * Checks whether the cluster works: all masters are running, all agents are registered, and a test app starts on every
- * agent and is reachable over HTTP from every host. The app is always removed.
+ * agent and is reachable over HTTP from every host and from a container. The app is always removed.
  */
 public final class Postflight {
     private static final Duration APP_LIMIT = Duration.ofSeconds(90);
     private static final Duration HOST_LIMIT = Duration.ofSeconds(60);
 
     private final Fleet fleet;
+    private final Inventory inventory;
     private final Cluster cluster;
     private final List<Node> nodes;
     private final Clock clock;
@@ -48,8 +51,15 @@ public final class Postflight {
      * @param nodes all reachable hosts
      * @param progress gets progress messages
      */
-    public Postflight(Fleet fleet, Cluster cluster, List<Node> nodes, Clock clock, Consumer<String> progress) {
+    public Postflight(
+            Fleet fleet,
+            Inventory inventory,
+            Cluster cluster,
+            List<Node> nodes,
+            Clock clock,
+            Consumer<String> progress) {
         this.fleet = fleet;
+        this.inventory = inventory;
         this.cluster = cluster;
         this.nodes = List.copyOf(nodes);
         this.clock = clock;
@@ -131,7 +141,15 @@ public final class Postflight {
                 client.apps().create(definition(id, on));
             });
             apps.forEach((id, on) -> started(client, id, on));
-            checkReachability(client, apps);
+            Map<String, String> pages = new TreeMap<>();
+            apps.keySet().stream()
+                    .flatMap(id -> client.apps().tasks(id).stream())
+                    .filter(task -> !task.ports().isEmpty())
+                    .forEach(task -> pages.put(
+                            task.host(),
+                            "http://" + task.host() + ":" + task.ports().get(0) + "/"));
+            checkReachability(List.copyOf(pages.values()));
+            checkPaths(new NetworkPaths(inventory, nodes, pages));
         } catch (ClientException e) {
             findings.add(new Finding(
                     "cluster",
@@ -194,21 +212,29 @@ public final class Postflight {
         }
     }
 
-    private void checkReachability(SlipwayClient client, Map<String, List<Node>> apps) {
-        List<Task> tasks = apps.keySet().stream()
-                .flatMap(id -> client.apps().tasks(id).stream())
-                .filter(task -> !task.ports().isEmpty())
-                .toList();
-        List<String> places = tasks.stream()
-                .map(task -> "http://" + task.host() + ":" + task.ports().get(0) + "/")
-                .toList();
+    private void checkPaths(NetworkPaths paths) {
+        Map<HostSpec, Node> bySpec = bySpec();
+        fleet.onAll(bySpec.keySet(), (spec, host) -> paths.from(Objects.requireNonNull(bySpec.get(spec)), host))
+                .forEach((spec, outcome) -> {
+                    outcome.value().ifPresent(findings::addAll);
+                    outcome.failure()
+                            .ifPresent(failure -> findings.add(new Finding(
+                                    spec.address(),
+                                    "names and containers",
+                                    Severity.WARNING,
+                                    failure.found(),
+                                    "checked",
+                                    failure.remedy())));
+                });
+    }
+
+    private void checkReachability(List<String> places) {
         if (places.isEmpty()) {
             return;
         }
         progress.accept(
                 "reaching " + Format.count(places.size(), "task") + " from " + Format.count(nodes.size(), "host"));
-        Map<HostSpec, Node> bySpec = new LinkedHashMap<>();
-        nodes.forEach(node -> bySpec.put(node.spec(), node));
+        Map<HostSpec, Node> bySpec = bySpec();
         // A task may be running shortly before it listens.
         for (int tries = 0; tries < 20; tries++) {
             Map<HostSpec, Outcome<String>> answers = fleet.onAll(
@@ -226,18 +252,29 @@ public final class Postflight {
                             "tasks reachable",
                             bad.isEmpty() ? Format.count(places.size(), "task") : bad,
                             "every task responds",
-                            "allow ports 31000-32000 in the firewalls between the hosts");
+                            "allow the ports of tasks between the hosts; see 'slipway install firewall'");
                 });
                 return;
             }
         }
     }
 
+    private Map<HostSpec, Node> bySpec() {
+        Map<HostSpec, Node> bySpec = new LinkedHashMap<>();
+        nodes.forEach(node -> bySpec.put(node.spec(), node));
+        return bySpec;
+    }
+
+    /** The command that starts a small Java program on a host. */
+    static String java(Node node) {
+        String home = node.javaHome().isEmpty() ? Layout.CURRENT + "/jre" : node.javaHome();
+        return Shell.quoted(home + "/bin/java") + " -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx32m";
+    }
+
     /** What was not reachable; empty if everything was. */
     private static String reach(Node node, Host host, List<String> places) {
-        String java = node.javaHome().isEmpty() ? Layout.CURRENT + "/jre" : node.javaHome();
         Result result = host.run(
-                Shell.quoted(java + "/bin/java") + " -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx32m -cp "
+                java(node) + " -cp "
                         + Layout.CURRENT + "/lib/installer/slipway-installer-*.jar " + Probe.class.getName() + " reach "
                         + places.stream().map(Shell::quoted).collect(Collectors.joining(" ")),
                 HOST_LIMIT);

@@ -1,12 +1,7 @@
 package io.slipway.installer.steps;
 
 import io.slipway.installer.host.Shell;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Objects;
 
 /**
  * Makes scripts for a host from commands that use the functions of {@code steps.sh}.
@@ -36,10 +31,6 @@ record Scripts(String root, Duration timeout) {
 
     /** A shell script next to this class. */
     static String text(String name) {
-        try (InputStream in = Objects.requireNonNull(Scripts.class.getResourceAsStream(name), name)) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Shell.script(Scripts.class, name);
     }
 }

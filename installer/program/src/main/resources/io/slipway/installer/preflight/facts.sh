@@ -1,4 +1,5 @@
-# Prints facts about a host, as lines of key=value. Changes nothing. Requires: others, folders, detect, java_home.
+# Prints facts about a host, as lines of key=value. Changes nothing. Requires: others, folders, detect, java_home,
+# engine, proxy.
 LC_ALL=C; export LC_ALL
 PATH=$PATH:/usr/local/sbin:/usr/sbin:/sbin:/usr/local/bin:/usr/bin:/bin
 say() { printf '%s=%s\n' "$1" "$2"; }
@@ -27,6 +28,7 @@ if have systemctl; then
 "}
     case $unit:$state in
       slipway-*:active | slipway-*:*ing) say own-unit "$unit" ;; # a starting daemon may already have its ports
+      ufw:active) grep -qsi '^ENABLED=.\{0,1\}no' /etc/ufw/ufw.conf || say unit ufw ;; # its unit is active either way
       *:active) say unit "$unit" ;;
     esac
   done
@@ -60,6 +62,15 @@ if have docker; then
   docker=$(within 5 docker version --format '{{.Server.Version}}' 2>/dev/null) || docker='not running'
   say docker "$docker"
   say docker-settings "$(within 5 docker info --format '{{.LiveRestoreEnabled}} {{.CgroupDriver}} {{.Plugins.Log}}' 2>/dev/null)"
+fi
+if [ -n "$engine" ] && ! have dockerd && ! have apt-get; then
+  if ! have dnf && ! have yum; then
+    say docker-package none
+  elif names=$(eval "$proxy"; within 20 dnf -q repoquery --qf '%{name}\n' docker-ce moby-engine docker </dev/null 2>/dev/null); then
+    say docker-package "$(printf '%s\n' "$names" | grep -x -m 1 -e docker-ce -e moby-engine -e docker || echo none)"
+  else
+    say docker-package unknown
+  fi
 fi
 [ ! -e /etc/docker/daemon.json ] || cmp -s /etc/docker/daemon.json /etc/docker/daemon.json.slipway || say docker-file own
 if have resolvectl && grep -qs '^nameserver 127\.0\.0\.53' /etc/resolv.conf; then

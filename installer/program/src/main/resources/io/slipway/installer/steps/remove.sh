@@ -78,6 +78,7 @@ remove_all() {
     end_processes "$unit"
   done
   remove_containers "$R/var/lib/slipway/agent/agents/0/meta" || return 1
+  rm -f "$R$engine_proxy" "$R$engine_proxy.started" "$R$engine_drop_in"
   [ -n "$R" ] || remove_vip_rules /etc/slipway/agent.conf
   listed file | while read -r path; do rm -f "$R$path"; done
   listed link | while read -r path; do rm -f "$R$path" "$R${path%/*}/previous"; done

@@ -132,36 +132,54 @@ make_link() { # PATH TARGET
 owns_engine_settings() { # whether there are none, or they are still those that make_engine wrote
   [ ! -e "$R/etc/docker/daemon.json" ] || cmp -s "$R/etc/docker/daemon.json" "$R/etc/docker/daemon.json.slipway"
 }
-look_engine() { # DIGEST
+engine_proxy=/etc/docker/slipway-proxy.env
+engine_drop_in=/etc/systemd/system/docker.service.d/slipway-proxy.conf
+owns_engine_proxy() { # others may have given it one, and only its own settings let containers survive a restart
+  owns_engine_settings && ! grep -qsi '_proxy=' "$R${engine_drop_in%/*}"/*.conf
+}
+engine_needs_restart() {
+  owns_engine_proxy && [ "$(sed -n 1p "$R$engine_proxy" 2>/dev/null)" != "$(cat "$R$engine_proxy.started" 2>/dev/null)" ]
+}
+look_engine() { # SETTINGS_DIGEST PROXY_DIGEST
   command -v dockerd >/dev/null 2>&1 || { echo absent; return 0; }
   systemctl is-active docker.service >/dev/null 2>&1 || { echo stopped; return 0; }
   if owns_engine_settings && [ "$(cat "$R/etc/docker/daemon.json" 2>/dev/null | digest)" != "$1" ]; then
+    echo outdated
+  elif [ "$(cat "$R$engine_proxy" 2>/dev/null | digest)" != "$2" ] || engine_needs_restart; then
     echo outdated
   else
     echo running
   fi
 }
 install_engine() {
+  if [ -f "$R$engine_proxy" ]; then set -a; . "$R$engine_proxy"; set +a; fi
   if command -v apt-get >/dev/null 2>&1; then
     apt-get -q update && DEBIAN_FRONTEND=noninteractive apt-get -q -y -o DPkg::Lock::Timeout=300 install docker.io
     return
   fi
   manager=$(command -v dnf || command -v yum) &&
     for package in docker-ce moby-engine docker; do
+      # By its name only: Podman's imitation provides "docker" too.
+      "$manager" -q -y list "$package" >/dev/null || continue
       "$manager" -y install "$package" && command -v dockerd && return 0
     done
   echo "this system has no package with Docker; add Docker's repository to it, or install the engine yourself" >&2
   return 1
 }
-make_engine() { # <BASE64: a reload applies these settings, and leaves containers running
+make_engine() { # PROXY_BASE64 <BASE64: a reload applies the settings, a restart the proxy; both leave containers running
+  if [ -n "$1" ]; then printf %s "$1" | make_file "$engine_proxy" root 600; else rm -f "$R$engine_proxy"; fi || return 1
   if owns_engine_settings; then
     settings=$(cat)
     for file in daemon.json.slipway daemon.json; do
       printf '%s\n' "$settings" | make_file "/etc/docker/$file" root 644 || return 1
     done
   fi
-  command -v dockerd >/dev/null 2>&1 || install_engine </dev/null || return 1
-  systemctl enable docker.service && systemctl reload-or-restart docker.service
+  command -v dockerd >/dev/null 2>&1 || (install_engine) </dev/null || return 1
+  systemctl enable docker.service && systemctl reload-or-restart docker.service || return 1
+  engine_needs_restart || return 0
+  printf '[Service]\nEnvironmentFile=-%s\n' "$engine_proxy" | base64 | make_file "$engine_drop_in" root 644 &&
+    systemctl daemon-reload && systemctl try-restart docker.service &&
+    sed -n 1p "$R$engine_proxy" 2>/dev/null | base64 | make_file "$engine_proxy.started" root 600
 }
 
 # The daemons forward other names to the servers in the saved file, so it exists before anything leads to them.
@@ -291,6 +309,10 @@ check_settings() { # ROLE RELEASE JAVA_HOME <BASE64
   [ -s "$trial/$1.conf" ] || cat "$R/etc/slipway/$1.conf" >"$trial/$1.conf" || return 1
   # An agent gets its token immediately before its first start.
   [ -f "$R/etc/slipway/join-token" ] || export SLIPWAY_JOIN_TOKEN_FILE="$trial/token"
+  # With that token it replaces a certificate that has expired or is for an earlier address.
+  if grep -qx 'tls-folder = /etc/slipway/tls/agent' "$trial/$1.conf" && [ -f "$R/etc/slipway/tls/agent/node.pem" ]; then
+    cp -pR "$R/etc/slipway/tls/agent" "$trial/tls" && rm "$trial/tls/node.pem" && export SLIPWAY_TLS_FOLDER="$trial/tls"
+  fi
   JAVA_HOME=$3 "$program" config check --role "$1" "$trial/$1.conf" >"$trial/said" 2>&1
   [ $? != 2 ] || sed "s#$trial/##g; s/^slipway config check: //" "$trial/said"
   rm -rf "$trial"

@@ -155,4 +155,29 @@ class InstallerCommandsTest {
         assertThat(err.toString())
                 .contains("tls-certificate", folder.resolve("c.pem").toString(), "BEGIN CERTIFICATE");
     }
+
+    @Test
+    void printsTheFirewallRulesOfAHost() throws IOException {
+        Files.writeString(
+                folder.resolve("cluster.yaml"),
+                "masters: [10.0.0.1]\npublic-agents: [{address: 10.0.0.2, resources: 'ports:[80-80, 9000-9100]'}]\n");
+
+        assertThat(run("install", "firewall", "10.0.0.2", "--network", "10.0.0.0/24"))
+                .as(err.toString())
+                .isZero();
+
+        assertThat(out.toString())
+                .contains(
+                        "'from 10.0.0.0/24' 'in on docker0'",
+                        "port 53 proto udp",
+                        "port 80 proto tcp",
+                        "port=9000-9100 protocol=udp")
+                .containsSubsequence(
+                        "-s 10.0.0.0/24 -j RETURN", "--ctorigdstport 80 -j RETURN", "--ctorigdstport 9000:9100 -j DROP")
+                .doesNotContain("7070", "31000");
+        assertThat(run("install", "firewall", "10.0.0.3", "--network", "10.0.0.0/24"))
+                .isEqualTo(2);
+        assertThat(run("install", "firewall", "10.0.0.2", "--network", "10.0.0.0/33"))
+                .isEqualTo(2);
+    }
 }

@@ -126,7 +126,8 @@ class PlannerTest {
         assertThat(file.content())
                 .contains(
                         "https_proxy=\"http://me:p\\\"w%\\$@proxy.example:3128\"\n",
-                        "HTTPS_PROXY=", "no_proxy=\".example,localhost,127.0.0.1,10.0.0.1\"\n")
+                        "HTTPS_PROXY=",
+                        "no_proxy=\".example,localhost,127.0.0.1,.mesos,.thisdcos.directory,.thisdcos.global,10.0.0.1\"\n")
                 .doesNotContain("http_proxy=\"\"");
     }
 

@@ -379,4 +379,25 @@ class PreflightTest {
                         },
                         served -> assertThat(served.severity()).isEqualTo(Severity.OK));
     }
+
+    @Test
+    void refusesToInstallAnEngineThatNoRepositoryHas() {
+        machine(1).facts += "docker-package=none\n";
+        machine(2).facts += "docker=4.9\ndocker-package=none\n";
+        machine(3).facts += "docker-package=unknown\n";
+        machine(4).facts += "docker-package=docker-ce\n";
+
+        assertThat(bad(check(4, "docker: true\n")))
+                .containsExactly(
+                        "error 10.0.0.2 docker: no repository has it",
+                        "warning 10.0.0.3 docker: dnf cannot list its packages");
+    }
+
+    @Test
+    void theAdviceForAFirewallCoversNamesAndContainers() {
+        machine(2).facts += "unit=ufw\n";
+
+        assertThat(check(2).findings().get(0).remedy())
+                .contains("5051/tcp", "31000-32000/udp", "53/udp", "bridges", "slipway install firewall 10.0.0.2");
+    }
 }

@@ -389,4 +389,57 @@ class StepsOnAFolderTest {
         assertThat(host.read("/etc/docker/daemon.json")).isEqualTo("{}");
         assertThat(host.known().resolve("active-docker.service")).exists();
     }
+
+    @Test
+    void theEngineIsRestartedForAnotherProxyButNotForAnotherHost() throws IOException {
+        String yaml = "masters: [10.0.0.1]\nagents: [10.0.0.1%s]\ndocker: true\n";
+        String proxied = yaml + "https-proxy: http://me:pw@proxy.example:3128\n";
+        Path starts = host.known().resolve("starts-docker.service");
+
+        for (String more : List.of("", ", 10.0.0.2")) {
+            perform(plan(desired(proxied.formatted(more), archive)), archive);
+            assertThat(plan(desired(proxied.formatted(more), archive))).isEmpty();
+        }
+        assertThat(Files.readAllLines(starts)).containsOnlyOnce("try-restart");
+        assertThat(host.read("/etc/docker/slipway-proxy.env"))
+                .contains("HTTPS_PROXY=\"http://me:pw@", ".mesos", "10.0.0.2");
+        assertThat(host.read("/etc/systemd/system/docker.service.d/slipway-proxy.conf"))
+                .contains("EnvironmentFile=-/etc/docker/slipway-proxy.env");
+
+        perform(plan(desired(yaml.formatted(""), archive)), archive);
+        assertThat(plan(desired(yaml.formatted(""), archive))).isEmpty();
+        assertThat(Files.readAllLines(starts)).endsWith("try-restart");
+        assertThat(root.resolve("etc/docker/slipway-proxy.env")).doesNotExist();
+    }
+
+    @Test
+    void theEngineIsInstalledThroughTheProxy() throws IOException {
+        perform(
+                plan(desired(
+                        "masters: [10.0.0.1]\nagents: [10.0.0.1]\ndocker: true\nhttp-proxy: http://me:p$w@proxy.example:3128",
+                        archive)),
+                archive);
+        host.replaceTool("apt-get", "echo \"$http_proxy\"");
+
+        assertThat(host.run(new Scripts(root.toString(), TIMEOUT).plain("install_engine"), TIMEOUT)
+                        .out()
+                        .lines())
+                .containsOnly("http://me:p$w@proxy.example:3128");
+    }
+
+    @Test
+    void anAgentsSettingsAreCheckedWithoutTheCertificateOfItsEarlierAddress() throws IOException {
+        perform(plan(desired), archive);
+        Path tls = Files.createDirectories(root.resolve("etc/slipway/tls/agent"));
+        Files.createFile(tls.resolve("ca.pem"));
+        Path certificate = Files.createFile(tls.resolve("node.pem"));
+        String release = Layout.release(archive.id().id());
+        Files.writeString(
+                Path.of(root + release, "bin/slipway"), "#!/bin/sh\nls ${SLIPWAY_TLS_FOLDER:-" + tls + "}; exit 2\n");
+
+        assertThat(steps.refusal("agent", Optional.of("tls-folder = " + Layout.tls("agent") + "\n"), release, ""))
+                .as("the files that the check sees")
+                .hasValue("ca.pem");
+        assertThat(certificate).exists();
+    }
 }
