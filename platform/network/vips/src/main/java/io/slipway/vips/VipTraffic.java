@@ -14,9 +14,12 @@ import java.util.function.Supplier;
 
 /** What a node reports about the tasks behind its virtual IPs. Pure. */
 final class VipTraffic {
+    /** The leader may ask about a stop before the table that says so has arrived, and one on standby has no weight. */
+    private static final Set<Backend.State> MAY_STOP = Set.of(Backend.State.STOPPING, Backend.State.STANDBY);
+
     private VipTraffic() {}
 
-    /** @param usage runs programs, so it is only called for tasks that are about to stop */
+    /** @param usage runs programs, so it is only called for tasks that may be about to stop */
     static Map<String, TaskTraffic> of(VipTable table, Set<String> tasks, Supplier<List<Usage>> usage) {
         Map<String, TaskTraffic> known = new HashMap<>();
         Map<List<String>, String> stopping = new HashMap<>();
@@ -25,7 +28,7 @@ final class VipTraffic {
                     .filter(backend -> tasks.contains(backend.task()))
                     .forEach(backend -> known.put(backend.task(), new TaskTraffic(backend.weight(), 0, Counts.NONE)));
             vip.backends().stream()
-                    .filter(backend -> !vip.isUdp() && backend.state() == Backend.State.STOPPING)
+                    .filter(backend -> !vip.isUdp() && MAY_STOP.contains(backend.state()))
                     .filter(backend -> tasks.contains(backend.task()))
                     .forEach(backend -> stopping.put(List.of(vip.key(), backend.place()), backend.task()));
         }

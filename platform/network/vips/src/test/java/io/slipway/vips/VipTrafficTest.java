@@ -37,4 +37,16 @@ class VipTrafficTest {
                         Map.entry("ready", new TaskTraffic(28, 0, Counts.NONE)),
                         Map.entry("stopping", new TaskTraffic(0, 2, Counts.NONE)));
     }
+
+    @Test
+    void countsTheConnectionsOfATaskWhoseStopItHasNotHeardOfYet() {
+        Backend canary = new Backend("canary", "10.0.0.1", 1, Backend.State.STANDBY);
+        Vip vip = new Vip("", "203.0.113.7", "tcp", 80, "/web", List.of(canary));
+        VipTable table = new VipTable(PersistentMap.copyOf(Map.of(vip.key(), vip)), List.of());
+
+        assertThat(VipTraffic.of(table, Set.of("canary"), () -> List.of(new Usage(vip.key(), canary.place(), 2, 9)))
+                        .values())
+                .extracting(TaskTraffic::open)
+                .containsExactly(2L);
+    }
 }
