@@ -72,6 +72,22 @@
             </exclusions>
         </dependency>
         <dependency>
+            <groupId>com.google.re2j</groupId>
+            <artifactId>re2j</artifactId>
+            <version>1.8</version>
+        </dependency>
+        <dependency>
+            <groupId>io.slipway</groupId>
+            <artifactId>slipway-runtime</artifactId>
+            <exclusions>
+                <!-- The programs count for themselves. -->
+                <exclusion>
+                    <groupId>io.micrometer</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
             <groupId>org.tukaani</groupId>
             <artifactId>xz</artifactId>
         </dependency>

@@ -1,5 +1,6 @@
 package io.slipway.pipeline.batch;
 
+import io.slipway.pipeline.timeseries.core.Layouts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.pipeline.timeseries.core.Parsed;
@@ -33,7 +34,7 @@ class GroupingTest {
         var counts = new HashMap<Group, Long>();
         try (CrimeRows rows = CrimeRows.open(Files.newInputStream(CrimesFile.SAMPLE))) {
             for (Row row = rows.next(); row != null; row = rows.next()) {
-                StoredPoint point = StoredPoint.of(((Parsed.Valid) row.parsed()).point());
+                StoredPoint point = StoredPoint.of(((Parsed.Valid) row.parsed()).point(), Layouts.DEFAULTS);
                 counts.merge(group(GROUPING, point), 1L, Long::sum);
             }
         }

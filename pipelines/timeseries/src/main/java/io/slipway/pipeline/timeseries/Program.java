@@ -1,5 +1,10 @@
 package io.slipway.pipeline.timeseries;
 
+import io.slipway.pipeline.timeseries.cassandra.StoreAddress;
+import io.slipway.pipeline.timeseries.schema.Migrator;
+import java.util.UUID;
+import io.slipway.pipeline.timeseries.cassandra.PointStore;
+import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.serving.Backoff;
 import io.slipway.pipeline.timeseries.serving.ProgramStatus;
 import io.slipway.pipeline.timeseries.settings.SettingsException;
@@ -113,7 +118,16 @@ final class Program {
         return null;
     }
 
-    private void closeAll() {
+    /**
+ * Connects to the store; null after SIGTERM. After an upgrade a program can restart while the schema program of the
+ * earlier release runs on, so each adds missing tables to an existing keyspace.
+ */
+@Nullable PointStore openStore(StoreAddress address, ProgramStatus status) throws InterruptedException {
+Runnable migration = () -> new Migrator(address, 1, UUID.randomUUID().toString()).migrate();
+return retry(() -> PointStore.open(address, migration), StoreException.class, status);
+}
+
+private void closeAll() {
         for (AutoCloseable resource : resources) {
             try {
                 resource.close();

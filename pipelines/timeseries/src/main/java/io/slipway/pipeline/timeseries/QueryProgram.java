@@ -35,7 +35,7 @@ public final class QueryProgram {
         var api = new AtomicReference<@Nullable DataApi>();
         WebServer web = program.closeAtEnd(WebServer.start(
                 address, status, () -> counters(api.get()), request -> respond(api.get(), request, status)));
-        PointStore store = program.retry(() -> PointStore.open(storeAddress), StoreException.class, status);
+        PointStore store = program.openStore(storeAddress, status);
         if (store != null) {
             Path folder = Path.of(System.getProperty("java.io.tmpdir"));
             program.closeAtEnd(store);

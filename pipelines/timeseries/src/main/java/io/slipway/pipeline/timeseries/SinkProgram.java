@@ -62,7 +62,7 @@ public final class SinkProgram {
             return;
         }
         admin.set(program.closeAtEnd(topics));
-        PointStore store = program.retry(() -> PointStore.open(storeAddress), StoreException.class, status);
+        PointStore store = program.openStore(storeAddress, status);
         if (store == null) {
             return;
         }

@@ -1,5 +1,8 @@
 package io.slipway.pipeline.timeseries.cassandra;
 
+import java.util.Set;
+import io.slipway.pipeline.timeseries.core.Layout;
+import io.slipway.pipeline.timeseries.core.Layouts;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.ProtocolVersion;
 import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
@@ -44,35 +47,45 @@ public final class PointStore implements Store, AutoCloseable {
     private final RollupStore rollups;
     private final SinkReports sinkReports;
     private final Index index;
-    private final PreparedStatement insert;
-    private final PreparedStatement insertVersion;
-    private final SupersededPoints superseded;
-    private final PreparedStatement select;
-    private final PreparedStatement delete;
+    private final MetricTable metrics;
+private final SupersededPoints superseded;
+private final Statements pointTable;
+private final Statements endTable;
+private final PreparedStatement deleteRows;
+
+/** The statements for a table with the columns of points. */
+private record Statements(PreparedStatement insert, PreparedStatement insertVersion, PreparedStatement select, PreparedStatement delete) {
+static Statements of(CqlSession session, String table) {
+String into = "INSERT INTO " + table + " (series, bucket, at, detail, value) VALUES (?, ?, ?, ?, ?)";
+String range = " FROM " + table + " WHERE series = ? AND bucket = ? AND at >= ? AND at <= ?";
+return new Statements(session.prepare(into), session.prepare(into + " USING TIMESTAMP ?"), session.prepare("SELECT at, detail, value" + range), session.prepare("DELETE" + range));
+}
+}
 
     private PointStore(CqlSession session, String keyspace) {
         this.session = session;
         rollups = new RollupStore(session, keyspace);
         sinkReports = new SinkReportStore(session, keyspace);
         index = new Index(session, keyspace);
-        String into = "INSERT INTO " + keyspace + ".points (series, bucket, at, detail, value) VALUES (?, ?, ?, ?, ?)";
-        insert = session.prepare(into);
-        insertVersion = session.prepare(into + " USING TIMESTAMP ?");
-        superseded = new SupersededPoints(session, keyspace, index);
-        select = session.prepare("SELECT at, detail, value FROM " + keyspace
-                + ".points WHERE series = ? AND bucket = ? AND at >= ? AND at <= ?");
-        delete = session.prepare(
-                "DELETE FROM " + keyspace + ".points WHERE series = ? AND bucket = ? AND at >= ? AND at <= ?");
-    }
+        metrics = new MetricTable(session, keyspace);
+superseded = new SupersededPoints(session, keyspace, index);
+pointTable = Statements.of(session, keyspace + ".points");
+endTable = Statements.of(session, keyspace + ".series_ends");
+deleteRows = session.prepare("DELETE FROM " + keyspace + ".points WHERE series = ? AND bucket = ? AND" + " (at, detail) >= (?, ?) AND (at, detail) <= (?, ?)");
+}
 
     /**
      * Connects.
      *
      * @throws StoreException if no node responds or the tables do not exist
      */
-    public static PointStore open(StoreAddress address) {
-        CqlSession session = Connection.open(address);
-        try {
+    public static PointStore open(StoreAddress address) { return open(address, () -> {}); }
+
+/** Connects, and first runs {@code migration} if the keyspace has the tables of an earlier release. */
+public static PointStore open(StoreAddress address, Runnable migration) {
+CqlSession session = Connection.open(address);
+try {
+session.getMetadata().getKeyspace(address.keyspace()).filter(tables -> tables.getTable("points").isPresent() && tables.getTable("metrics").isEmpty()).ifPresent(outdated -> migration.run());
             return new PointStore(session, address.keyspace());
         } catch (RuntimeException e) {
             session.close();
@@ -91,9 +104,13 @@ public final class PointStore implements Store, AutoCloseable {
     }
 
     @Override
-    public CompletionStage<Void> write(List<StoredPoint> points) {
+    public CompletionStage<Void> write(List<StoredPoint> points) { return write(pointTable, points); }
+
+@Override public CompletionStage<Void> writeEnds(List<StoredPoint> ends) { return write(endTable, ends); }
+
+private CompletionStage<Void> write(Statements table, List<StoredPoint> points) {
         StoredPoint first = points.get(0);
-        List<BatchableStatement<?>> rows = statements(points);
+        List<BatchableStatement<?>> rows = statements(table, points);
         Statement<?> statement = rows.size() == 1 ? rows.get(0) : BatchStatement.newInstance(BatchType.UNLOGGED, rows);
         // Concurrently: the write only succeeds if both do, and is repeated otherwise.
         return index.addEntries(points)
@@ -103,20 +120,39 @@ public final class PointStore implements Store, AutoCloseable {
                         throw Connection.failure(
                                 "cannot write " + points.size() + " points of " + first.series(), error);
                     }
-                    return null;
+                    metrics.onWritten(first.metric());
+return null;
                 });
     }
 
-    /**
-     * Removes the points of a bucket that later ones correct, see
-     * {@link io.slipway.pipeline.timeseries.core.Layout#identity}. Returns their number.
-     */
-    public int removeSuperseded(String metric, Bucket bucket) {
-        return convertErrors("cannot remove corrected points of " + metric, () -> superseded.remove(metric, bucket));
-    }
+@Override public int removeSuperseded(String metric, Bucket bucket) {
+String identity = layouts().of(metric).identity();
+return identity == null ? 0 : convertErrors("cannot remove corrected points of " + metric, () -> superseded.remove(metric, bucket, Tags.escaped(identity)));
+}
+
+@Override public long nextVersionUs() { return session.getContext().getTimestampGenerator().next(); }
+
+@Override public Layouts layouts() { return metrics.layouts(); }
+
+@Override public void setLayout(String metric, Layout layout) {
+convertErrors("cannot set the layout of metric " + metric, () -> { metrics.setLayout(metric, layout); return true; });
+}
+
+@Override public void unlist(String metric) {
+convertErrors("cannot remove the name of metric " + metric, () -> { metrics.setUnlisted(metric, true); return true; });
+}
+
+@Override public List<String> listedMetrics() {
+Set<String> unlisted = convertErrors("cannot read the metric names", () -> metrics.unlisted(this::hasPoints));
+return metricNames().stream().filter(name -> !unlisted.contains(name)).toList();
+}
 
     @Override
-    public void read(String metric, long startMs, long endMs, Predicate<Tags> filter, Reader reader) {
+    public void read(String metric, long startMs, long endMs, Predicate<Tags> filter, Reader reader) { read(pointTable.select, metric, startMs, endMs, filter, reader); }
+
+@Override public void readEnds(String metric, long startMs, long endMs, Predicate<Tags> filter, Reader reader) { read(endTable.select, metric, startMs, endMs, filter, reader); }
+
+private void read(PreparedStatement select, String metric, long startMs, long endMs, Predicate<Tags> filter, Reader reader) {
         convertErrors("cannot read metric " + metric, () -> {
             Deque<PartitionReader> queue = new ArrayDeque<>();
             for (Index.Partition partition : index.partitions(metric, Bucket.of(startMs), Bucket.of(endMs))) {
@@ -134,12 +170,15 @@ public final class PointStore implements Store, AutoCloseable {
 
     /** Keeps the index: programs that write remember what they have added to it. */
     @Override
-    public void delete(String metric, long startMs, long endMs) {
+    public void delete(String metric, long startMs, long endMs, Predicate<Tags> filter) {
         convertErrors("cannot remove points of metric " + metric, () -> {
             Deque<CompletableFuture<?>> queue = new ArrayDeque<>();
             for (Index.Partition partition : index.partitions(metric, Bucket.of(startMs), Bucket.of(endMs))) {
-                queue.add(start(delete, partition, startMs, endMs));
-                if (queue.size() >= READ_AHEAD) {
+                if (filter.test(Series.parse(partition.series()).tags())) {
+queue.add(start(pointTable.delete, partition, startMs, endMs));
+queue.add(start(endTable.delete, partition, startMs, endMs));
+}
+while (queue.size() >= READ_AHEAD) {
                     queue.remove().join();
                 }
             }
@@ -148,7 +187,14 @@ public final class PointStore implements Store, AutoCloseable {
         });
     }
 
-    @Override
+    @Override public CompletionStage<Void> delete(StoredPoint first, StoredPoint last) {
+return session.executeAsync(deleteRows.bind(first.series(), Instant.ofEpochMilli(first.bucket().startMs()), Instant.ofEpochMilli(first.atMs()), first.detail(), Instant.ofEpochMilli(last.atMs()), last.detail())).handle((result, error) -> {
+if (error != null) { throw Connection.failure("cannot remove points of " + first.series(), error); }
+return null;
+});
+}
+
+@Override
     public List<Bucket> buckets(String metric, long startMs, long endMs) {
         return convertErrors(
                 "cannot read the buckets of metric " + metric,
@@ -185,12 +231,12 @@ public final class PointStore implements Store, AutoCloseable {
                 .toCompletableFuture();
     }
 
-    private List<BatchableStatement<?>> statements(List<StoredPoint> points) {
+    private List<BatchableStatement<?>> statements(Statements table, List<StoredPoint> points) {
         ByteBuffer series = text(points.get(0).series());
         ByteBuffer bucket = whole(points.get(0).bucket().startMs());
         var statements = new ArrayList<BatchableStatement<?>>(points.size());
         for (StoredPoint point : points) {
-            statements.add(bind(series, bucket, point));
+            statements.add(bind(table, series, bucket, point));
         }
         return statements;
     }
@@ -199,8 +245,8 @@ public final class PointStore implements Store, AutoCloseable {
      * Binds encoded bytes: values that all rows of a batch share are only encoded once, and encoding a string here is
      * much faster than in the driver.
      */
-    private BoundStatement bind(ByteBuffer series, ByteBuffer bucket, StoredPoint point) {
-        BoundStatementBuilder row = (point.versionUs() == 0 ? insert : insertVersion).boundStatementBuilder();
+    private BoundStatement bind(Statements table, ByteBuffer series, ByteBuffer bucket, StoredPoint point) {
+        BoundStatementBuilder row = (point.versionUs() == 0 ? table.insert : table.insertVersion).boundStatementBuilder();
         if (point.versionUs() != 0) {
             row = row.setBytesUnsafe(5, whole(point.versionUs()));
         }

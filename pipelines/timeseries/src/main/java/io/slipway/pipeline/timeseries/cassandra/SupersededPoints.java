@@ -54,11 +54,7 @@ final class SupersededPoints {
         void accept(String identity, long hash, PointVersion found);
     }
 
-    int remove(String metric, Bucket bucket) {
-        String identity = Layout.of(metric).identity();
-        if (identity == null) {
-            return 0;
-        }
+    int remove(String metric, Bucket bucket, String identity) {
         int removed = 0;
         int parts = 1;
         for (int part = 0; part < parts; part++) {

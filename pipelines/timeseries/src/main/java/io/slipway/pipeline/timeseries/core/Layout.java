@@ -1,79 +1,34 @@
 package io.slipway.pipeline.timeseries.core;
 
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
-import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
-
+import java.util.List;
+import java.util.TreeSet;
 /**
- * Defines which tags of a metric identify its series (partition, index); the others only distinguish points
- * (clustering). It depends only on the metric's name, so writers and readers always use the same keys. An entry must
- * never change once points of its metric are stored.
+ * How the points of a metric are stored. Series tags make up the partition and are indexed; the other tags only tell
+ * points apart. Series tags must not change while the metric has points: they would be stored a second time.
+ *
+ * @param seriesTags empty if all tags are series tags
+ * @param identity the tag that names the subject of a point: of several points with the same value, only the last
+ *     counts. Null if points are never corrected
  */
-public final class Layout {
-    /** The metric of the crimes of the City of Chicago. */
-    public static final String CRIMES = "crimes";
-    /** The metric of the events of GitHub organisations. */
-    public static final String GITHUB_EVENTS = "github.events";
+public record Layout(List<String> seriesTags, @Nullable String identity) {
+    /** All tags are series tags. */
+    public static final Layout PLAIN = new Layout(List.of(), null);
 
-    private static final Layout DEFAULT = new Layout(null, null);
-    private static final Map<String, Layout> BY_METRIC = Map.of(
-            CRIMES,
-            new Layout(Set.of("type", "district"), "id"),
-            GITHUB_EVENTS,
-            new Layout(Set.of("type", "repo"), null));
-
-    private final @Nullable Set<String> seriesTags;
-
-    private final byte[][] seriesTagBytes;
-
-    private final @Nullable String identity;
-
-    private Layout(@Nullable Set<String> seriesTags, @Nullable String identity) {
-        this.identity = identity;
-        this.seriesTags = seriesTags;
-        seriesTagBytes = seriesTags == null
-                ? new byte[0][]
-                : seriesTags.stream()
-                        .map(name -> name.getBytes(StandardCharsets.US_ASCII))
-                        .toArray(byte[][]::new);
-    }
-
-    /** The layout of {@code metric}. */
-    public static Layout of(String metric) {
-        return BY_METRIC.getOrDefault(metric, DEFAULT);
-    }
-
-    /**
-     * The tag that identifies the subject of a point, for metrics whose points can be corrected later: of several
-     * points with the same value of this tag only the last counts. It is not a series tag. Null if points are never
-     * corrected.
-     */
-    public @Nullable String identity() {
-        return identity;
+    /** @throws IllegalArgumentException if the identity is a series tag */
+    public Layout {
+        seriesTags = List.copyOf(new TreeSet<>(seriesTags));
+        if (seriesTags.contains("") || "".equals(identity)) {
+            throw new IllegalArgumentException("a tag name is empty, expected a name");
+        }
+        if (identity != null && (seriesTags.isEmpty() || seriesTags.contains(identity))) {
+            throw new IllegalArgumentException("the identity '" + identity + "' would be a series tag; name other tags as the series tags");
+        }
     }
 
     /** Whether points can have tags that are not series tags. */
-    public boolean hasDetail() {
-        return seriesTags != null;
-    }
-
-    /** Whether the tag with this name in {@code ascii} is a series tag. */
-    boolean isSeriesTag(byte[] ascii, int from, int to) {
-        if (seriesTags == null) {
-            return true;
-        }
-        for (byte[] name : seriesTagBytes) {
-            if (name.length == to - from && Arrays.equals(ascii, from, to, name, 0, name.length)) {
-                return true;
-            }
-        }
-        return false;
-    }
+    public boolean hasDetail() { return !seriesTags.isEmpty(); }
 
     /** Whether the tag {@code name} is a series tag. */
-    public boolean isSeriesTag(String name) {
-        return seriesTags == null || seriesTags.contains(name);
-    }
+    public boolean isSeriesTag(String name) { return seriesTags.isEmpty() || seriesTags.contains(name); }
 }

@@ -10,8 +10,8 @@ public record Point(String metric, Tags tags, long atMs, Value value) {
     /** Maximum total length of the names and values of all tags, in characters. */
     public static final int MAX_TAGS = 8192;
 
-    private static final long YEAR_1_MS = -62_135_596_800_000L;
-    private static final long YEAR_10000_MS = 253_402_300_800_000L;
+    static final long YEAR_1_MS = -62_135_596_800_000L;
+    static final long YEAR_10000_MS = 253_402_300_800_000L;
 
     /** @throws IllegalArgumentException if a part is empty, too long or out of range; the message says which and why */
     public Point {

@@ -6,8 +6,8 @@ package io.slipway.pipeline.timeseries.core;
  */
 public record Series(String metric, Tags tags) {
     /** The series of {@code point}. */
-    public static Series of(Point point) {
-        return new Series(point.metric(), point.tags().filter(Layout.of(point.metric())::isSeriesTag));
+    public static Series of(Point point, Layouts layouts) {
+        return new Series(point.metric(), point.tags().filter(layouts.of(point.metric())::isSeriesTag));
     }
 
     /** The text for {@link #parse}. */

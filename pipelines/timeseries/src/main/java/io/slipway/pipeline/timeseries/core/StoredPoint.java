@@ -32,13 +32,13 @@ public record StoredPoint(
     }
 
     /** Adds the keys to {@code point}. */
-    public static StoredPoint of(Point point) {
+    public static StoredPoint of(Point point, Layouts layouts) {
         var series = new StringBuilder(64);
         Tags.escapeTo(series, point.metric());
         series.append('{');
         int open = series.length();
         var detail = new StringBuilder(256);
-        Layout layout = Layout.of(point.metric());
+        Layout layout = layouts.of(point.metric());
         for (var tag : point.tags().values().entrySet()) {
             boolean inSeries = layout.isSeriesTag(tag.getKey());
             append(inSeries ? series : detail, inSeries ? open : 0, tag.getKey(), tag.getValue());
@@ -54,7 +54,12 @@ public record StoredPoint(
                 point.value().asDecimal());
     }
 
-    /** The approximate size of this row on the wire. */
+    /** The row that a {@link Store.Reader} got, with the keys under which it is stored. */
+public static StoredPoint read(String metric, Tags series, String detail, long atMs, Value value) {
+return new StoredPoint(metric, new Series(metric, series).text(), Bucket.of(atMs), atMs, detail, Tags.hashOfNames(detail), value.asDecimal());
+}
+
+/** The approximate size of this row on the wire. */
     public int sizeBytes() {
         return detail.length() + 40;
     }

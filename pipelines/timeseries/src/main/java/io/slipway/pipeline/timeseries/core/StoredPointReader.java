@@ -24,15 +24,18 @@ public final class StoredPointReader {
     /** The maximum number of digits that always fits a long. */
     private static final int LONG_DIGITS = 18;
 
-    private final TagText series = new TagText();
+    private final Layouts layouts;
+private final TagText series = new TagText();
     private final TagText detail = new TagText();
     private byte[] metricBytes = {};
     private String metric = "";
-    private TagName beforeTags = TagName.start(Layout.of(""));
+    private TagName beforeTags = TagName.start(Layout.PLAIN);
     private Bucket bucket = Bucket.of(0);
     private byte[] message = {};
     private int at;
     private int digits;
+
+public StoredPointReader(Layouts layouts) { this.layouts = layouts; }
 
     /**
      * Returns the same row as {@link PointJson#decode} with {@link StoredPoint#of}, or null if the message does not
@@ -84,7 +87,7 @@ public final class StoredPointReader {
         if (!Arrays.equals(message, from, at, metricBytes, 0, metricBytes.length)) {
             metricBytes = Arrays.copyOfRange(message, from, at);
             metric = new String(metricBytes, StandardCharsets.US_ASCII);
-            beforeTags = TagName.start(Layout.of(metric));
+            beforeTags = TagName.start(layouts.of(metric));
         }
         return true;
     }

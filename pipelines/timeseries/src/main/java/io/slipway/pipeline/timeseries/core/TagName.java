@@ -1,5 +1,6 @@
 package io.slipway.pipeline.timeseries.core;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +58,7 @@ final class TagName {
             return null;
         }
         byte[] escaped = TagText.name(message, from);
-        boolean series = layout.isSeriesTag(message, from, to);
+        boolean series = layout.isSeriesTag(new String(message, from, to - from, StandardCharsets.US_ASCII));
         long names = series ? detailNames : Tags.hashOfNames(detailNames, escaped, 0, escaped.length);
         return new TagName(Arrays.copyOfRange(message, at, to + 3), escaped, layout, series, names);
     }

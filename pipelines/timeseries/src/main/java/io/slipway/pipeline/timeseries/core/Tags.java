@@ -116,7 +116,10 @@ public final class Tags implements Comparable<Tags> {
         }
     }
 
-    /** Returns the value of a tag in a result of {@link #text}, both escaped; null if there is none. */
+    /** A name or a value as it is written in {@link #text}. */
+public static String escaped(String text) { var out = new StringBuilder(); escapeTo(out, text); return out.toString(); }
+
+/** Returns the value of a tag in a result of {@link #text}, both escaped; null if there is none. */
     public static @Nullable String find(String name, String text) {
         int from = 0;
         boolean wanted = false;

@@ -33,7 +33,7 @@ public final class ExportApi implements Endpoint {
     /** The path. */
     public static final String PATH = "/api/v1/export";
 
-    private static final List<String> COLUMNS = List.of("metric", "time", "value");
+    
     private static final String TAG_PREFIX = "tag.";
 
     private final Store store;
@@ -49,8 +49,7 @@ public final class ExportApi implements Endpoint {
      * @param tags points need these tags
      */
     private record Selection(List<String> metrics, long startMs, long endMs, SortedMap<String, String> tags) {
-        boolean mayMatch(Tags series, String metric) {
-            Layout layout = Layout.of(metric);
+        boolean mayMatch(Tags series, Layout layout) {
             return tags.entrySet().stream()
                     .allMatch(tag ->
                             !layout.isSeriesTag(tag.getKey()) || tag.getValue().equals(series.get(tag.getKey())));
@@ -123,18 +122,18 @@ public final class ExportApi implements Endpoint {
     private Map<String, String> tagColumns(Selection selection) {
         Set<String> names = new TreeSet<>();
         for (String metric : selection.metrics()) {
-            boolean hasDetail = Layout.of(metric).hasDetail();
+            Layout layout = store.layouts().of(metric);
             Set<Long> known = new TreeSet<>();
             store.read(
                     metric,
                     selection.startMs(),
                     selection.endMs(),
                     series -> {
-                        boolean wanted = selection.mayMatch(series, metric);
+                        boolean wanted = selection.mayMatch(series, layout);
                         if (wanted) {
                             names.addAll(series.values().keySet());
                         }
-                        return wanted && hasDetail;
+                        return wanted && layout.hasDetail();
                     },
                     (series, detail, atMs, value) -> {
                         if (known.add(Tags.hashOfNames(detail))) {
@@ -148,24 +147,25 @@ public final class ExportApi implements Endpoint {
 
     /** Tags that would have the name of another column, or look like one with a prefix, get a prefix. */
     private static String column(String tag) {
-        return COLUMNS.contains(tag) || tag.startsWith("tag") ? TAG_PREFIX + tag : tag;
+        return Csv.EXPORT_COLUMNS.contains(tag) || tag.startsWith("tag") ? TAG_PREFIX + tag : tag;
     }
 
     private void write(Selection selection, Map<String, String> columns, OutputStream out) throws IOException {
         Writer csv = new BufferedWriter(new OutputStreamWriter(out, StandardCharsets.UTF_8), 1 << 16);
-        csv.write(String.join(",", COLUMNS));
+        csv.write(String.join(",", Csv.EXPORT_COLUMNS));
         for (String column : columns.values()) {
-            csv.append(',').append(Csv.quoted(column));
+            csv.append(',').append(Csv.exported(column));
         }
         csv.write("\r\n");
         try {
             for (String metric : selection.metrics()) {
-                String start = Csv.quoted(metric) + ",";
+                Layout layout = store.layouts().of(metric);
+String start = Csv.exported(metric) + ",";
                 store.read(
                         metric,
                         selection.startMs(),
                         selection.endMs(),
-                        series -> selection.mayMatch(series, metric),
+                        series -> selection.mayMatch(series, layout),
                         (series, detail, atMs, value) -> {
                             Tags tags = detail.isEmpty() ? series : series.merge(Tags.parse(detail));
                             if (selection.matches(tags)) {
@@ -189,7 +189,7 @@ public final class ExportApi implements Endpoint {
                 csv.write(',');
                 String text = tags.get(name);
                 if (text != null) {
-                    csv.write(Csv.quoted(text));
+                    csv.write(Csv.exported(text));
                     found++;
                 }
             }

@@ -1,5 +1,6 @@
 package io.slipway.pipeline.timeseries.influx;
 
+import java.math.BigInteger;
 import io.slipway.pipeline.timeseries.core.Point;
 import io.slipway.pipeline.timeseries.core.Tags;
 import io.slipway.pipeline.timeseries.core.Value;
@@ -97,7 +98,9 @@ final class LineProtocol {
             at++;
             String name = name("=, ", "tag");
             expect('=', "after tag " + name);
-            tags.put(name, name(", ", "value of tag " + name));
+            if (tags.put(name, name(", ", "value of tag " + name)) != null) {
+throw new IllegalArgumentException("tag " + name + " occurs twice, expected each tag once");
+}
         }
         if (tags.isEmpty()) {
             tags.put("measurement", measurement); // each point needs a tag
@@ -193,7 +196,8 @@ final class LineProtocol {
                 boolean whole = token.endsWith("i") || token.endsWith("u");
                 String digits = whole ? token.substring(0, token.length() - 1) : token;
                 if (digits.matches(whole ? "-?\\d{1,20}" : "[+-]?(\\d{1,400}(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d{1,3})?")) {
-                    return Value.of(new BigDecimal(digits));
+                    if (whole) { checkRange(field, token, new BigInteger(digits)); }
+return Value.of(new BigDecimal(digits));
                 }
                 throw new IllegalArgumentException(
                         "field " + field + " is '" + token + "', expected a number, true, false or a text in quotes");
@@ -201,7 +205,14 @@ final class LineProtocol {
         }
     }
 
-    private long time() {
+    private static void checkRange(String field, String token, BigInteger number) {
+boolean signed = token.endsWith("i");
+if (signed ? number.bitLength() >= Long.SIZE : number.signum() < 0 || number.bitLength() > Long.SIZE) {
+throw new IllegalArgumentException("field " + field + " is '" + token + "', expected " + (signed ? "a signed" : "an unsigned") + " number of 64 bits");
+}
+}
+
+private long time() {
         int from = at;
         while (!isAtEnd()) {
             at++;

@@ -45,14 +45,11 @@ final class Corrections {
         busyUntilMs = clock.millis() + PAUSE_MS;
     }
 
-    /** Whether points of {@code metric} may correct earlier ones. */
-    static boolean canCorrect(String metric) {
-        return Layout.of(metric).identity() != null;
-    }
+
 
     /** Reports that points of the series and bucket of {@code one} were stored. */
     void onWritten(StoredPoint one, long nowMs) {
-        if (canCorrect(one.metric())) {
+        if (one.versionUs() != 0) { // only points with an identity have a version
             pending.onWritten(new PendingChecks.Key(one.metric(), one.bucket()), nowMs);
         }
     }

@@ -1,5 +1,8 @@
 package io.slipway.pipeline.timeseries.kafka;
 
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.net.URLDecoder;
 import io.slipway.pipeline.timeseries.core.Bucket;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -102,7 +105,7 @@ final class PendingChecks {
                 .forEach(key -> numbers.computeIfAbsent(key.metric(), metric -> new TreeSet<>())
                         .add(Math.floorDiv(key.bucket().startMs(), Bucket.LENGTH_MS)));
         List<String> metrics = new ArrayList<>();
-        numbers.forEach((metric, of) -> metrics.add(metric + "=" + String.join(",", ranges(of, merged))));
+        numbers.forEach((metric, of) -> metrics.add(URLEncoder.encode(metric, StandardCharsets.UTF_8) + "=" + String.join(",", ranges(of, merged))));
         return String.join(" ", metrics);
     }
 
@@ -128,7 +131,7 @@ final class PendingChecks {
     synchronized void add(String more, long nowMs) {
         for (String metric : more.split(" ")) {
             int equals = metric.indexOf('=');
-            String ranges = equals <= 0 ? "" : metric.substring(equals + 1);
+            String ranges = equals <= 0 || metric.matches(".*%(?![0-9A-F]{2}).*") ? "" : metric.substring(equals + 1);
             for (String range : ranges.split(",")) {
                 if (!RANGE.matcher(range).matches()) {
                     continue;
@@ -137,7 +140,7 @@ final class PendingChecks {
                 long first = Long.parseLong(ends[0]);
                 long last = Long.parseLong(ends[ends.length - 1]);
                 for (long i = first; i <= last && last - first < MAX_RANGE; i++) {
-                    onWritten(new Key(metric.substring(0, equals), new Bucket(i * Bucket.LENGTH_MS)), nowMs);
+                    onWritten(new Key(URLDecoder.decode(metric.substring(0, equals), StandardCharsets.UTF_8), new Bucket(i * Bucket.LENGTH_MS)), nowMs);
                 }
             }
         }

@@ -1,5 +1,6 @@
 package io.slipway.pipeline.timeseries.kafka;
 
+import io.slipway.pipeline.timeseries.core.Layouts;
 import io.slipway.pipeline.timeseries.cassandra.PointStore;
 import io.slipway.pipeline.timeseries.core.Parsed;
 import io.slipway.pipeline.timeseries.core.Point;
@@ -111,7 +112,8 @@ public final class Sink {
     private final ProgramStatus status;
     private final KafkaConsumer<byte[], byte[]> consumer;
     private final KafkaProducer<byte[], byte[]> letters;
-    private final StoredPointReader reader = new StoredPointReader();
+    private Layouts layouts = Layouts.DEFAULTS;
+private StoredPointReader reader = new StoredPointReader(layouts);
     private final Batcher batcher;
     private final Backpressure backpressure;
     private final Corrections corrections;
@@ -193,6 +195,8 @@ public final class Sink {
         if (records.isEmpty()) {
             return;
         }
+Layouts current = store.layouts();
+if (!current.equals(layouts)) { layouts = current; reader = new StoredPointReader(current); }
         long now = clock.millis();
         int taken = 0;
         for (TopicPartition partition : records.partitions()) {
@@ -221,7 +225,7 @@ public final class Sink {
         }
         Parsed parsed = PointJson.decode(message.value());
         if (parsed instanceof Parsed.Valid usable) {
-            buffer(StoredPoint.of(usable.point()), message, chunk, now);
+            buffer(StoredPoint.of(usable.point(), layouts), message, chunk, now);
         } else if (parsed instanceof Parsed.Invalid unusable) {
             sendDeadLetter(Received.of(message), chunk, unusable.reason());
         }
@@ -238,12 +242,12 @@ public final class Sink {
         }
         chunk.addParts(points.size());
         chunk.finishOne();
-        points.forEach(point -> buffer(StoredPoint.of(point), message, chunk, now));
+        points.forEach(point -> buffer(StoredPoint.of(point, layouts), message, chunk, now));
     }
 
     private void buffer(
             StoredPoint placed, ConsumerRecord<byte[], byte[]> message, OffsetTracker.Chunk chunk, long now) {
-        StoredPoint row = Corrections.canCorrect(placed.metric())
+        StoredPoint row = layouts.of(placed.metric()).identity() != null
                 ? placed.withVersion(KafkaMessages.version(message, now))
                 : placed;
         batcher.add(new Batcher.Pending(row, Received.of(message), chunk), now);

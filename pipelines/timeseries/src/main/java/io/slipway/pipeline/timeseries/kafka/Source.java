@@ -1,5 +1,6 @@
 package io.slipway.pipeline.timeseries.kafka;
 
+import io.slipway.pipeline.timeseries.core.Layouts;
 import io.slipway.pipeline.timeseries.core.Parsed;
 import io.slipway.pipeline.timeseries.core.Point;
 import io.slipway.pipeline.timeseries.core.PointJson;
@@ -113,7 +114,7 @@ public final class Source implements AutoCloseable {
             rowsRead.increment();
             if (row.parsed() instanceof Parsed.Valid usable) {
                 Point point = usable.point();
-                byte[] key = Series.of(point).text().getBytes(StandardCharsets.UTF_8);
+                byte[] key = Series.of(point, Layouts.DEFAULTS).text().getBytes(StandardCharsets.UTF_8);
                 order.add(new EventSorter.Message(point.atMs(), count, key, PointJson.encode(point)));
             } else if (row.parsed() instanceof Parsed.Invalid unusable) {
                 String origin = plan.name() + ":" + row.number();

@@ -1,5 +1,6 @@
 package io.slipway.pipeline.timeseries.prometheus;
 
+import io.slipway.pipeline.timeseries.kafka.Source;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -108,21 +109,13 @@ record Binary(Operator operator, boolean bool, Matching matching, Expression lef
             if (candidates == null) {
                 continue;
             }
-            // Several series can take turns, such as those of a task and of its successor.
-            Series partner = candidates.size() == 1
-                    ? candidates.get(0)
-                    : Series.joined(
-                                    candidates.stream()
-                                            .map(each -> new Series(key, each.values()))
-                                            .toList(),
-                                    " on the " + (manyRight ? "left" : "right")
-                                            + "; aggregate them first, such as with sum by (...)")
-                            .get(0);
-            result.add(new Series(
-                    labels(one, candidates.get(0), key),
-                    manyRight
-                            ? combined(partner.values(), one.values(), partner.values())
-                            : combined(one.values(), partner.values(), one.values())));
+            // Several series can take turns, such as those of a task and of its successor. Joining fails if they overlap.
+            if (candidates.size() > 1) {
+Series.joined(candidates.stream().map(each -> new Series(key, each.values())).toList(), " on the " + (manyRight ? "left" : "right") + "; aggregate them first, such as with sum by (...)");
+}
+for (Series partner : candidates) {
+result.add(new Series(labels(one, partner), manyRight ? combined(partner.values(), one.values(), partner.values()) : combined(one.values(), partner.values(), one.values())));
+}
         }
         return Series.joined(
                 result,
@@ -130,9 +123,11 @@ record Binary(Operator operator, boolean bool, Matching matching, Expression lef
                         + "; aggregate them first, or use group_left or group_right");
     }
 
-    private Map<String, String> labels(Series many, Series partner, Map<String, String> key) {
+    private Map<String, String> labels(Series many, Series partner) {
         if (matching.many() == Matching.Many.NONE) {
-            return filters() && !matching.on() && matching.labels().isEmpty() ? many.labels() : key;
+            var kept = new TreeMap<>(filters() ? many.labels() : many.unnamed());
+kept.keySet().removeIf(label -> matching.on() != matching.labels().contains(label));
+return kept;
         }
         var labels = new TreeMap<>(filters() ? many.labels() : many.unnamed());
         for (String label : matching.copied()) {

@@ -8,9 +8,9 @@ import java.util.TreeMap;
 
 /** An expression of PromQL. */
 interface Expression {
-    /** Reads the samples of a selector between two times; the first is not included. */
+    /** Reads the samples of a selector between two times; the first is not included. The end of a series is NaN. */
     interface Source {
-        Map<Map<String, String>, Samples> read(Selector selector, long afterMs, long untilMs);
+        Map<Map<String, String>, Samples> read(Selector selector, long afterMs, long untilMs, boolean withEnds);
     }
 
     /** The values for all steps. A number is one series without labels. */
@@ -80,16 +80,15 @@ interface Expression {
             return last(WindowFunction.LAST_OVER_TIME).evaluate(steps, source);
         }
 
-        /** A function of the last sample before each step. */
-        Expression last(WindowFunction function) {
+        /** A function of the last sample before each step. Only here do the ends of series count. */
+Expression last(WindowFunction function) {
             return (steps, source) -> new Window(
-                            function, new Selector(matchers, steps.lookbackMs(), offsetMs), List.of())
-                    .evaluate(steps, source);
+                            function, new Selector(matchers, steps.lookbackMs(), offsetMs), List.of()).evaluate(steps, (selector, after, until, ignored) -> source.read(selector, after, until, true));
         }
 
         @Override
         public Map<Map<String, String>, Samples> samples(Steps steps, Source source) {
-            return source.read(this, steps.startMs() - offsetMs - rangeMs, steps.endMs() - offsetMs);
+            return source.read(this, steps.startMs() - offsetMs - rangeMs, steps.endMs() - offsetMs, false);
         }
     }
 

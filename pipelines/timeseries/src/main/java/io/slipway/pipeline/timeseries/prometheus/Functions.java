@@ -1,5 +1,6 @@
 package io.slipway.pipeline.timeseries.prometheus;
 
+import io.slipway.pipeline.timeseries.kafka.Source;
 import io.slipway.pipeline.timeseries.prometheus.Expression.Mapped;
 import io.slipway.pipeline.timeseries.prometheus.Expression.Relabelled;
 import io.slipway.pipeline.timeseries.prometheus.Expression.Scalar;
@@ -21,9 +22,9 @@ import java.util.TreeSet;
 import java.util.function.DoubleUnaryOperator;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.regex.PatternSyntaxException;
+import com.google.re2j.Matcher;
+import com.google.re2j.Pattern;
+import com.google.re2j.PatternSyntaxException;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 
@@ -236,7 +237,7 @@ final class Functions {
         String origin = call.label(3);
         Pattern pattern;
         try {
-            pattern = Pattern.compile(call.text(4));
+            pattern = Pattern.compile(call.text(4), Pattern.DOTALL);
         } catch (PatternSyntaxException e) {
             throw new IllegalArgumentException(
                     "label_replace: the regular expression '" + call.text(4) + "' is invalid: " + e.getDescription(),
@@ -252,11 +253,11 @@ final class Functions {
 
     /** Replaces {@code $1}, <code>${1}</code> and <code>${name}</code>. What does not exist is empty. */
     private static String expanded(String replacement, Matcher match) {
-        return Pattern.compile("\\$(?:\\{(\\w+)}|(\\w+)|(\\$))")
+        return java.util.regex.Pattern.compile("\\$(?:\\{(\\w+)}|(\\w+)|(\\$))")
                 .matcher(replacement)
                 .replaceAll(found -> {
                     String group = found.group(1) == null ? found.group(2) : found.group(1);
-                    return Matcher.quoteReplacement(group == null ? "$" : group(match, group));
+                    return java.util.regex.Matcher.quoteReplacement(group == null ? "$" : group(match, group));
                 });
     }
 

@@ -1,8 +1,8 @@
 package io.slipway.pipeline.timeseries.prometheus;
 
 import io.slipway.pipeline.timeseries.core.Tags;
-import java.util.regex.Pattern;
-import java.util.regex.PatternSyntaxException;
+import com.google.re2j.Pattern;
+import com.google.re2j.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +15,7 @@ record Matcher(String label, String text, @Nullable Pattern pattern, boolean neg
     /** @param operator {@code =}, {@code !=}, {@code =~} or {@code !~} */
     static Matcher of(String label, String operator, String text) {
         try {
-            Pattern pattern = operator.endsWith("~") ? Pattern.compile(text) : null;
+            Pattern pattern = operator.endsWith("~") ? Pattern.compile(text, Pattern.DOTALL) : null;
             return new Matcher(label, text, pattern, operator.startsWith("!"));
         } catch (PatternSyntaxException e) {
             throw new IllegalArgumentException(

@@ -278,6 +278,6 @@ final class PromQl {
         if (!tokens.takeWord("offset")) {
             return 0;
         }
-        return tokens.take("-") ? -tokens.duration() : tokens.duration();
+        return tokens.take("-") ? -tokens.offset() : tokens.offset();
     }
 }

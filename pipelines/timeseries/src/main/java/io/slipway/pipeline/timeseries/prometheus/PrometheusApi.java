@@ -1,5 +1,11 @@
 package io.slipway.pipeline.timeseries.prometheus;
 
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.LinkedHashSet;
+import java.util.Comparator;
+import java.util.function.Predicate;
+import java.util.Objects;
+import java.util.function.Function;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.slipway.pipeline.timeseries.aggregation.QueryJson;
@@ -52,7 +58,8 @@ public final class PrometheusApi implements Endpoint {
 
     private static final long LOOKBACK_MS = 5 * 60 * 1000;
 
-    private final Store store;
+    private final MetricReaders readers = new MetricReaders();
+private final Store store;
     private final InstantSource clock;
     private final int maxPoints;
 
@@ -118,7 +125,7 @@ public final class PrometheusApi implements Endpoint {
         Steps steps =
                 instant ? new Steps(time(request, "time", clock.millis()), 1, 1, lookback(request, 0)) : steps(request);
         List<Series> result =
-                expression.evaluate(steps, (selector, after, until) -> read(known, selector, after, until));
+                expression.evaluate(steps, (selector, after, until, ends) -> read(known, selector, after, until, ends));
         return json(instant ? expression.isNumber() ? "scalar" : "vector" : "matrix", json -> {
             if (instant && expression.isNumber()) {
                 value(json, steps.startMs(), result.get(0).values()[0]);
@@ -203,30 +210,30 @@ public final class PrometheusApi implements Endpoint {
         }
     }
 
-    private Map<Map<String, String>, Samples> read(Known names, Selector selector, long afterMs, long untilMs) {
-        Map<Map<String, String>, Samples> found =
-                new TreeMap<>((a, b) -> a.toString().compareTo(b.toString()));
-        int[] points = {0};
-        for (String metric : names.metrics(selector)) {
-            Map<Tags, Samples> known = new HashMap<>();
-            store.read(
-                    metric,
-                    Math.max(QueryJson.FIRST_MS, afterMs + 1),
-                    untilMs,
-                    tags -> matches(selector, tags),
-                    (tags, detail, atMs, value) -> {
-                        known.computeIfAbsent(
-                                        tags,
-                                        key -> found.computeIfAbsent(names.series(metric, key), k -> new Samples()))
-                                .add(atMs, value.asDouble());
-                        return ++points[0] <= maxPoints;
-                    });
-            if (points[0] > maxPoints) {
-                throw new TooManyPointsException(maxPoints);
-            }
-        }
-        return found;
-    }
+private Map<Map<String, String>, Samples> read(Known names, Selector selector, long afterMs, long untilMs, boolean withEnds) {
+Map<Map<String, String>, Samples> found = new TreeMap<>(Comparator.comparing(Object::toString));
+long startMs = Math.max(QueryJson.FIRST_MS, afterMs + 1);
+var points = new AtomicLong();
+Function<String, Map<Tags, Samples>> ofMetric = metric -> {
+Map<Tags, Samples> series = new HashMap<>();
+store.read(metric, startMs, untilMs, tags -> matches(selector, tags), (tags, detail, atMs, value) -> {
+series.computeIfAbsent(tags, key -> new Samples()).add(atMs, value.asDouble());
+return points.incrementAndGet() <= maxPoints;
+});
+if (points.get() > maxPoints) { throw new TooManyPointsException(maxPoints); }
+if (withEnds && !series.isEmpty()) { addEnds(metric, startMs, untilMs, series); }
+return series;
+};
+readers.forEach(names.metrics(selector), ofMetric, (metric, series) -> series.forEach((tags, samples) -> found.put(names.series(metric, tags), samples)));
+return found;
+}
+
+private void addEnds(String metric, long startMs, long endMs, Map<Tags, Samples> series) {
+store.readEnds(metric, startMs, endMs, series::containsKey, (tags, detail, atMs, value) -> {
+Objects.requireNonNull(series.get(tags)).end(atMs);
+return true;
+});
+}
 
     private static boolean matches(Selector selector, Tags tags) {
         return selector.matchers().stream().allMatch(matcher -> matcher.matches(tags));
@@ -242,21 +249,15 @@ public final class PrometheusApi implements Endpoint {
         long start = time(request, "start", QueryJson.FIRST_MS);
         long end = time(request, "end", QueryJson.LAST_MS);
         for (Selector selector : selectors) {
-            for (String metric : known.metrics(selector)) {
-                store.read(
-                        metric,
-                        start,
-                        end,
-                        tags -> {
-                            if (matches(selector, tags)) {
-                                consumer.accept(metric, tags);
-                            }
-                            return false;
-                        },
-                        (series, detail, atMs, value) -> false);
-            }
-        }
-    }
+            readers.forEach(known.metrics(selector), metric -> indexed(metric, selector, start, end), (metric, series) -> series.forEach(tags -> consumer.accept(metric, tags)));
+} }
+
+private Set<Tags> indexed(String metric, Selector selector, long startMs, long endMs) {
+Set<Tags> found = new LinkedHashSet<>();
+Predicate<Tags> collect = tags -> { if (matches(selector, tags)) { found.add(tags); } return false; };
+store.read(metric, startMs, endMs, collect, (series, detail, atMs, value) -> false);
+return found;
+}
 
     private static List<?> limited(Request request, Set<?> all) {
         String limit = request.parameter("limit");
@@ -322,7 +323,7 @@ public final class PrometheusApi implements Endpoint {
 
     private Response samples(Known known, Selector selector, long atMs) {
         long until = atMs - selector.offsetMs();
-        Map<Map<String, String>, Samples> found = read(known, selector, until - selector.rangeMs(), until);
+        Map<Map<String, String>, Samples> found = read(known, selector, until - selector.rangeMs(), until, false);
         return json("matrix", json -> {
             json.writeStartArray();
             for (var one : found.entrySet()) {

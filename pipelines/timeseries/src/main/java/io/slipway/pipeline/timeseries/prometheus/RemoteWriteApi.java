@@ -59,18 +59,19 @@ public final class RemoteWriteApi implements Endpoint {
     private Response write(byte[] message) throws IOException {
         var writer = new PointWriter(store);
         List<Point> batch = new ArrayList<>();
-        var content = new WriteMessage(points -> {
-            batch.addAll(points);
-            if (batch.size() >= BATCH_POINTS) {
-                flush(writer, batch);
+        List<Point> ends = new ArrayList<>();
+var content = new WriteMessage((points, ended) -> { batch.addAll(points); ends.addAll(ended); if (batch.size() + ends.size() >= BATCH_POINTS) {
+                flush(writer, batch, ends);
             }
         });
         content.read(message);
-        flush(writer, batch);
+        flush(writer, batch, ends);
         return content.problems().isEmpty() ? Response.empty(204) : Response.errors(400, content.problems());
     }
 
-    private void flush(PointWriter writer, List<Point> batch) {
+    private void flush(PointWriter writer, List<Point> batch, List<Point> ends) {
+// First, so that no query sees a series together with its successor.
+writer.writeEnds(ends); ends.clear();
         writer.write(batch);
         written.add(batch.size());
         batch.clear();

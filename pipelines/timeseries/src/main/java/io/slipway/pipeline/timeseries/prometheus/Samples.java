@@ -24,7 +24,13 @@ final class Samples {
         values[at] = value;
     }
 
-    int size() {
+    /** Adds NaN as the end of the series, unless it has a value at that time or none before. */
+void end(long atMs) {
+int at = -Arrays.binarySearch(times, 0, size, atMs) - 1;
+if (at > 0 && !Double.isNaN(values[at - 1])) { add(atMs, Double.NaN); }
+}
+
+int size() {
         return size;
     }
 

@@ -66,7 +66,7 @@ enum WindowFunction {
      */
     double apply(Samples samples, int from, int to, long startMs, long endMs, double... parameters) {
         int count = to - from;
-        if (count == 0) {
+        if (count == 0 || Double.isNaN(samples.value(to - 1))) {
             return Double.NaN;
         }
         return switch (this) {

@@ -1,5 +1,6 @@
 package io.slipway.pipeline.timeseries.prometheus;
 
+import java.util.function.BiConsumer;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
 import io.slipway.pipeline.timeseries.core.Point;
@@ -13,9 +14,9 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Reads {@code prometheus.WriteRequest} of remote write 1.0. Samples that are no finite numbers are left out: they are
- * staleness markers, which say that a series has ended, or the results of a division by zero. Exemplars, native
- * histograms and metadata are left out, too. Not thread-safe.
+ * Reads {@code prometheus.WriteRequest} of remote write 1.0. Samples that are no finite numbers end their series until
+ * its next value: they are stale markers, or the results of a division by zero. Exemplars, native histograms and
+ * metadata are left out. Not thread-safe.
  *
  * @see <a href="https://prometheus.io/docs/specs/prw/remote_write_spec/">the specification</a>
  */
@@ -30,11 +31,11 @@ final class WriteMessage {
 
     private record Sample(double value, long atMs) {}
 
-    private final Consumer<List<Point>> points;
+    private final BiConsumer<List<Point>, List<Point>> points;
     private final List<String> problems = new ArrayList<>();
 
-    /** @param points gets the points of each series */
-    WriteMessage(Consumer<List<Point>> points) {
+    /** @param points gets the points and the ends of each series */
+    WriteMessage(BiConsumer<List<Point>, List<Point>> points) {
         this.points = points;
     }
 
@@ -111,7 +112,8 @@ final class WriteMessage {
             labels.put("source", "prometheus"); // each point needs a tag
         }
         Tags tags = Tags.of(labels);
-        List<Point> valid = new ArrayList<>(samples.size());
+        List<Point> ends = new ArrayList<>();
+List<Point> valid = new ArrayList<>(samples.size());
         try {
             if (metric == null) {
                 throw new IllegalArgumentException("label " + NAME + " is missing");
@@ -119,13 +121,13 @@ final class WriteMessage {
             for (Sample sample : samples) {
                 if (Double.isFinite(sample.value())) {
                     valid.add(new Point(metric, tags, sample.atMs(), Value.of(sample.value())));
-                }
+                } else { ends.add(new Point(metric, tags, sample.atMs(), Value.of(0))); }
             }
         } catch (IllegalArgumentException e) {
             if (problems.size() < MAX_PROBLEMS) {
                 problems.add("series " + metric + "{" + tags + "}: " + e.getMessage());
             }
         }
-        points.accept(valid);
+        points.accept(valid, ends);
     }
 }

@@ -1,5 +1,6 @@
 package io.slipway.pipeline.timeseries.query;
 
+import java.util.ArrayList;
 import io.slipway.pipeline.timeseries.aggregation.QueryJson;
 import io.slipway.pipeline.timeseries.core.Bucket;
 import io.slipway.pipeline.timeseries.core.Store;
@@ -21,7 +22,9 @@ record MetricTimeRange(long startMs, long endMs) {
      * once.
      */
     static @Nullable MetricTimeRange of(Store store, String metric, int maxPoints) {
-        List<Bucket> buckets = store.buckets(metric, QueryJson.FIRST_MS, QueryJson.LAST_MS);
+        List<Bucket> buckets = new ArrayList<>(store.buckets(metric, QueryJson.FIRST_MS, QueryJson.LAST_MS));
+while (!buckets.isEmpty() && !store.hasPoints(metric, buckets.get(0))) { buckets.remove(0); }
+while (buckets.size() > 1 && !store.hasPoints(metric, buckets.get(buckets.size() - 1))) { buckets.remove(buckets.size() - 1); }
         if (buckets.isEmpty()) {
             return null;
         }

@@ -1,5 +1,11 @@
 package io.slipway.pipeline.timeseries.query;
 
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import io.slipway.pipeline.timeseries.core.Layouts;
+import java.util.HashSet;
+import java.util.HashMap;
+import java.util.function.Function;
 import io.slipway.pipeline.timeseries.core.Bucket;
 import io.slipway.pipeline.timeseries.core.Point;
 import io.slipway.pipeline.timeseries.core.Store;
@@ -23,6 +29,7 @@ public final class PointWriter {
     private record Key(String series, Bucket bucket) {}
 
     private final Store store;
+private final Map<String, Set<Bucket>> uncorrected = new HashMap<>();
     private final Deque<CompletableFuture<Void>> inFlight = new ArrayDeque<>();
 
     /** @param store the destination */
@@ -35,10 +42,27 @@ public final class PointWriter {
      *
      * @throws StoreException if some points could not be stored; others may have been
      */
-    public void write(List<Point> points) {
+    public void write(List<Point> points) { write(points, store::write); }
+
+/** As {@link #write}, for {@link Store#writeEnds}. */
+public void writeEnds(List<Point> ends) { write(ends, store::writeEnds); }
+
+/** Removes the points that those written so far correct. Reads all points of their buckets. */
+public void removeSuperseded() {
+uncorrected.forEach((metric, buckets) -> buckets.forEach(bucket -> store.removeSuperseded(metric, bucket)));
+uncorrected.clear();
+}
+
+private void write(List<Point> points, Function<List<StoredPoint>, CompletionStage<Void>> to) {
+inFlight.clear(); // left by a call that failed
+Layouts layouts = store.layouts();
         Map<Key, Map<List<Object>, StoredPoint>> partitions = new LinkedHashMap<>();
         for (Point point : points) {
-            StoredPoint placed = StoredPoint.of(point);
+            StoredPoint placed = StoredPoint.of(point, layouts);
+if (layouts.of(point.metric()).identity() != null) {
+placed = placed.withVersion(store.nextVersionUs());
+uncorrected.computeIfAbsent(point.metric(), metric -> new HashSet<>()).add(placed.bucket());
+}
             partitions
                     .computeIfAbsent(new Key(placed.series(), placed.bucket()), key -> new LinkedHashMap<>())
                     .put(List.of(placed.atMs(), placed.detail()), placed);
@@ -48,25 +72,25 @@ public final class PointWriter {
             int bytes = 0;
             for (StoredPoint row : rows.values()) {
                 if (batch.size() == BATCH_ROWS || (!batch.isEmpty() && bytes + row.sizeBytes() > MAX_BYTES)) {
-                    send(batch);
+                    send(batch, to);
                     batch = new ArrayList<>();
                     bytes = 0;
                 }
                 batch.add(row);
                 bytes += row.sizeBytes();
             }
-            send(batch);
+            send(batch, to);
         }
         while (!inFlight.isEmpty()) {
             awaitOldest();
         }
     }
 
-    private void send(List<StoredPoint> batch) {
+    private void send(List<StoredPoint> batch, Function<List<StoredPoint>, CompletionStage<Void>> to) {
         if (inFlight.size() == MAX_IN_FLIGHT) {
             awaitOldest();
         }
-        inFlight.add(store.write(batch).toCompletableFuture());
+        inFlight.add(to.apply(batch).toCompletableFuture());
     }
 
     private void awaitOldest() {

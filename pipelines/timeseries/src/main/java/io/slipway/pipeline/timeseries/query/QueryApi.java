@@ -33,7 +33,8 @@ public final class QueryApi implements Endpoint {
     private static final JsonMapper JSON = new JsonMapper();
     private static final String JSON_TYPE = "application/json; charset=UTF-8";
 
-    private static final int EXTENT_POINTS = 30_000;
+    private static final String METRIC = "/api/v1/metric/";
+private static final int EXTENT_POINTS = 30_000;
 
     private final Store store;
     private final InstantSource clock;
@@ -100,13 +101,18 @@ public final class QueryApi implements Endpoint {
     }
 
     private Response route(Request request) {
-        return switch (request.path()) {
+        if (request.path().startsWith(METRIC)) {
+return request.method().equals("DELETE") ? deleteMetric(request.path().substring(METRIC.length())) : notAllowed(request, "DELETE");
+}
+return switch (request.path()) {
+case "/api/v1/datapoints/delete" -> post(request, () -> delete(queries(json(request))));
+case "/api/v1/layout" -> new LayoutApi(store).respond(request);
             case "/api/v1/datapoints" -> post(request, () -> write(request));
             case "/api/v1/datapoints/query" -> post(request, () -> query(request, false));
             case "/api/v1/datapoints/query/tags" -> post(request, () -> query(request, true));
             case "/heat" -> post(request, () -> heat(request));
             case "/extent" -> get(request, () -> extent(request));
-            case "/api/v1/metricnames" -> get(request, () -> names(request, store.metricNames()));
+            case "/api/v1/metricnames" -> get(request, () -> names(request, store.listedMetrics()));
             case "/api/v1/tagnames" -> get(request, () -> names(request, store.tagNames()));
             case "/api/v1/tagvalues" -> get(request, () -> names(request, store.tagValues()));
             case "/api/v1/version" ->
@@ -155,7 +161,25 @@ public final class QueryApi implements Endpoint {
         return Response.empty(204);
     }
 
-    private List<MetricQuery> queries(JsonNode json) {
+    private Response deleteMetric(String metric) {
+if (metric.isEmpty()) { throw new RequestException(400, List.of("the metric is missing, expected " + METRIC + "NAME")); }
+store.delete(metric, QueryJson.FIRST_MS, QueryJson.LAST_MS, series -> true);
+store.unlist(metric);
+return Response.empty(204);
+}
+
+/** As in KairosDB, aggregators and groups have no effect. */
+private Response delete(List<MetricQuery> selections) {
+if (selections.stream().anyMatch(query -> query.limit() > 0)) {
+throw new RequestException(400, List.of("limit is not supported for deleting; select by time and tags"));
+}
+var remover = new PointRemover(store);
+selections.forEach(remover::remove);
+remover.finish();
+return Response.empty(204);
+}
+
+private List<MetricQuery> queries(JsonNode json) {
         QueryJson.Request parsed = QueryJson.parse(json, clock.millis());
         if (!parsed.problems().isEmpty()) {
             throw new RequestException(400, parsed.problems());

@@ -1,5 +1,6 @@
 package io.slipway.pipeline.timeseries.retention;
 
+import java.util.Map;
 import io.slipway.pipeline.timeseries.aggregation.QueryJson;
 import io.slipway.pipeline.timeseries.core.Bucket;
 import io.slipway.pipeline.timeseries.core.Point;
@@ -65,19 +66,24 @@ public final class Expiry {
             return rule.intervalMs() > 0; // to remove points, one is enough to know
         });
         if (times[0] > times[1]) {
+store.readEnds(metric, startMs, endMs, tags -> true, (series, detail, atMs, value) -> {
+store.delete(metric, startMs, endMs, tags -> true);
+return false;
+});
             return 0;
         }
         long written = 0;
         if (rule.intervalMs() > 0) {
             var rollUps = new RollUps(metric, rule.intervalMs(), times[0], times[1]);
             store.read(metric, startMs, endMs, tags -> true, (series, detail, atMs, value) -> {
-                rollUps.add(series, atMs, value.asDouble());
+                // A point can lack all series tags of its layout, but its roll-up needs a tag.
+rollUps.add(series.values().isEmpty() ? Tags.of(Map.of("metric", metric)) : series, atMs, value.asDouble());
                 return true;
             });
             rollUps.finish();
             written = rollUps.written;
         }
-        store.delete(metric, startMs, endMs);
+        store.delete(metric, startMs, endMs, tags -> true);
         return written;
     }
 

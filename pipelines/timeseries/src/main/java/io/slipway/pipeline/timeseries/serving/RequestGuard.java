@@ -1,5 +1,6 @@
 package io.slipway.pipeline.timeseries.serving;
 
+import java.util.List;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Locale;
@@ -17,9 +18,12 @@ public final class RequestGuard {
      */
     public static final String CHECKED_HEADER = "Sec-Slipway-Door";
 
-    private final Set<String> names = new HashSet<>(Set.of("localhost", "::1"));
+    /** The cluster's DNS answers for the first two, and Docker for the last. */
+private static final List<String> OWN_DOMAINS = List.of(".mesos", ".thisdcos.directory", ".docker.internal");
 
-    /** Accepts loopback addresses, {@code localhost} and {@code names}. */
+private final Set<String> names = new HashSet<>(Set.of("localhost", "::1"));
+
+    /** Accepts loopback addresses, {@code localhost}, the cluster's names and {@code names}. */
     public RequestGuard(Collection<String> names) {
         names.forEach(name -> this.names.add(bare(name.toLowerCase(Locale.ROOT))));
     }
@@ -33,7 +37,7 @@ public final class RequestGuard {
      */
     public @Nullable String refusal(@Nullable String host, @Nullable String origin, boolean isChecked) {
         if (host == null || !(isChecked || isKnown(nameOf(host)))) {
-            return "Host '" + host + "' is not a name of this server; to allow it, add it to ALLOWED_HOSTS";
+            return "Host '" + host + "' is not a name of this server; to allow it, add it to ALLOWED_HOSTS" + " (the option service.allowed-hosts of the package)";
         }
         if (origin != null && !isSameOrigin(origin, host)) {
             return "Origin '" + origin + "' is not the same site as '" + host + "'";
@@ -42,7 +46,7 @@ public final class RequestGuard {
     }
 
     private boolean isKnown(String name) {
-        return names.contains(name) || name.matches("127\\.\\d{1,3}\\.\\d{1,3}\\.\\d{1,3}");
+        return names.contains(name) || OWN_DOMAINS.stream().anyMatch(name::endsWith) || name.matches("127\\.\\d{1,3}\\.\\d{1,3}\\.\\d{1,3}");
     }
 
     /** Whether host and port are the same. */

@@ -1,5 +1,7 @@
 package io.slipway.pipeline.timeseries.serving;
 
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.SynchronousQueue;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -32,7 +34,10 @@ public final class WebServer implements AutoCloseable {
     public static final int MAX_BODY = 32 * 1024 * 1024;
 
     private static final Logger LOG = LoggerFactory.getLogger(WebServer.class);
-    private static final int THREADS = 8;
+    
+/** Far more than the lanes hold, so that threads are left for health checks and refusals. */
+private static final int MAX_THREADS = 1024;
+
     private static final String FORM = "application/x-www-form-urlencoded";
 
     /**
@@ -58,6 +63,8 @@ public final class WebServer implements AutoCloseable {
     private final ProgramStatus status;
     private final Supplier<? extends Map<String, ?>> counters;
     private final Endpoint endpoint;
+private final Lane writes = new Lane(8, 56);
+private final Lane others = new Lane(8, 120);
 
     private WebServer(
             HttpServer server,
@@ -70,7 +77,7 @@ public final class WebServer implements AutoCloseable {
         this.status = status;
         this.counters = counters;
         this.endpoint = endpoint;
-        threads = Executors.newFixedThreadPool(THREADS, work -> {
+        threads = new ThreadPoolExecutor(0, MAX_THREADS, 10, java.util.concurrent.TimeUnit.SECONDS, new SynchronousQueue<>(), work -> {
             var thread = new Thread(work, "http");
             thread.setDaemon(true);
             return thread;
@@ -90,7 +97,7 @@ public final class WebServer implements AutoCloseable {
         System.setProperty("sun.net.httpserver.nodelay", "true");
         HttpServer http;
         try {
-            http = HttpServer.create(new InetSocketAddress(address.host(), address.port()), 0);
+            http = HttpServer.create(new InetSocketAddress(address.host(), address.port()), MAX_THREADS);
         } catch (IOException e) {
             throw new UncheckedIOException(
                     "cannot listen on " + address.host() + ":" + address.port() + ": " + e.getMessage(), e);
@@ -115,7 +122,24 @@ public final class WebServer implements AutoCloseable {
     }
 
     private void handle(HttpExchange exchange) throws IOException {
-        Response response = respond(exchange);
+        String path = exchange.getRequestURI().getPath();
+Headers headers = exchange.getRequestHeaders();
+String refusal = guard.refusal(headers.getFirst("Host"), headers.getFirst("Origin"), headers.containsKey(RequestGuard.CHECKED_HEADER));
+// The paths at which Prometheus, InfluxDB and KairosDB take points.
+Lane lane = path.endsWith("/write") || path.endsWith("/datapoints") ? writes : others;
+if (refusal != null) { finish(exchange, Response.error(403, refusal));
+} else if (path.equals("/health")) { finish(exchange, health());
+} else if (lane.enter()) {
+try { finish(exchange, respond(exchange, path)); } finally { lane.leave(); }
+} else {
+// A client that is still sending would see a broken connection instead of the answer.
+exchange.getRequestBody().transferTo(OutputStream.nullOutputStream());
+exchange.getResponseHeaders().set("Retry-After", "1");
+finish(exchange, Response.error(503, "too many requests are waiting; send this one again later"));
+}
+}
+
+private static void finish(HttpExchange exchange, Response response) throws IOException {
         try {
             send(exchange, response);
         } catch (IOException e) {
@@ -129,26 +153,15 @@ public final class WebServer implements AutoCloseable {
         exchange.close();
     }
 
-    private Response respond(HttpExchange exchange) throws IOException {
-        Headers headers = exchange.getRequestHeaders();
-        String refusal = guard.refusal(
-                headers.getFirst("Host"), headers.getFirst("Origin"), headers.containsKey(RequestGuard.CHECKED_HEADER));
-        if (refusal != null) {
-            return Response.error(403, refusal);
-        }
-        byte[] body = exchange.getRequestBody().readNBytes(MAX_BODY + 1);
+    private Response respond(HttpExchange exchange, String path) throws IOException {
+byte[] body = exchange.getRequestBody().readNBytes(MAX_BODY + 1);
         if (body.length > MAX_BODY) {
             return Response.error(
                     413, "the body is longer than " + MAX_BODY + " bytes; split it into several requests");
         }
-        String path = exchange.getRequestURI().getPath();
         Request request = request(exchange, path, body);
         try {
-            return switch (path) {
-                case "/health" -> health();
-                case "/status" -> status();
-                default -> endpoint.respond(request);
-            };
+            return path.equals("/status") ? status() : endpoint.respond(request);
         } catch (RuntimeException e) {
             LOG.error("{} {} failed", request.method(), path, e);
             return Response.error(500, String.valueOf(e.getMessage()));

@@ -1,5 +1,6 @@
 package io.slipway.pipeline.timeseries.benchmark;
 
+import io.slipway.pipeline.timeseries.core.Layouts;
 import io.slipway.pipeline.timeseries.core.Layout;
 import io.slipway.pipeline.timeseries.core.Parsed;
 import io.slipway.pipeline.timeseries.core.Point;
@@ -57,7 +58,7 @@ record Rows(List<Point> points, List<Message> messages, List<List<StoredPoint>> 
         List<Point> points = kind == Kind.CRIMES ? crimes(count) : readings(count);
         points.sort(Comparator.comparingLong(Point::atMs));
         List<Message> messages = points.stream()
-                .map(point -> new Message(Series.of(point).text(), PointJson.encode(point)))
+                .map(point -> new Message(Series.of(point, Layouts.DEFAULTS).text(), PointJson.encode(point)))
                 .toList();
         return new Rows(points, messages, batched(points));
     }
@@ -94,8 +95,8 @@ record Rows(List<Point> points, List<Message> messages, List<List<StoredPoint>> 
         // As the source sets them: Cassandra groups its files by these times, and stores their differences.
         long versionUs = System.currentTimeMillis() * 1000;
         for (Point point : points) {
-            StoredPoint placed = StoredPoint.of(point);
-            if (Layout.of(point.metric()).identity() != null) {
+            StoredPoint placed = StoredPoint.of(point, Layouts.DEFAULTS);
+            if (Layouts.DEFAULTS.of(point.metric()).identity() != null) {
                 placed = placed.withVersion(versionUs++);
             }
             String key = placed.series() + placed.bucket().startMs();

@@ -19,7 +19,7 @@ class StoredPointReaderTest {
     private static final String[] METRICS = {"m", "crimes", "github.events", "a{b=c,d}"};
     private static final String[] NAMES = {"type", "district", "repo", "id", "a=b", "x,y"};
 
-    private final StoredPointReader reader = new StoredPointReader();
+    private final StoredPointReader reader = new StoredPointReader(Layouts.DEFAULTS);
 
     @Test
     void readsEncodedPoints() {
@@ -31,7 +31,7 @@ class StoredPointReaderTest {
 
         StoredPoint placed = reader.read(PointJson.encode(point));
 
-        assertThat(placed).isEqualTo(StoredPoint.of(point));
+        assertThat(placed).isEqualTo(StoredPoint.of(point, Layouts.DEFAULTS));
         assertThat(placed.series()).isEqualTo("crimes{district=008,type=THEFT}");
         assertThat(placed.detail()).isEqualTo("id=7");
     }
@@ -48,7 +48,7 @@ class StoredPointReaderTest {
             StoredPoint placed = reader.read(PointJson.encode(point));
             if (placed != null) {
                 taken++;
-                assertThat(exact(placed)).as("seed %d, %s", seed, point).isEqualTo(exact(StoredPoint.of(point)));
+                assertThat(exact(placed)).as("seed %d, %s", seed, point).isEqualTo(exact(StoredPoint.of(point, Layouts.DEFAULTS)));
             } else {
                 assertThat(odd || !isPlain(point))
                         .as("seed %d, %s", seed, point)
@@ -76,7 +76,7 @@ class StoredPointReaderTest {
                         .as("seed %d, %s", seed, new String(message, StandardCharsets.UTF_8))
                         .isInstanceOfSatisfying(
                                 Parsed.Valid.class,
-                                usable -> assertThat(exact(placed)).isEqualTo(exact(StoredPoint.of(usable.point()))));
+                                usable -> assertThat(exact(placed)).isEqualTo(exact(StoredPoint.of(usable.point(), Layouts.DEFAULTS))));
             }
         }
         assertThat(taken).isGreaterThan(1000);

@@ -23,11 +23,11 @@ class StoredPointTest {
                 1_445_208_600_000L,
                 Value.of(1));
 
-        StoredPoint placed = StoredPoint.of(point);
+        StoredPoint placed = StoredPoint.of(point, Layouts.DEFAULTS);
 
         assertThat(placed.series()).isEqualTo("crimes{district=008,type=THEFT}");
         assertThat(placed.detail()).isEqualTo("block=A\\, B,id=7");
-        assertThat(placed.series()).isEqualTo(Series.of(point).text());
+        assertThat(placed.series()).isEqualTo(Series.of(point, Layouts.DEFAULTS).text());
         assertThat(Series.parse(placed.series()).tags().merge(Tags.parse(placed.detail())))
                 .isEqualTo(point.tags());
     }
@@ -35,7 +35,7 @@ class StoredPointTest {
     @Test
     void usesAllTagsOfOtherMetricsAsSeriesTags() {
         StoredPoint placed =
-                StoredPoint.of(new Point("cpu", Tags.of(Map.of("host", "a", "id", "7")), 0, Value.of(0.5)));
+                StoredPoint.of(new Point("cpu", Tags.of(Map.of("host", "a", "id", "7")), 0, Value.of(0.5)), Layouts.DEFAULTS);
 
         assertThat(placed.series()).isEqualTo("cpu{host=a,id=7}");
         assertThat(placed.detail()).isEmpty();

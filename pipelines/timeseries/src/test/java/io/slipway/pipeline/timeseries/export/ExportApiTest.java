@@ -1,5 +1,6 @@
 package io.slipway.pipeline.timeseries.export;
 
+import io.slipway.pipeline.timeseries.core.Layouts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.pipeline.timeseries.core.Point;
@@ -39,7 +40,7 @@ class ExportApiTest {
     }
 
     private void add(Point point) {
-        store.write(List.of(StoredPoint.of(point)));
+        store.write(List.of(StoredPoint.of(point, Layouts.DEFAULTS)));
     }
 
     private static Point point(String metric, long atMs, Value value, Map<String, String> tags) {

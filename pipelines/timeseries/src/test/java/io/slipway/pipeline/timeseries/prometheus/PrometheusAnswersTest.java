@@ -1,5 +1,6 @@
 package io.slipway.pipeline.timeseries.prometheus;
 
+import io.slipway.pipeline.timeseries.core.Layouts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -53,7 +54,7 @@ class PrometheusAnswersTest {
                         name,
                         Tags.of(labels),
                         sample.path(0).asLong() * 1000,
-                        Value.of(sample.path(1).asDouble())))));
+                        Value.of(sample.path(1).asDouble())), Layouts.DEFAULTS)));
             }
         }
     }

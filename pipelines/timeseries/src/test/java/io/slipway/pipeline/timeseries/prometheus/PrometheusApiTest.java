@@ -1,5 +1,6 @@
 package io.slipway.pipeline.timeseries.prometheus;
 
+import io.slipway.pipeline.timeseries.core.Layouts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -46,7 +47,7 @@ class PrometheusApiTest {
     }
 
     private void add(String metric, long at, double value, Map<String, String> tags) {
-        store.write(List.of(StoredPoint.of(new Point(metric, Tags.of(tags), at * 1000, Value.of(value)))));
+        store.write(List.of(StoredPoint.of(new Point(metric, Tags.of(tags), at * 1000, Value.of(value)), Layouts.DEFAULTS)));
     }
 
     private JsonNode answer(int status, String path, String... parameters) throws IOException {

@@ -1,5 +1,6 @@
 package io.slipway.pipeline.timeseries.retention;
 
+import io.slipway.pipeline.timeseries.core.Layouts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -35,7 +36,7 @@ class ExpiryTest {
 
     private void add(String metric, Instant at, double value, String site) {
         var point = new Point(metric, Tags.of(Map.of("site", site)), at.toEpochMilli(), Value.of(value));
-        store.write(List.of(StoredPoint.of(point)));
+        store.write(List.of(StoredPoint.of(point, Layouts.DEFAULTS)));
     }
 
     private List<String> points(String metric) {
