@@ -1,15 +1,16 @@
 package io.slipway.pipeline.batch;
 
-import io.slipway.pipeline.timeseries.core.Layouts;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.pipeline.timeseries.core.Layouts;
 import io.slipway.pipeline.timeseries.core.Parsed;
 import io.slipway.pipeline.timeseries.core.Series;
 import io.slipway.pipeline.timeseries.core.StoredPoint;
 import io.slipway.pipeline.timeseries.core.Tags;
 import io.slipway.pipeline.timeseries.rollups.Group;
-import io.slipway.pipeline.timeseries.rows.CrimeRows;
 import io.slipway.pipeline.timeseries.rows.Row;
+import io.slipway.pipeline.timeseries.rows.RowReader;
+import io.slipway.pipeline.timeseries.tables.Format;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -32,7 +33,7 @@ class GroupingTest {
     @Test
     void countsTheSampleLikeItsText() throws IOException {
         var counts = new HashMap<Group, Long>();
-        try (CrimeRows rows = CrimeRows.open(Files.newInputStream(CrimesFile.SAMPLE))) {
+        try (RowReader rows = Format.AUTO.open(Files.newInputStream(CrimesFile.SAMPLE))) {
             for (Row row = rows.next(); row != null; row = rows.next()) {
                 StoredPoint point = StoredPoint.of(((Parsed.Valid) row.parsed()).point(), Layouts.DEFAULTS);
                 counts.merge(group(GROUPING, point), 1L, Long::sum);

@@ -1,16 +1,16 @@
 package io.slipway.pipeline.timeseries;
 
-import io.slipway.pipeline.timeseries.cassandra.StoreAddress;
-import io.slipway.pipeline.timeseries.schema.Migrator;
-import java.util.UUID;
 import io.slipway.pipeline.timeseries.cassandra.PointStore;
+import io.slipway.pipeline.timeseries.cassandra.StoreAddress;
 import io.slipway.pipeline.timeseries.core.StoreException;
-import io.slipway.pipeline.timeseries.serving.Backoff;
+import io.slipway.pipeline.timeseries.schema.Migrator;
 import io.slipway.pipeline.timeseries.serving.ProgramStatus;
 import io.slipway.pipeline.timeseries.settings.SettingsException;
+import io.slipway.runtime.time.Retry;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -90,18 +90,30 @@ final class Program {
         stop.await();
     }
 
-    /** Waits for {@code time}, or until SIGTERM. */
-    boolean pause(Duration time) throws InterruptedException {
-        return !stop.await(time.toMillis(), TimeUnit.MILLISECONDS);
+    /** Waits for {@code time}, or until SIGTERM. An interrupt stops the program, too. */
+    void pause(Duration time) {
+        try {
+            stop.await(time.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            stop.countDown();
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Attempts to reach a server, with pauses that SIGTERM ends. */
+    Retry.Attempts attempts() {
+        return Retry.doubling(Duration.ofMillis(500), Duration.ofSeconds(10))
+                .pausing(this::pause)
+                .start();
     }
 
     /**
      * Returns the result of {@code attempt}. Retries with exponential backoff while it throws {@code retryable}.
      * Returns null after SIGTERM.
      */
-    <T> @Nullable T retry(Supplier<T> attempt, Class<? extends RuntimeException> retryable, ProgramStatus status)
-            throws InterruptedException {
-        for (int number = 1; !isStopping(); number++) {
+    <T> @Nullable T retry(Supplier<T> attempt, Class<? extends RuntimeException> retryable, ProgramStatus status) {
+        for (Retry.Attempts attempts = attempts(); !isStopping(); attempts.again()) {
+            long number = attempts.count();
             try {
                 return attempt.get();
             } catch (RuntimeException e) {
@@ -112,22 +124,22 @@ final class Program {
                     LOG.info("{} is waiting, attempt {}: {}", name, number, e.getMessage());
                 }
                 status.waiting("waiting: " + e.getMessage());
-                pause(Backoff.CONNECTING.after(number));
             }
         }
         return null;
     }
 
     /**
- * Connects to the store; null after SIGTERM. After an upgrade a program can restart while the schema program of the
- * earlier release runs on, so each adds missing tables to an existing keyspace.
- */
-@Nullable PointStore openStore(StoreAddress address, ProgramStatus status) throws InterruptedException {
-Runnable migration = () -> new Migrator(address, 1, UUID.randomUUID().toString()).migrate();
-return retry(() -> PointStore.open(address, migration), StoreException.class, status);
-}
+     * Connects to the store; null after SIGTERM. After an upgrade a program can restart while the schema program of the
+     * earlier release runs on, so each adds missing tables to an existing keyspace.
+     */
+    @Nullable
+    PointStore openStore(StoreAddress address, ProgramStatus status) {
+        Runnable migration = () -> new Migrator(address, 1, UUID.randomUUID().toString()).migrate();
+        return retry(() -> PointStore.open(address, migration), StoreException.class, status);
+    }
 
-private void closeAll() {
+    private void closeAll() {
         for (AutoCloseable resource : resources) {
             try {
                 resource.close();

@@ -6,11 +6,11 @@ import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.retention.Expiry;
 import io.slipway.pipeline.timeseries.retention.RetentionRules;
 import io.slipway.pipeline.timeseries.schema.Migrator;
-import io.slipway.pipeline.timeseries.serving.Backoff;
 import io.slipway.pipeline.timeseries.serving.ProgramStatus;
 import io.slipway.pipeline.timeseries.serving.Response;
 import io.slipway.pipeline.timeseries.serving.WebServer;
 import io.slipway.pipeline.timeseries.settings.Settings;
+import io.slipway.runtime.time.Retry;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
@@ -62,8 +62,7 @@ public final class SchemaProgram {
     }
 
     /** Applies the retention until the program is stopped. Returns at once if there is none. */
-    private static void expire(Program program, StoreAddress address, RetentionRules rules, ProgramStatus status)
-            throws InterruptedException {
+    private static void expire(Program program, StoreAddress address, RetentionRules rules, ProgramStatus status) {
         if (rules.rules().isEmpty()) {
             return;
         }
@@ -86,9 +85,8 @@ public final class SchemaProgram {
         }
     }
 
-    private static Migrator.@Nullable Outcome migrate(Program program, Migrator migrator, ProgramStatus status)
-            throws InterruptedException {
-        int failures = 0;
+    private static Migrator.@Nullable Outcome migrate(Program program, Migrator migrator, ProgramStatus status) {
+        Retry.Attempts attempts = program.attempts();
         while (!program.isStopping()) {
             try {
                 Migrator.Outcome outcome = program.retry(migrator::migrate, StoreException.class, status);
@@ -98,13 +96,13 @@ public final class SchemaProgram {
                 status.waiting("waiting for the lease of another migrator");
                 program.pause(LEASE_RETRY_INTERVAL);
             } catch (RuntimeException e) {
-                if (++failures == MAX_ATTEMPTS) {
+                if (attempts.count() == MAX_ATTEMPTS) {
                     status.failed(String.valueOf(e.getMessage()));
                     throw e;
                 }
-                LOG.warn("migration failed, attempt {} of {}: {}", failures, MAX_ATTEMPTS, e.getMessage());
+                LOG.warn("migration failed, attempt {} of {}: {}", attempts.count(), MAX_ATTEMPTS, e.getMessage());
                 status.waiting("migration failed, retrying: " + e.getMessage());
-                program.pause(Backoff.CONNECTING.after(failures));
+                attempts.again();
             }
         }
         return null;

@@ -2,7 +2,6 @@ package io.slipway.pipeline.timeseries;
 
 import io.slipway.pipeline.timeseries.cassandra.PointStore;
 import io.slipway.pipeline.timeseries.cassandra.StoreAddress;
-import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.kafka.DeadLetters;
 import io.slipway.pipeline.timeseries.kafka.KafkaUnavailableException;
 import io.slipway.pipeline.timeseries.kafka.Sink;

@@ -4,13 +4,15 @@ import io.slipway.pipeline.timeseries.kafka.KafkaUnavailableException;
 import io.slipway.pipeline.timeseries.kafka.Source;
 import io.slipway.pipeline.timeseries.kafka.TopicAddress;
 import io.slipway.pipeline.timeseries.kafka.Topics;
-import io.slipway.pipeline.timeseries.rows.Format;
 import io.slipway.pipeline.timeseries.rows.Input;
 import io.slipway.pipeline.timeseries.rows.RowReader;
 import io.slipway.pipeline.timeseries.serving.ProgramStatus;
 import io.slipway.pipeline.timeseries.serving.Response;
 import io.slipway.pipeline.timeseries.serving.WebServer;
 import io.slipway.pipeline.timeseries.settings.Settings;
+import io.slipway.pipeline.timeseries.tables.Format;
+import io.slipway.pipeline.timeseries.tables.Options;
+import io.slipway.pipeline.timeseries.tables.TableException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Map;
@@ -33,7 +35,7 @@ public final class SourceProgram {
         WebServer.Address address = WebServer.Address.from(settings, 7182);
         TopicAddress topics = TopicAddress.from(settings);
         var input = new Input(settings.text("SOURCE", Input.SAMPLE));
-        Format format = settings.choice("SOURCE_FORMAT", Format.AUTO, Format::of, Format.names());
+        Format format = format(settings);
         var plan = new Source.Plan(
                 topics,
                 input.name(),
@@ -65,6 +67,18 @@ public final class SourceProgram {
             LOG.info("all rows were sent: {}", source.counters());
             status.done();
             program.awaitStop();
+        }
+    }
+
+    private static Format format(Settings settings) {
+        Format named = settings.choice("SOURCE_FORMAT", Format.AUTO, Format::of, Format.names());
+        String mapping = settings.text("SOURCE_MAPPING", "");
+        try {
+            return mapping.isEmpty() ? named : Format.mapped(Options.parse(mapping));
+        } catch (TableException e) {
+            settings.problem(
+                    "SOURCE_MAPPING", mapping, "the options that 'slipway pipeline preview' shows: " + e.getMessage());
+            return named;
         }
     }
 

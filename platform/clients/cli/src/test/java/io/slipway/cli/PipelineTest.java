@@ -195,4 +195,33 @@ class PipelineTest {
         file = folder;
         assertThat(run("load").err()).contains("it is a folder");
     }
+
+    @Test
+    void deletesOnlyAfterConfirmation() {
+        query.on("POST " + FILE + "/unload", http -> start("unloaded"));
+        query.on("GET /extent", 200, "{\"start\":0,\"end\":1}");
+        query.on("POST /api/v1/datapoints/delete", http -> HttpResponse.empty(204));
+
+        assertThat(run("unload", "--zone", "UTC").err()).contains("nothing was deleted");
+        assertThat(CommandRun.of(door, "pipeline", "delete", "power").err()).contains("nothing was deleted");
+        assertThat(requests()).noneMatch(request -> request.endsWith("/unload") || request.endsWith("/delete"));
+
+        assertThat(run("unload", "--zone", "UTC", "--yes").exitCode()).isZero();
+        assertThat(requests()).contains("POST " + FILE + "/unload");
+        CommandRun.of(door, "pipeline", "delete", "power", "--start", "1970-01-01T00:00:01Z", "--tag", "a=b", "--yes");
+        assertThat(Json.parse(query.asked.get(query.asked.size() - 1).body()))
+                .isEqualTo(Json.parse("{\"start_absolute\":1000,\"end_absolute\":253402300799999,"
+                        + "\"metrics\":[{\"name\":\"power\",\"tags\":{\"a\":[\"b\"]}}]}"));
+    }
+
+    @Test
+    void setsALayout() {
+        query.on(
+                "PUT /api/v1/layout",
+                http -> HttpResponse.json(200, Json.parse(http.body()).toString()));
+
+        assertThat(CommandRun.of(door, "pipeline", "layout", "orders", "--series-tags", "a,b", "--identity", "id")
+                        .out())
+                .isEqualTo("Series tags: a, b\nIdentity: id\n");
+    }
 }

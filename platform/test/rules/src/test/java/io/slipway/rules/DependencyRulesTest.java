@@ -92,7 +92,7 @@ class DependencyRulesTest {
             may("universe.jenkins", FRAMEWORK_SDK),
             may("universe.spark", FRAMEWORK_SDK),
             may("universe.sparkmanager", ""),
-            may("pipeline.timeseries", ""),
+            may("pipeline.timeseries", "runtime"),
             may("pipeline.batch", "pipeline.timeseries"),
             may("client", "http runtime resources " + API),
             may("installer", "cli client certificates settings http runtime"),

@@ -1,8 +1,5 @@
 package io.slipway.pipeline.timeseries.cassandra;
 
-import java.util.Set;
-import io.slipway.pipeline.timeseries.core.Layout;
-import io.slipway.pipeline.timeseries.core.Layouts;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.ProtocolVersion;
 import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
@@ -16,6 +13,8 @@ import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.Statement;
 import com.datastax.oss.driver.api.core.type.codec.TypeCodecs;
 import io.slipway.pipeline.timeseries.core.Bucket;
+import io.slipway.pipeline.timeseries.core.Layout;
+import io.slipway.pipeline.timeseries.core.Layouts;
 import io.slipway.pipeline.timeseries.core.Series;
 import io.slipway.pipeline.timeseries.core.Store;
 import io.slipway.pipeline.timeseries.core.StoreException;
@@ -31,10 +30,12 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stores points in Cassandra. Errors are {@link StoreException}s, thrown or in the futures. Must be closed.
@@ -48,19 +49,28 @@ public final class PointStore implements Store, AutoCloseable {
     private final SinkReports sinkReports;
     private final Index index;
     private final MetricTable metrics;
-private final SupersededPoints superseded;
-private final Statements pointTable;
-private final Statements endTable;
-private final PreparedStatement deleteRows;
+    private final SupersededPoints superseded;
+    private final Statements pointTable;
+    private final String keyspace;
+    private final PreparedStatement deleteRows;
+    private @Nullable Statements ends;
 
-/** The statements for a table with the columns of points. */
-private record Statements(PreparedStatement insert, PreparedStatement insertVersion, PreparedStatement select, PreparedStatement delete) {
-static Statements of(CqlSession session, String table) {
-String into = "INSERT INTO " + table + " (series, bucket, at, detail, value) VALUES (?, ?, ?, ?, ?)";
-String range = " FROM " + table + " WHERE series = ? AND bucket = ? AND at >= ? AND at <= ?";
-return new Statements(session.prepare(into), session.prepare(into + " USING TIMESTAMP ?"), session.prepare("SELECT at, detail, value" + range), session.prepare("DELETE" + range));
-}
-}
+    /** The statements for a table with the columns of points. */
+    private record Statements(
+            PreparedStatement insert,
+            PreparedStatement insertVersion,
+            PreparedStatement select,
+            PreparedStatement delete) {
+        static Statements of(CqlSession session, String table) {
+            String into = "INSERT INTO " + table + " (series, bucket, at, detail, value) VALUES (?, ?, ?, ?, ?)";
+            String range = " FROM " + table + " WHERE series = ? AND bucket = ? AND at >= ? AND at <= ?";
+            return new Statements(
+                    session.prepare(into),
+                    session.prepare(into + " USING TIMESTAMP ?"),
+                    session.prepare("SELECT at, detail, value" + range),
+                    session.prepare("DELETE" + range));
+        }
+    }
 
     private PointStore(CqlSession session, String keyspace) {
         this.session = session;
@@ -68,29 +78,52 @@ return new Statements(session.prepare(into), session.prepare(into + " USING TIME
         sinkReports = new SinkReportStore(session, keyspace);
         index = new Index(session, keyspace);
         metrics = new MetricTable(session, keyspace);
-superseded = new SupersededPoints(session, keyspace, index);
-pointTable = Statements.of(session, keyspace + ".points");
-endTable = Statements.of(session, keyspace + ".series_ends");
-deleteRows = session.prepare("DELETE FROM " + keyspace + ".points WHERE series = ? AND bucket = ? AND" + " (at, detail) >= (?, ?) AND (at, detail) <= (?, ?)");
-}
+        superseded = new SupersededPoints(session, keyspace, index);
+        pointTable = Statements.of(session, keyspace + ".points");
+        this.keyspace = keyspace;
+        deleteRows = session.prepare("DELETE FROM " + keyspace + ".points WHERE series = ? AND bucket = ? AND"
+                + " (at, detail) >= (?, ?) AND (at, detail) <= (?, ?)");
+    }
 
     /**
      * Connects.
      *
      * @throws StoreException if no node responds or the tables do not exist
      */
-    public static PointStore open(StoreAddress address) { return open(address, () -> {}); }
-
-/** Connects, and first runs {@code migration} if the keyspace has the tables of an earlier release. */
-public static PointStore open(StoreAddress address, Runnable migration) {
-CqlSession session = Connection.open(address);
-try {
-session.getMetadata().getKeyspace(address.keyspace()).filter(tables -> tables.getTable("points").isPresent() && tables.getTable("metrics").isEmpty()).ifPresent(outdated -> migration.run());
+    public static PointStore open(StoreAddress address) {
+        CqlSession session = Connection.open(address);
+        try {
             return new PointStore(session, address.keyspace());
         } catch (RuntimeException e) {
             session.close();
             throw Connection.failure("keyspace " + address.keyspace() + " at " + address.nodes(), e);
         }
+    }
+
+    /** Connects for writing, after {@code migration} if the keyspace has the tables of an earlier release. */
+    public static PointStore open(StoreAddress address, Runnable migration) {
+        PointStore store = open(address);
+        try {
+            store.session
+                    .getMetadata()
+                    .getKeyspace(address.keyspace())
+                    .filter(tables -> tables.getTable("metrics").isEmpty())
+                    .ifPresent(outdated -> migration.run());
+            store.layouts(); // cannot fail after its first success
+            return store;
+        } catch (RuntimeException e) {
+            store.close();
+            throw Connection.failure("keyspace " + address.keyspace() + " at " + address.nodes(), e);
+        }
+    }
+
+    /** Prepared at its first use: the batch program also runs on the tables of an earlier release. */
+    private synchronized Statements endTable() {
+        if (ends == null) {
+            ends = convertErrors(
+                    "cannot use the table series_ends", () -> Statements.of(session, keyspace + ".series_ends"));
+        }
+        return ends;
     }
 
     /** The results of the batch program, over the same connection. */
@@ -104,11 +137,16 @@ session.getMetadata().getKeyspace(address.keyspace()).filter(tables -> tables.ge
     }
 
     @Override
-    public CompletionStage<Void> write(List<StoredPoint> points) { return write(pointTable, points); }
+    public CompletionStage<Void> write(List<StoredPoint> points) {
+        return write(pointTable, points);
+    }
 
-@Override public CompletionStage<Void> writeEnds(List<StoredPoint> ends) { return write(endTable, ends); }
+    @Override
+    public CompletionStage<Void> writeEnds(List<StoredPoint> ends) {
+        return write(endTable(), ends);
+    }
 
-private CompletionStage<Void> write(Statements table, List<StoredPoint> points) {
+    private CompletionStage<Void> write(Statements table, List<StoredPoint> points) {
         StoredPoint first = points.get(0);
         List<BatchableStatement<?>> rows = statements(table, points);
         Statement<?> statement = rows.size() == 1 ? rows.get(0) : BatchStatement.newInstance(BatchType.UNLOGGED, rows);
@@ -121,38 +159,64 @@ private CompletionStage<Void> write(Statements table, List<StoredPoint> points) 
                                 "cannot write " + points.size() + " points of " + first.series(), error);
                     }
                     metrics.onWritten(first.metric());
-return null;
+                    return null;
                 });
     }
 
-@Override public int removeSuperseded(String metric, Bucket bucket) {
-String identity = layouts().of(metric).identity();
-return identity == null ? 0 : convertErrors("cannot remove corrected points of " + metric, () -> superseded.remove(metric, bucket, Tags.escaped(identity)));
-}
-
-@Override public long nextVersionUs() { return session.getContext().getTimestampGenerator().next(); }
-
-@Override public Layouts layouts() { return metrics.layouts(); }
-
-@Override public void setLayout(String metric, Layout layout) {
-convertErrors("cannot set the layout of metric " + metric, () -> { metrics.setLayout(metric, layout); return true; });
-}
-
-@Override public void unlist(String metric) {
-convertErrors("cannot remove the name of metric " + metric, () -> { metrics.setUnlisted(metric, true); return true; });
-}
-
-@Override public List<String> listedMetrics() {
-Set<String> unlisted = convertErrors("cannot read the metric names", () -> metrics.unlisted(this::hasPoints));
-return metricNames().stream().filter(name -> !unlisted.contains(name)).toList();
-}
+    @Override
+    public int removeSuperseded(String metric, Bucket bucket) {
+        String identity = layouts().of(metric).identity();
+        return identity == null
+                ? 0
+                : convertErrors(
+                        "cannot remove corrected points of " + metric,
+                        () -> superseded.remove(metric, bucket, Tags.escaped(identity)));
+    }
 
     @Override
-    public void read(String metric, long startMs, long endMs, Predicate<Tags> filter, Reader reader) { read(pointTable.select, metric, startMs, endMs, filter, reader); }
+    public long nextVersionUs() {
+        return session.getContext().getTimestampGenerator().next();
+    }
 
-@Override public void readEnds(String metric, long startMs, long endMs, Predicate<Tags> filter, Reader reader) { read(endTable.select, metric, startMs, endMs, filter, reader); }
+    @Override
+    public Layouts layouts() {
+        return convertErrors("cannot read the layouts", metrics::layouts);
+    }
 
-private void read(PreparedStatement select, String metric, long startMs, long endMs, Predicate<Tags> filter, Reader reader) {
+    @Override
+    public void setLayout(String metric, Layout layout) {
+        convertErrors("cannot set the layout of metric " + metric, () -> {
+            metrics.setLayout(metric, layout);
+            return true;
+        });
+    }
+
+    @Override
+    public void unlist(String metric) {
+        convertErrors("cannot remove the name of metric " + metric, () -> {
+            metrics.setUnlisted(metric, true);
+            return true;
+        });
+    }
+
+    @Override
+    public List<String> listedMetrics() {
+        Set<String> unlisted = convertErrors("cannot read the metric names", () -> metrics.unlisted(this::hasPoints));
+        return metricNames().stream().filter(name -> !unlisted.contains(name)).toList();
+    }
+
+    @Override
+    public void read(String metric, long startMs, long endMs, Predicate<Tags> filter, Reader reader) {
+        read(pointTable.select, metric, startMs, endMs, filter, reader);
+    }
+
+    @Override
+    public void readEnds(String metric, long startMs, long endMs, Predicate<Tags> filter, Reader reader) {
+        read(endTable().select, metric, startMs, endMs, filter, reader);
+    }
+
+    private void read(
+            PreparedStatement select, String metric, long startMs, long endMs, Predicate<Tags> filter, Reader reader) {
         convertErrors("cannot read metric " + metric, () -> {
             Deque<PartitionReader> queue = new ArrayDeque<>();
             for (Index.Partition partition : index.partitions(metric, Bucket.of(startMs), Bucket.of(endMs))) {
@@ -175,10 +239,10 @@ private void read(PreparedStatement select, String metric, long startMs, long en
             Deque<CompletableFuture<?>> queue = new ArrayDeque<>();
             for (Index.Partition partition : index.partitions(metric, Bucket.of(startMs), Bucket.of(endMs))) {
                 if (filter.test(Series.parse(partition.series()).tags())) {
-queue.add(start(pointTable.delete, partition, startMs, endMs));
-queue.add(start(endTable.delete, partition, startMs, endMs));
-}
-while (queue.size() >= READ_AHEAD) {
+                    queue.add(start(pointTable.delete, partition, startMs, endMs));
+                    queue.add(start(endTable().delete, partition, startMs, endMs));
+                }
+                while (queue.size() >= READ_AHEAD) {
                     queue.remove().join();
                 }
             }
@@ -187,14 +251,24 @@ while (queue.size() >= READ_AHEAD) {
         });
     }
 
-    @Override public CompletionStage<Void> delete(StoredPoint first, StoredPoint last) {
-return session.executeAsync(deleteRows.bind(first.series(), Instant.ofEpochMilli(first.bucket().startMs()), Instant.ofEpochMilli(first.atMs()), first.detail(), Instant.ofEpochMilli(last.atMs()), last.detail())).handle((result, error) -> {
-if (error != null) { throw Connection.failure("cannot remove points of " + first.series(), error); }
-return null;
-});
-}
+    @Override
+    public CompletionStage<Void> delete(StoredPoint first, StoredPoint last) {
+        return session.executeAsync(deleteRows.bind(
+                        first.series(),
+                        Instant.ofEpochMilli(first.bucket().startMs()),
+                        Instant.ofEpochMilli(first.atMs()),
+                        first.detail(),
+                        Instant.ofEpochMilli(last.atMs()),
+                        last.detail()))
+                .handle((result, error) -> {
+                    if (error != null) {
+                        throw Connection.failure("cannot remove points of " + first.series(), error);
+                    }
+                    return null;
+                });
+    }
 
-@Override
+    @Override
     public List<Bucket> buckets(String metric, long startMs, long endMs) {
         return convertErrors(
                 "cannot read the buckets of metric " + metric,
@@ -246,7 +320,8 @@ return null;
      * much faster than in the driver.
      */
     private BoundStatement bind(Statements table, ByteBuffer series, ByteBuffer bucket, StoredPoint point) {
-        BoundStatementBuilder row = (point.versionUs() == 0 ? table.insert : table.insertVersion).boundStatementBuilder();
+        BoundStatementBuilder row =
+                (point.versionUs() == 0 ? table.insert : table.insertVersion).boundStatementBuilder();
         if (point.versionUs() != 0) {
             row = row.setBytesUnsafe(5, whole(point.versionUs()));
         }

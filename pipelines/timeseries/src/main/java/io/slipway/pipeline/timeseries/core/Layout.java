@@ -1,8 +1,9 @@
 package io.slipway.pipeline.timeseries.core;
 
-import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
 /**
  * How the points of a metric are stored. Series tags make up the partition and are indexed; the other tags only tell
  * points apart. Series tags must not change while the metric has points: they would be stored a second time.
@@ -22,13 +23,18 @@ public record Layout(List<String> seriesTags, @Nullable String identity) {
             throw new IllegalArgumentException("a tag name is empty, expected a name");
         }
         if (identity != null && (seriesTags.isEmpty() || seriesTags.contains(identity))) {
-            throw new IllegalArgumentException("the identity '" + identity + "' would be a series tag; name other tags as the series tags");
+            throw new IllegalArgumentException(
+                    "the identity '" + identity + "' would be a series tag; name other tags as the series tags");
         }
     }
 
     /** Whether points can have tags that are not series tags. */
-    public boolean hasDetail() { return !seriesTags.isEmpty(); }
+    public boolean hasDetail() {
+        return !seriesTags.isEmpty();
+    }
 
     /** Whether the tag {@code name} is a series tag. */
-    public boolean isSeriesTag(String name) { return seriesTags.isEmpty() || seriesTags.contains(name); }
+    public boolean isSeriesTag(String name) {
+        return seriesTags.isEmpty() || seriesTags.contains(name);
+    }
 }

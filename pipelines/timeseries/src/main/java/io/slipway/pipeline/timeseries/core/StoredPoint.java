@@ -55,11 +55,18 @@ public record StoredPoint(
     }
 
     /** The row that a {@link Store.Reader} got, with the keys under which it is stored. */
-public static StoredPoint read(String metric, Tags series, String detail, long atMs, Value value) {
-return new StoredPoint(metric, new Series(metric, series).text(), Bucket.of(atMs), atMs, detail, Tags.hashOfNames(detail), value.asDecimal());
-}
+    public static StoredPoint read(String metric, Tags series, String detail, long atMs, Value value) {
+        return new StoredPoint(
+                metric,
+                new Series(metric, series).text(),
+                Bucket.of(atMs),
+                atMs,
+                detail,
+                Tags.hashOfNames(detail),
+                value.asDecimal());
+    }
 
-/** The approximate size of this row on the wire. */
+    /** The approximate size of this row on the wire. */
     public int sizeBytes() {
         return detail.length() + 40;
     }

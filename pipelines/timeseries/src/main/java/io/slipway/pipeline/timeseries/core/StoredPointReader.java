@@ -25,7 +25,7 @@ public final class StoredPointReader {
     private static final int LONG_DIGITS = 18;
 
     private final Layouts layouts;
-private final TagText series = new TagText();
+    private final TagText series = new TagText();
     private final TagText detail = new TagText();
     private byte[] metricBytes = {};
     private String metric = "";
@@ -35,7 +35,9 @@ private final TagText series = new TagText();
     private int at;
     private int digits;
 
-public StoredPointReader(Layouts layouts) { this.layouts = layouts; }
+    public StoredPointReader(Layouts layouts) {
+        this.layouts = layouts;
+    }
 
     /**
      * Returns the same row as {@link PointJson#decode} with {@link StoredPoint#of}, or null if the message does not

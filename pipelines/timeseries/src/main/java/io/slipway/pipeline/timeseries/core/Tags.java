@@ -117,9 +117,13 @@ public final class Tags implements Comparable<Tags> {
     }
 
     /** A name or a value as it is written in {@link #text}. */
-public static String escaped(String text) { var out = new StringBuilder(); escapeTo(out, text); return out.toString(); }
+    public static String escaped(String text) {
+        var out = new StringBuilder();
+        escapeTo(out, text);
+        return out.toString();
+    }
 
-/** Returns the value of a tag in a result of {@link #text}, both escaped; null if there is none. */
+    /** Returns the value of a tag in a result of {@link #text}, both escaped; null if there is none. */
     public static @Nullable String find(String name, String text) {
         int from = 0;
         boolean wanted = false;

@@ -33,7 +33,6 @@ public final class ExportApi implements Endpoint {
     /** The path. */
     public static final String PATH = "/api/v1/export";
 
-    
     private static final String TAG_PREFIX = "tag.";
 
     private final Store store;
@@ -160,7 +159,7 @@ public final class ExportApi implements Endpoint {
         try {
             for (String metric : selection.metrics()) {
                 Layout layout = store.layouts().of(metric);
-String start = Csv.exported(metric) + ",";
+                String start = Csv.exported(metric) + ",";
                 store.read(
                         metric,
                         selection.startMs(),

@@ -1,10 +1,10 @@
 package io.slipway.pipeline.timeseries.influx;
 
-import java.math.BigInteger;
 import io.slipway.pipeline.timeseries.core.Point;
 import io.slipway.pipeline.timeseries.core.Tags;
 import io.slipway.pipeline.timeseries.core.Value;
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -99,8 +99,8 @@ final class LineProtocol {
             String name = name("=, ", "tag");
             expect('=', "after tag " + name);
             if (tags.put(name, name(", ", "value of tag " + name)) != null) {
-throw new IllegalArgumentException("tag " + name + " occurs twice, expected each tag once");
-}
+                throw new IllegalArgumentException("tag " + name + " occurs twice, expected each tag once");
+            }
         }
         if (tags.isEmpty()) {
             tags.put("measurement", measurement); // each point needs a tag
@@ -196,8 +196,10 @@ throw new IllegalArgumentException("tag " + name + " occurs twice, expected each
                 boolean whole = token.endsWith("i") || token.endsWith("u");
                 String digits = whole ? token.substring(0, token.length() - 1) : token;
                 if (digits.matches(whole ? "-?\\d{1,20}" : "[+-]?(\\d{1,400}(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d{1,3})?")) {
-                    if (whole) { checkRange(field, token, new BigInteger(digits)); }
-return Value.of(new BigDecimal(digits));
+                    if (whole) {
+                        checkRange(field, token, new BigInteger(digits));
+                    }
+                    return Value.of(new BigDecimal(digits));
                 }
                 throw new IllegalArgumentException(
                         "field " + field + " is '" + token + "', expected a number, true, false or a text in quotes");
@@ -206,13 +208,14 @@ return Value.of(new BigDecimal(digits));
     }
 
     private static void checkRange(String field, String token, BigInteger number) {
-boolean signed = token.endsWith("i");
-if (signed ? number.bitLength() >= Long.SIZE : number.signum() < 0 || number.bitLength() > Long.SIZE) {
-throw new IllegalArgumentException("field " + field + " is '" + token + "', expected " + (signed ? "a signed" : "an unsigned") + " number of 64 bits");
-}
-}
+        boolean signed = token.endsWith("i");
+        if (signed ? number.bitLength() >= Long.SIZE : number.signum() < 0 || number.bitLength() > Long.SIZE) {
+            throw new IllegalArgumentException("field " + field + " is '" + token + "', expected "
+                    + (signed ? "a signed" : "an unsigned") + " number of 64 bits");
+        }
+    }
 
-private long time() {
+    private long time() {
         int from = at;
         while (!isAtEnd()) {
             at++;

@@ -1,7 +1,6 @@
 package io.slipway.pipeline.timeseries.kafka;
 
 import io.slipway.pipeline.timeseries.cassandra.PointStore;
-import io.slipway.pipeline.timeseries.core.Layout;
 import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.core.StoredPoint;
 import java.time.InstantSource;
@@ -44,8 +43,6 @@ final class Corrections {
     void pause() {
         busyUntilMs = clock.millis() + PAUSE_MS;
     }
-
-
 
     /** Reports that points of the series and bucket of {@code one} were stored. */
     void onWritten(StoredPoint one, long nowMs) {

@@ -1,9 +1,9 @@
 package io.slipway.pipeline.timeseries.kafka;
 
+import io.slipway.pipeline.timeseries.core.Bucket;
+import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.net.URLDecoder;
-import io.slipway.pipeline.timeseries.core.Bucket;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -105,7 +105,8 @@ final class PendingChecks {
                 .forEach(key -> numbers.computeIfAbsent(key.metric(), metric -> new TreeSet<>())
                         .add(Math.floorDiv(key.bucket().startMs(), Bucket.LENGTH_MS)));
         List<String> metrics = new ArrayList<>();
-        numbers.forEach((metric, of) -> metrics.add(URLEncoder.encode(metric, StandardCharsets.UTF_8) + "=" + String.join(",", ranges(of, merged))));
+        numbers.forEach((metric, of) -> metrics.add(
+                URLEncoder.encode(metric, StandardCharsets.UTF_8) + "=" + String.join(",", ranges(of, merged))));
         return String.join(" ", metrics);
     }
 
@@ -140,7 +141,11 @@ final class PendingChecks {
                 long first = Long.parseLong(ends[0]);
                 long last = Long.parseLong(ends[ends.length - 1]);
                 for (long i = first; i <= last && last - first < MAX_RANGE; i++) {
-                    onWritten(new Key(URLDecoder.decode(metric.substring(0, equals), StandardCharsets.UTF_8), new Bucket(i * Bucket.LENGTH_MS)), nowMs);
+                    onWritten(
+                            new Key(
+                                    URLDecoder.decode(metric.substring(0, equals), StandardCharsets.UTF_8),
+                                    new Bucket(i * Bucket.LENGTH_MS)),
+                            nowMs);
                 }
             }
         }

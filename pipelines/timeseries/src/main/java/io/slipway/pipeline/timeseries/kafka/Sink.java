@@ -1,14 +1,13 @@
 package io.slipway.pipeline.timeseries.kafka;
 
-import io.slipway.pipeline.timeseries.core.Layouts;
 import io.slipway.pipeline.timeseries.cassandra.PointStore;
+import io.slipway.pipeline.timeseries.core.Layouts;
 import io.slipway.pipeline.timeseries.core.Parsed;
 import io.slipway.pipeline.timeseries.core.Point;
 import io.slipway.pipeline.timeseries.core.PointJson;
 import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.core.StoredPoint;
 import io.slipway.pipeline.timeseries.core.StoredPointReader;
-import io.slipway.pipeline.timeseries.serving.Backoff;
 import io.slipway.pipeline.timeseries.serving.ProgramStatus;
 import io.slipway.pipeline.timeseries.tables.MessageMapper;
 import java.time.Duration;
@@ -58,7 +57,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class Sink {
     private static final Logger LOG = LoggerFactory.getLogger(Sink.class);
-    private static final Backoff RETRY_BACKOFF = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5));
+    private static final long FIRST_RETRY_MS = 100;
+    private static final int MAX_DOUBLINGS = 6;
     private static final long COMMIT_INTERVAL_MS = 500;
 
     /** After this number of messages, completed writes are handled and new ones started, to keep the store busy. */
@@ -113,7 +113,7 @@ public final class Sink {
     private final KafkaConsumer<byte[], byte[]> consumer;
     private final KafkaProducer<byte[], byte[]> letters;
     private Layouts layouts = Layouts.DEFAULTS;
-private StoredPointReader reader = new StoredPointReader(layouts);
+    private StoredPointReader reader = new StoredPointReader(layouts);
     private final Batcher batcher;
     private final Backpressure backpressure;
     private final Corrections corrections;
@@ -195,8 +195,11 @@ private StoredPointReader reader = new StoredPointReader(layouts);
         if (records.isEmpty()) {
             return;
         }
-Layouts current = store.layouts();
-if (!current.equals(layouts)) { layouts = current; reader = new StoredPointReader(current); }
+        Layouts current = store.layouts();
+        if (!current.equals(layouts)) {
+            layouts = current;
+            reader = new StoredPointReader(current);
+        }
         long now = clock.millis();
         int taken = 0;
         for (TopicPartition partition : records.partitions()) {
@@ -333,7 +336,7 @@ if (!current.equals(layouts)) { layouts = current; reader = new StoredPointReade
             LOG.warn("cannot write to the store, retrying: {}", cause.getMessage());
         }
         status.setError(String.valueOf(cause.getMessage()));
-        retries.add(new Retry(batch, now + RETRY_BACKOFF.after(batch.attempt()).toMillis()));
+        retries.add(new Retry(batch, now + (FIRST_RETRY_MS << Math.min(MAX_DOUBLINGS, batch.attempt() - 1))));
     }
 
     /** Writes a refused batch row by row. A refused row becomes a dead letter. */

@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,8 +71,9 @@ public final class FilesApi implements Endpoint, AutoCloseable {
                 case "GET " -> Response.json(200, upload.fields());
                 case "POST " -> append(upload, request);
                 case "DELETE " -> delete(id, upload);
-                case "POST check" -> start(upload, new Options(request.query()), false);
-                case "POST load" -> start(upload, new Options(request.query()), true);
+                case "POST check" -> start(upload, new Options(request.query()), upload::check);
+                case "POST load" -> start(upload, new Options(request.query()), upload::load);
+                case "POST unload" -> start(upload, new Options(request.query()), upload::unload);
                 default -> notAllowed(request);
             };
         } catch (TableException e) {
@@ -85,7 +87,7 @@ public final class FilesApi implements Endpoint, AutoCloseable {
         return Response.error(
                 405,
                 request.path() + " does not support " + request.method() + ", expected POST " + PREFIX
-                        + ", or GET, POST, DELETE, POST check or POST load of a file");
+                        + ", or GET, POST, DELETE, POST check, POST load or POST unload of a file");
     }
 
     private Response create(Request request) throws IOException {
@@ -94,7 +96,8 @@ public final class FilesApi implements Endpoint, AutoCloseable {
             return Response.error(400, "the parameter name is '" + name + "', expected the name of the file");
         }
         String id = UUID.randomUUID().toString();
-        var upload = new Upload(id, folder.resolve("upload-" + id), name.substring(name.lastIndexOf('/') + 1));
+        var upload =
+                new Upload(id, folder.resolve("upload-" + id), name.substring(name.lastIndexOf('/') + 1), store, clock);
         synchronized (uploads) {
             deleteUnused();
             if (uploads.size() == MAX_FILES) {
@@ -145,17 +148,11 @@ public final class FilesApi implements Endpoint, AutoCloseable {
         return Response.empty(204);
     }
 
-    private Response start(Upload upload, Options options, boolean load) {
+    private Response start(Upload upload, Options options, Consumer<Options> work) {
         if (!upload.begin()) {
             return Response.error(409, "the file is being checked or loaded; wait until that has ended");
         }
-        threads.execute(() -> {
-            if (load) {
-                upload.load(options, store);
-            } else {
-                upload.check(options);
-            }
-        });
+        threads.execute(() -> work.accept(options));
         return Response.json(202, upload.fields());
     }
 

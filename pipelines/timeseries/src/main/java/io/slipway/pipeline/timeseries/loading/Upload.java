@@ -3,14 +3,15 @@ package io.slipway.pipeline.timeseries.loading;
 import io.slipway.pipeline.timeseries.core.Point;
 import io.slipway.pipeline.timeseries.core.Store;
 import io.slipway.pipeline.timeseries.core.StoreException;
+import io.slipway.pipeline.timeseries.query.PointRemover;
 import io.slipway.pipeline.timeseries.query.PointWriter;
-import io.slipway.pipeline.timeseries.serving.Backoff;
 import io.slipway.pipeline.timeseries.tables.Options;
 import io.slipway.pipeline.timeseries.tables.Question;
 import io.slipway.pipeline.timeseries.tables.Summary;
 import io.slipway.pipeline.timeseries.tables.TableException;
 import io.slipway.pipeline.timeseries.tables.Understanding;
 import io.slipway.pipeline.timeseries.tables.UserFile;
+import io.slipway.runtime.time.Retry;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -18,23 +19,27 @@ import java.io.RandomAccessFile;
 import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One uploaded file. Its states: {@code uploading} until the first check; {@code checking}, then {@code checked}, or
- * {@code asking} if there are questions; {@code loading}, then {@code loaded}. Any work can end as {@code failed}. A
+ * {@code asking} if there are questions; {@code loading}, then {@code loaded}; {@code unloading}, then
+ * {@code unloaded}. Any work can end as {@code failed}. A
  * file can be checked again with other options. Thread-safe.
  */
 final class Upload {
     private static final int BATCH_POINTS = 5_000;
-    private static final int STORE_ATTEMPTS = 12;
+    private static final Retry STORE_RETRY =
+            Retry.doubling(Duration.ofMillis(500), Duration.ofSeconds(10)).attempts(12);
 
     /** What happens with the file. */
     enum State {
@@ -44,11 +49,15 @@ final class Upload {
         CHECKED,
         LOADING,
         LOADED,
+        UNLOADING,
+        UNLOADED,
         FAILED
     }
 
     private final String id;
     private final UserFile file;
+    private final Store store;
+    private final InstantSource clock;
     private final AtomicLong bytesRead = new AtomicLong();
     private State state = State.UPLOADING;
     private long bytes;
@@ -59,10 +68,13 @@ final class Upload {
     private @Nullable Options checked;
     private Summary summary = new Summary();
     private volatile boolean closed;
+    private volatile long deleted;
 
-    Upload(String id, Path path, String name) {
+    Upload(String id, Path path, String name, Store store, InstantSource clock) {
+        this.store = store;
+        this.clock = clock;
         this.id = id;
-        file = new UserFile(path, name);
+        file = new UserFile(path, name, bytesRead);
     }
 
     /**
@@ -86,7 +98,7 @@ final class Upload {
     }
 
     private boolean isBusy() {
-        return state == State.CHECKING || state == State.LOADING;
+        return state == State.CHECKING || state == State.LOADING || state == State.UNLOADING;
     }
 
     /** Reserves the file for {@link #check} or {@link #load}. Returns false if it is in use. */
@@ -101,28 +113,48 @@ final class Upload {
 
     /** Checks the whole file with {@code options} and stores nothing. */
     void check(Options options) {
-        attempt(() -> isChecked(options));
+        attempt(() -> isChecked(options, State.CHECKED));
     }
 
     /** Checks the file unless that was done with the same options, and stores its points if there are no questions. */
-    void load(Options options, Store store) {
+    void load(Options options) {
+        var writer = new PointWriter(store);
         attempt(() -> {
-            Understanding known = isChecked(options) ? current() : null;
-            if (known == null) {
-                return;
+            if (passPoints(options, State.LOADING, writer::write)) {
+                inStore(writer::removeSuperseded);
+                begin(State.LOADED);
             }
-            begin(State.LOADING);
-            var writer = new PointWriter(store);
-            List<Point> batch = new ArrayList<>();
-            file.read(known, restarted(), bytesRead, points -> {
-                batch.addAll(points);
-                if (batch.size() >= BATCH_POINTS) {
-                    store(writer, batch);
-                }
-            });
-            store(writer, batch);
-            begin(State.LOADED);
         });
+    }
+
+    /** Deletes the points that {@link #load} stores with these options. */
+    void unload(Options options) {
+        var remover = new PointRemover(store);
+        attempt(() -> {
+            if (passPoints(options, State.UNLOADING, remover::remove)) {
+                inStore(remover::finish);
+                deleted = remover.found();
+                begin(State.UNLOADED);
+            }
+        });
+    }
+
+    /** Returns false if there are questions. */
+    private boolean passPoints(Options options, State working, Consumer<List<Point>> batches) throws IOException {
+        Understanding known = isChecked(options, working) ? current() : null;
+        if (known == null) {
+            return false;
+        }
+        List<Point> batch = new ArrayList<>();
+        file.read(known, restarted(), points -> {
+            batch.addAll(points);
+            if (batch.size() >= BATCH_POINTS) {
+                inStore(() -> batches.accept(batch));
+                batch.clear();
+            }
+        });
+        inStore(() -> batches.accept(batch));
+        return true;
     }
 
     private interface Work {
@@ -165,10 +197,11 @@ final class Upload {
         return understanding;
     }
 
-    private boolean isChecked(Options options) throws IOException {
+    /** @param next the state afterwards; a client that saw {@code checked} before a load would stop waiting */
+    private boolean isChecked(Options options, State next) throws IOException {
         synchronized (this) {
             if (options.equals(checked)) {
-                state = State.CHECKED;
+                state = next;
                 return true;
             }
             understanding = null;
@@ -176,7 +209,7 @@ final class Upload {
             remarks = List.of();
         }
         Summary counts = restarted();
-        Understanding found = file.understand(options);
+        Understanding found = file.understand(options, clock.instant(), store.layouts());
         synchronized (this) {
             understanding = found;
             questions = found.questions();
@@ -185,8 +218,8 @@ final class Upload {
                 return false;
             }
         }
-        List<String> unusual = file.read(found, counts, bytesRead, points -> throwIfClosed());
-        Question late = UserFile.question(counts);
+        List<String> unusual = file.read(found, counts, points -> throwIfClosed());
+        Question late = found.question(counts);
         synchronized (this) {
             remarks = unusual;
             if (late != null) {
@@ -199,7 +232,7 @@ final class Upload {
                         + " fits, so nothing can be stored; " + counts.firstRejection()));
             }
             checked = options;
-            state = State.CHECKED;
+            state = next;
             return true;
         }
     }
@@ -210,19 +243,18 @@ final class Upload {
         }
     }
 
-    /** Stores and clears {@code batch}. Waits while Cassandra is not available for a moment. */
-    private void store(PointWriter writer, List<Point> batch) {
-        for (int attempt = 1; ; attempt++) {
+    /** Repeats {@code change} while Cassandra is not available for a moment. */
+    private void inStore(Runnable change) {
+        Retry.Attempts attempts = STORE_RETRY.start();
+        while (true) {
             throwIfClosed();
             try {
-                writer.write(batch);
-                batch.clear();
+                change.run();
                 return;
             } catch (StoreException e) {
-                if (attempt == STORE_ATTEMPTS || e.kind() == StoreException.Kind.REFUSED) {
+                if (e.kind() == StoreException.Kind.REFUSED || !attempts.again()) {
                     throw new TableException(List.of(String.valueOf(e.getMessage())));
                 }
-                LockSupport.parkNanos(Backoff.CONNECTING.after(attempt).toNanos());
             }
         }
     }
@@ -236,6 +268,9 @@ final class Upload {
         fields.put("bytes", bytes);
         fields.put("bytesRead", Math.min(bytes, bytesRead.get()));
         fields.put("errors", errors);
+        if (state == State.UNLOADED) {
+            fields.put("deleted", deleted);
+        }
         if (understanding != null) {
             fields.putAll(understanding.fields());
             List<Object> all = new ArrayList<>();

@@ -109,13 +109,23 @@ record Binary(Operator operator, boolean bool, Matching matching, Expression lef
             if (candidates == null) {
                 continue;
             }
-            // Several series can take turns, such as those of a task and of its successor. Joining fails if they overlap.
+            // Several series can take turns, such as those of a task and of its successor. Joining fails if they
+            // overlap.
             if (candidates.size() > 1) {
-Series.joined(candidates.stream().map(each -> new Series(key, each.values())).toList(), " on the " + (manyRight ? "left" : "right") + "; aggregate them first, such as with sum by (...)");
-}
-for (Series partner : candidates) {
-result.add(new Series(labels(one, partner), manyRight ? combined(partner.values(), one.values(), partner.values()) : combined(one.values(), partner.values(), one.values())));
-}
+                Series.joined(
+                        candidates.stream()
+                                .map(each -> new Series(key, each.values()))
+                                .toList(),
+                        " on the " + (manyRight ? "left" : "right")
+                                + "; aggregate them first, such as with sum by (...)");
+            }
+            for (Series partner : candidates) {
+                result.add(new Series(
+                        labels(one, partner),
+                        manyRight
+                                ? combined(partner.values(), one.values(), partner.values())
+                                : combined(one.values(), partner.values(), one.values())));
+            }
         }
         return Series.joined(
                 result,
@@ -126,8 +136,8 @@ result.add(new Series(labels(one, partner), manyRight ? combined(partner.values(
     private Map<String, String> labels(Series many, Series partner) {
         if (matching.many() == Matching.Many.NONE) {
             var kept = new TreeMap<>(filters() ? many.labels() : many.unnamed());
-kept.keySet().removeIf(label -> matching.on() != matching.labels().contains(label));
-return kept;
+            kept.keySet().removeIf(label -> matching.on() != matching.labels().contains(label));
+            return kept;
         }
         var labels = new TreeMap<>(filters() ? many.labels() : many.unnamed());
         for (String label : matching.copied()) {

@@ -81,9 +81,10 @@ interface Expression {
         }
 
         /** A function of the last sample before each step. Only here do the ends of series count. */
-Expression last(WindowFunction function) {
+        Expression last(WindowFunction function) {
             return (steps, source) -> new Window(
-                            function, new Selector(matchers, steps.lookbackMs(), offsetMs), List.of()).evaluate(steps, (selector, after, until, ignored) -> source.read(selector, after, until, true));
+                            function, new Selector(matchers, steps.lookbackMs(), offsetMs), List.of())
+                    .evaluate(steps, (selector, after, until, ignored) -> source.read(selector, after, until, true));
         }
 
         @Override

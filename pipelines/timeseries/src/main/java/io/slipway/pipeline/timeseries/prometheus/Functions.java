@@ -1,5 +1,8 @@
 package io.slipway.pipeline.timeseries.prometheus;
 
+import com.google.re2j.Matcher;
+import com.google.re2j.Pattern;
+import com.google.re2j.PatternSyntaxException;
 import io.slipway.pipeline.timeseries.kafka.Source;
 import io.slipway.pipeline.timeseries.prometheus.Expression.Mapped;
 import io.slipway.pipeline.timeseries.prometheus.Expression.Relabelled;
@@ -22,9 +25,6 @@ import java.util.TreeSet;
 import java.util.function.DoubleUnaryOperator;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
-import com.google.re2j.Matcher;
-import com.google.re2j.Pattern;
-import com.google.re2j.PatternSyntaxException;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 

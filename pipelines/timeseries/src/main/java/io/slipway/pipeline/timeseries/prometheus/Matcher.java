@@ -1,8 +1,8 @@
 package io.slipway.pipeline.timeseries.prometheus;
 
-import io.slipway.pipeline.timeseries.core.Tags;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import io.slipway.pipeline.timeseries.core.Tags;
 import org.jspecify.annotations.Nullable;
 
 /**

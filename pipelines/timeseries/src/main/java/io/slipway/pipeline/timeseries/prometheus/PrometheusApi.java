@@ -1,11 +1,5 @@
 package io.slipway.pipeline.timeseries.prometheus;
 
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.LinkedHashSet;
-import java.util.Comparator;
-import java.util.function.Predicate;
-import java.util.Objects;
-import java.util.function.Function;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.slipway.pipeline.timeseries.aggregation.QueryJson;
@@ -24,13 +18,19 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * The query API of Prometheus, as far as Grafana's data source for Prometheus uses it. Tags are labels; of metrics with
@@ -59,7 +59,7 @@ public final class PrometheusApi implements Endpoint {
     private static final long LOOKBACK_MS = 5 * 60 * 1000;
 
     private final MetricReaders readers = new MetricReaders();
-private final Store store;
+    private final Store store;
     private final InstantSource clock;
     private final int maxPoints;
 
@@ -210,30 +210,38 @@ private final Store store;
         }
     }
 
-private Map<Map<String, String>, Samples> read(Known names, Selector selector, long afterMs, long untilMs, boolean withEnds) {
-Map<Map<String, String>, Samples> found = new TreeMap<>(Comparator.comparing(Object::toString));
-long startMs = Math.max(QueryJson.FIRST_MS, afterMs + 1);
-var points = new AtomicLong();
-Function<String, Map<Tags, Samples>> ofMetric = metric -> {
-Map<Tags, Samples> series = new HashMap<>();
-store.read(metric, startMs, untilMs, tags -> matches(selector, tags), (tags, detail, atMs, value) -> {
-series.computeIfAbsent(tags, key -> new Samples()).add(atMs, value.asDouble());
-return points.incrementAndGet() <= maxPoints;
-});
-if (points.get() > maxPoints) { throw new TooManyPointsException(maxPoints); }
-if (withEnds && !series.isEmpty()) { addEnds(metric, startMs, untilMs, series); }
-return series;
-};
-readers.forEach(names.metrics(selector), ofMetric, (metric, series) -> series.forEach((tags, samples) -> found.put(names.series(metric, tags), samples)));
-return found;
-}
+    private Map<Map<String, String>, Samples> read(
+            Known names, Selector selector, long afterMs, long untilMs, boolean withEnds) {
+        Map<Map<String, String>, Samples> found = new TreeMap<>(Comparator.comparing(Object::toString));
+        long startMs = Math.max(QueryJson.FIRST_MS, afterMs + 1);
+        var points = new AtomicLong();
+        Function<String, Map<Tags, Samples>> ofMetric = metric -> {
+            Map<Tags, Samples> series = new HashMap<>();
+            store.read(metric, startMs, untilMs, tags -> matches(selector, tags), (tags, detail, atMs, value) -> {
+                series.computeIfAbsent(tags, key -> new Samples()).add(atMs, value.asDouble());
+                return points.incrementAndGet() <= maxPoints;
+            });
+            if (points.get() > maxPoints) {
+                throw new TooManyPointsException(maxPoints);
+            }
+            if (withEnds && !series.isEmpty()) {
+                addEnds(metric, startMs, untilMs, series);
+            }
+            return series;
+        };
+        readers.forEach(
+                names.metrics(selector),
+                ofMetric,
+                (metric, series) -> series.forEach((tags, samples) -> found.put(names.series(metric, tags), samples)));
+        return found;
+    }
 
-private void addEnds(String metric, long startMs, long endMs, Map<Tags, Samples> series) {
-store.readEnds(metric, startMs, endMs, series::containsKey, (tags, detail, atMs, value) -> {
-Objects.requireNonNull(series.get(tags)).end(atMs);
-return true;
-});
-}
+    private void addEnds(String metric, long startMs, long endMs, Map<Tags, Samples> series) {
+        store.readEnds(metric, startMs, endMs, series::containsKey, (tags, detail, atMs, value) -> {
+            Objects.requireNonNull(series.get(tags)).end(atMs);
+            return true;
+        });
+    }
 
     private static boolean matches(Selector selector, Tags tags) {
         return selector.matchers().stream().allMatch(matcher -> matcher.matches(tags));
@@ -249,15 +257,24 @@ return true;
         long start = time(request, "start", QueryJson.FIRST_MS);
         long end = time(request, "end", QueryJson.LAST_MS);
         for (Selector selector : selectors) {
-            readers.forEach(known.metrics(selector), metric -> indexed(metric, selector, start, end), (metric, series) -> series.forEach(tags -> consumer.accept(metric, tags)));
-} }
+            readers.forEach(
+                    known.metrics(selector),
+                    metric -> indexed(metric, selector, start, end),
+                    (metric, series) -> series.forEach(tags -> consumer.accept(metric, tags)));
+        }
+    }
 
-private Set<Tags> indexed(String metric, Selector selector, long startMs, long endMs) {
-Set<Tags> found = new LinkedHashSet<>();
-Predicate<Tags> collect = tags -> { if (matches(selector, tags)) { found.add(tags); } return false; };
-store.read(metric, startMs, endMs, collect, (series, detail, atMs, value) -> false);
-return found;
-}
+    private Set<Tags> indexed(String metric, Selector selector, long startMs, long endMs) {
+        Set<Tags> found = new LinkedHashSet<>();
+        Predicate<Tags> collect = tags -> {
+            if (matches(selector, tags)) {
+                found.add(tags);
+            }
+            return false;
+        };
+        store.read(metric, startMs, endMs, collect, (series, detail, atMs, value) -> false);
+        return found;
+    }
 
     private static List<?> limited(Request request, Set<?> all) {
         String limit = request.parameter("limit");

@@ -60,7 +60,10 @@ public final class RemoteWriteApi implements Endpoint {
         var writer = new PointWriter(store);
         List<Point> batch = new ArrayList<>();
         List<Point> ends = new ArrayList<>();
-var content = new WriteMessage((points, ended) -> { batch.addAll(points); ends.addAll(ended); if (batch.size() + ends.size() >= BATCH_POINTS) {
+        var content = new WriteMessage((points, ended) -> {
+            batch.addAll(points);
+            ends.addAll(ended);
+            if (batch.size() + ends.size() >= BATCH_POINTS) {
                 flush(writer, batch, ends);
             }
         });
@@ -70,8 +73,9 @@ var content = new WriteMessage((points, ended) -> { batch.addAll(points); ends.a
     }
 
     private void flush(PointWriter writer, List<Point> batch, List<Point> ends) {
-// First, so that no query sees a series together with its successor.
-writer.writeEnds(ends); ends.clear();
+        // First, so that no query sees a series together with its successor.
+        writer.writeEnds(ends);
+        ends.clear();
         writer.write(batch);
         written.add(batch.size());
         batch.clear();

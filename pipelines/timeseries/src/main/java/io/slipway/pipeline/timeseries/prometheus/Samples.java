@@ -25,12 +25,14 @@ final class Samples {
     }
 
     /** Adds NaN as the end of the series, unless it has a value at that time or none before. */
-void end(long atMs) {
-int at = -Arrays.binarySearch(times, 0, size, atMs) - 1;
-if (at > 0 && !Double.isNaN(values[at - 1])) { add(atMs, Double.NaN); }
-}
+    void end(long atMs) {
+        int at = -Arrays.binarySearch(times, 0, size, atMs) - 1;
+        if (at > 0 && !Double.isNaN(values[at - 1])) {
+            add(atMs, Double.NaN);
+        }
+    }
 
-int size() {
+    int size() {
         return size;
     }
 

@@ -1,7 +1,7 @@
 package io.slipway.pipeline.timeseries.prometheus;
 
-import java.nio.charset.StandardCharsets;
 import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -13,10 +13,11 @@ final class Tokens {
 
     private static final Pattern DURATIONS = Pattern.compile("(\\d{1,12}(ms|[smhdwy])){1,7}(?![\\w.])");
 
-/** What follows a backslash in Go's texts: a byte in octal or hexadecimal, or a code point. */
-private static final Pattern CODE = Pattern.compile("([0-3][0-7]{2})|x(\\p{XDigit}{2})|(u\\p{XDigit}{4}|U00(?:0\\p{XDigit}|10)\\p{XDigit}{4})");
+    /** What follows a backslash in Go's texts: a byte in octal or hexadecimal, or a code point. */
+    private static final Pattern CODE =
+            Pattern.compile("([0-3][0-7]{2})|x(\\p{XDigit}{2})|(u\\p{XDigit}{4}|U00(?:0\\p{XDigit}|10)\\p{XDigit}{4})");
 
-private final String text;
+    private final String text;
     private int at;
 
     Tokens(String text) {
@@ -117,17 +118,21 @@ private final String text;
     }
 
     /** A number, or a duration in seconds. */
-double number() {
+    double number() {
         spaces();
-Matcher duration = DURATIONS.matcher(text).region(at, text.length());
-if (duration.lookingAt()) { at = duration.end(); return duration(duration.group()) / 1000.0; }
+        Matcher duration = DURATIONS.matcher(text).region(at, text.length());
+        if (duration.lookingAt()) {
+            at = duration.end();
+            return duration(duration.group()) / 1000.0;
+        }
         Matcher number = NUMBER.matcher(text).region(at, text.length());
         if (!number.lookingAt()) {
             throw error("expected a number");
         }
         at = number.end();
         if (at < text.length() && Character.isLetterOrDigit(text.charAt(at))) {
-            throw error("'" + text.substring(number.start(), at + 1) + "' is not a number, and not a duration such as 5m");
+            throw error(
+                    "'" + text.substring(number.start(), at + 1) + "' is not a number, and not a duration such as 5m");
         }
         String digits = number.group().replace("_", "");
         return digits.regionMatches(true, 0, "0x", 0, 2)
@@ -135,19 +140,25 @@ if (duration.lookingAt()) { at = duration.end(); return duration(duration.group(
                 : Double.parseDouble(digits);
     }
 
-/** The milliseconds of a duration or of a number of seconds, which may be 0. */
-long offset() {
-if (!Character.isDigit(peek()) && peek() != '.') { throw error("'" + word() + "' is not a duration such as 5m;"); }
-double seconds = number();
-if (seconds > 1e12) { throw error("the duration of " + seconds + " seconds is too long;"); }
-return Math.round(seconds * 1000);
-}
+    /** The milliseconds of a duration or of a number of seconds, which may be 0. */
+    long offset() {
+        if (!Character.isDigit(peek()) && peek() != '.') {
+            throw error("'" + word() + "' is not a duration such as 5m;");
+        }
+        double seconds = number();
+        if (seconds > 1e12) {
+            throw error("the duration of " + seconds + " seconds is too long;");
+        }
+        return Math.round(seconds * 1000);
+    }
 
-long duration() {
-long ms = offset();
-if (ms == 0) { throw error("the duration is 0, expected one such as 5m;"); }
-return ms;
-}
+    long duration() {
+        long ms = offset();
+        if (ms == 0) {
+            throw error("the duration is 0, expected one such as 5m;");
+        }
+        return ms;
+    }
 
     String quoted() {
         char quote = peek();
@@ -155,31 +166,37 @@ return ms;
             throw error("expected a text in quotes");
         }
         var value = new ByteArrayOutputStream();
-at++;
-while (at < text.length()) {
-int c = text.codePointAt(at);
-at += Character.charCount(c);
-if (c == quote) { return value.toString(StandardCharsets.UTF_8); }
-value.writeBytes(c == '\\' && quote != '`' && at < text.length() ? escaped() : utf8(c));
-}
-throw error("a text has no closing quote");
-}
+        at++;
+        while (at < text.length()) {
+            int c = text.codePointAt(at);
+            at += Character.charCount(c);
+            if (c == quote) {
+                return value.toString(StandardCharsets.UTF_8);
+            }
+            value.writeBytes(c == '\\' && quote != '`' && at < text.length() ? escaped() : utf8(c));
+        }
+        throw error("a text has no closing quote");
+    }
 
-/** Reads what follows a backslash. Unlike in Go, any punctuation stands for itself. */
-private byte[] escaped() {
-Matcher code = CODE.matcher(text).region(at, text.length());
-if (code.lookingAt()) {
-at = code.end();
-int number = code.group(1) != null ? Integer.parseInt(code.group(), 8) : Integer.parseInt(code.group().substring(1), 16);
-return code.group(3) == null ? new byte[] {(byte) number} : utf8(number);
-}
-char c = text.charAt(at++);
-int control = "abfnrtv".indexOf(c);
-if (control < 0 && Character.isLetterOrDigit(c)) {
-throw error("unknown escape \\" + c + "; write \\\\" + c + ", or put the text in backticks;");
-}
-return utf8(control < 0 ? c : "\007\b\f\n\r\t\013".charAt(control));
-}
+    /** Reads what follows a backslash. Unlike in Go, any punctuation stands for itself. */
+    private byte[] escaped() {
+        Matcher code = CODE.matcher(text).region(at, text.length());
+        if (code.lookingAt()) {
+            at = code.end();
+            int number = code.group(1) != null
+                    ? Integer.parseInt(code.group(), 8)
+                    : Integer.parseInt(code.group().substring(1), 16);
+            return code.group(3) == null ? new byte[] {(byte) number} : utf8(number);
+        }
+        char c = text.charAt(at++);
+        int control = "abfnrtv".indexOf(c);
+        if (control < 0 && Character.isLetterOrDigit(c)) {
+            throw error("unknown escape \\" + c + "; write \\\\" + c + ", or put the text in backticks;");
+        }
+        return utf8(control < 0 ? c : "\007\b\f\n\r\t\013".charAt(control));
+    }
 
-private static byte[] utf8(int codePoint) { return Character.toString(codePoint).getBytes(StandardCharsets.UTF_8); }
+    private static byte[] utf8(int codePoint) {
+        return Character.toString(codePoint).getBytes(StandardCharsets.UTF_8);
+    }
 }

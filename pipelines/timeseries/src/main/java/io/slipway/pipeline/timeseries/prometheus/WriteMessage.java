@@ -1,6 +1,5 @@
 package io.slipway.pipeline.timeseries.prometheus;
 
-import java.util.function.BiConsumer;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
 import io.slipway.pipeline.timeseries.core.Point;
@@ -11,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 
 /**
  * Reads {@code prometheus.WriteRequest} of remote write 1.0. Samples that are no finite numbers end their series until
@@ -113,7 +112,7 @@ final class WriteMessage {
         }
         Tags tags = Tags.of(labels);
         List<Point> ends = new ArrayList<>();
-List<Point> valid = new ArrayList<>(samples.size());
+        List<Point> valid = new ArrayList<>(samples.size());
         try {
             if (metric == null) {
                 throw new IllegalArgumentException("label " + NAME + " is missing");
@@ -121,7 +120,9 @@ List<Point> valid = new ArrayList<>(samples.size());
             for (Sample sample : samples) {
                 if (Double.isFinite(sample.value())) {
                     valid.add(new Point(metric, tags, sample.atMs(), Value.of(sample.value())));
-                } else { ends.add(new Point(metric, tags, sample.atMs(), Value.of(0))); }
+                } else {
+                    ends.add(new Point(metric, tags, sample.atMs(), Value.of(0)));
+                }
             }
         } catch (IllegalArgumentException e) {
             if (problems.size() < MAX_PROBLEMS) {

@@ -1,9 +1,9 @@
 package io.slipway.pipeline.timeseries.query;
 
-import java.util.ArrayList;
 import io.slipway.pipeline.timeseries.aggregation.QueryJson;
 import io.slipway.pipeline.timeseries.core.Bucket;
 import io.slipway.pipeline.timeseries.core.Store;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -23,8 +23,12 @@ record MetricTimeRange(long startMs, long endMs) {
      */
     static @Nullable MetricTimeRange of(Store store, String metric, int maxPoints) {
         List<Bucket> buckets = new ArrayList<>(store.buckets(metric, QueryJson.FIRST_MS, QueryJson.LAST_MS));
-while (!buckets.isEmpty() && !store.hasPoints(metric, buckets.get(0))) { buckets.remove(0); }
-while (buckets.size() > 1 && !store.hasPoints(metric, buckets.get(buckets.size() - 1))) { buckets.remove(buckets.size() - 1); }
+        while (!buckets.isEmpty() && !store.hasPoints(metric, buckets.get(0))) {
+            buckets.remove(0);
+        }
+        while (buckets.size() > 1 && !store.hasPoints(metric, buckets.get(buckets.size() - 1))) {
+            buckets.remove(buckets.size() - 1);
+        }
         if (buckets.isEmpty()) {
             return null;
         }

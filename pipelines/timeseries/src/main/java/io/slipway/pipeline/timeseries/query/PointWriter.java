@@ -1,12 +1,7 @@
 package io.slipway.pipeline.timeseries.query;
 
-import java.util.Set;
-import java.util.concurrent.CompletionStage;
-import io.slipway.pipeline.timeseries.core.Layouts;
-import java.util.HashSet;
-import java.util.HashMap;
-import java.util.function.Function;
 import io.slipway.pipeline.timeseries.core.Bucket;
+import io.slipway.pipeline.timeseries.core.Layouts;
 import io.slipway.pipeline.timeseries.core.Point;
 import io.slipway.pipeline.timeseries.core.Store;
 import io.slipway.pipeline.timeseries.core.StoreException;
@@ -14,11 +9,16 @@ import io.slipway.pipeline.timeseries.core.StoredPoint;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /** Writes the points of one request in batches per partition, with a limited number in flight. Not thread-safe. */
 public final class PointWriter {
@@ -29,7 +29,7 @@ public final class PointWriter {
     private record Key(String series, Bucket bucket) {}
 
     private final Store store;
-private final Map<String, Set<Bucket>> uncorrected = new HashMap<>();
+    private final Map<String, Set<Bucket>> uncorrected = new HashMap<>();
     private final Deque<CompletableFuture<Void>> inFlight = new ArrayDeque<>();
 
     /** @param store the destination */
@@ -42,27 +42,33 @@ private final Map<String, Set<Bucket>> uncorrected = new HashMap<>();
      *
      * @throws StoreException if some points could not be stored; others may have been
      */
-    public void write(List<Point> points) { write(points, store::write); }
+    public void write(List<Point> points) {
+        write(points, store::write);
+    }
 
-/** As {@link #write}, for {@link Store#writeEnds}. */
-public void writeEnds(List<Point> ends) { write(ends, store::writeEnds); }
+    /** As {@link #write}, for {@link Store#writeEnds}. */
+    public void writeEnds(List<Point> ends) {
+        write(ends, store::writeEnds);
+    }
 
-/** Removes the points that those written so far correct. Reads all points of their buckets. */
-public void removeSuperseded() {
-uncorrected.forEach((metric, buckets) -> buckets.forEach(bucket -> store.removeSuperseded(metric, bucket)));
-uncorrected.clear();
-}
+    /** Removes the points that those written so far correct. Reads all points of their buckets. */
+    public void removeSuperseded() {
+        uncorrected.forEach((metric, buckets) -> buckets.forEach(bucket -> store.removeSuperseded(metric, bucket)));
+        uncorrected.clear();
+    }
 
-private void write(List<Point> points, Function<List<StoredPoint>, CompletionStage<Void>> to) {
-inFlight.clear(); // left by a call that failed
-Layouts layouts = store.layouts();
+    private void write(List<Point> points, Function<List<StoredPoint>, CompletionStage<Void>> to) {
+        inFlight.clear(); // left by a call that failed
+        Layouts layouts = store.layouts();
         Map<Key, Map<List<Object>, StoredPoint>> partitions = new LinkedHashMap<>();
         for (Point point : points) {
             StoredPoint placed = StoredPoint.of(point, layouts);
-if (layouts.of(point.metric()).identity() != null) {
-placed = placed.withVersion(store.nextVersionUs());
-uncorrected.computeIfAbsent(point.metric(), metric -> new HashSet<>()).add(placed.bucket());
-}
+            if (layouts.of(point.metric()).identity() != null) {
+                placed = placed.withVersion(store.nextVersionUs());
+                uncorrected
+                        .computeIfAbsent(point.metric(), metric -> new HashSet<>())
+                        .add(placed.bucket());
+            }
             partitions
                     .computeIfAbsent(new Key(placed.series(), placed.bucket()), key -> new LinkedHashMap<>())
                     .put(List.of(placed.atMs(), placed.detail()), placed);

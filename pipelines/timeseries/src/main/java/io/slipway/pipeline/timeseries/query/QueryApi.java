@@ -34,7 +34,7 @@ public final class QueryApi implements Endpoint {
     private static final String JSON_TYPE = "application/json; charset=UTF-8";
 
     private static final String METRIC = "/api/v1/metric/";
-private static final int EXTENT_POINTS = 30_000;
+    private static final int EXTENT_POINTS = 30_000;
 
     private final Store store;
     private final InstantSource clock;
@@ -102,11 +102,13 @@ private static final int EXTENT_POINTS = 30_000;
 
     private Response route(Request request) {
         if (request.path().startsWith(METRIC)) {
-return request.method().equals("DELETE") ? deleteMetric(request.path().substring(METRIC.length())) : notAllowed(request, "DELETE");
-}
-return switch (request.path()) {
-case "/api/v1/datapoints/delete" -> post(request, () -> delete(queries(json(request))));
-case "/api/v1/layout" -> new LayoutApi(store).respond(request);
+            return request.method().equals("DELETE")
+                    ? deleteMetric(request.path().substring(METRIC.length()))
+                    : notAllowed(request, "DELETE");
+        }
+        return switch (request.path()) {
+            case "/api/v1/datapoints/delete" -> post(request, () -> delete(queries(json(request))));
+            case "/api/v1/layout" -> new LayoutApi(store).respond(request);
             case "/api/v1/datapoints" -> post(request, () -> write(request));
             case "/api/v1/datapoints/query" -> post(request, () -> query(request, false));
             case "/api/v1/datapoints/query/tags" -> post(request, () -> query(request, true));
@@ -162,24 +164,26 @@ case "/api/v1/layout" -> new LayoutApi(store).respond(request);
     }
 
     private Response deleteMetric(String metric) {
-if (metric.isEmpty()) { throw new RequestException(400, List.of("the metric is missing, expected " + METRIC + "NAME")); }
-store.delete(metric, QueryJson.FIRST_MS, QueryJson.LAST_MS, series -> true);
-store.unlist(metric);
-return Response.empty(204);
-}
+        if (metric.isEmpty()) {
+            throw new RequestException(400, List.of("the metric is missing, expected " + METRIC + "NAME"));
+        }
+        store.delete(metric, QueryJson.FIRST_MS, QueryJson.LAST_MS, series -> true);
+        store.unlist(metric);
+        return Response.empty(204);
+    }
 
-/** As in KairosDB, aggregators and groups have no effect. */
-private Response delete(List<MetricQuery> selections) {
-if (selections.stream().anyMatch(query -> query.limit() > 0)) {
-throw new RequestException(400, List.of("limit is not supported for deleting; select by time and tags"));
-}
-var remover = new PointRemover(store);
-selections.forEach(remover::remove);
-remover.finish();
-return Response.empty(204);
-}
+    /** As in KairosDB, aggregators and groups have no effect. */
+    private Response delete(List<MetricQuery> selections) {
+        if (selections.stream().anyMatch(query -> query.limit() > 0)) {
+            throw new RequestException(400, List.of("limit is not supported for deleting; select by time and tags"));
+        }
+        var remover = new PointRemover(store);
+        selections.forEach(remover::remove);
+        remover.finish();
+        return Response.empty(204);
+    }
 
-private List<MetricQuery> queries(JsonNode json) {
+    private List<MetricQuery> queries(JsonNode json) {
         QueryJson.Request parsed = QueryJson.parse(json, clock.millis());
         if (!parsed.problems().isEmpty()) {
             throw new RequestException(400, parsed.problems());

@@ -1,6 +1,5 @@
 package io.slipway.pipeline.timeseries.retention;
 
-import java.util.Map;
 import io.slipway.pipeline.timeseries.aggregation.QueryJson;
 import io.slipway.pipeline.timeseries.core.Bucket;
 import io.slipway.pipeline.timeseries.core.Point;
@@ -12,6 +11,7 @@ import io.slipway.pipeline.timeseries.retention.RetentionRules.Rule;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -66,10 +66,10 @@ public final class Expiry {
             return rule.intervalMs() > 0; // to remove points, one is enough to know
         });
         if (times[0] > times[1]) {
-store.readEnds(metric, startMs, endMs, tags -> true, (series, detail, atMs, value) -> {
-store.delete(metric, startMs, endMs, tags -> true);
-return false;
-});
+            store.readEnds(metric, startMs, endMs, tags -> true, (series, detail, atMs, value) -> {
+                store.delete(metric, startMs, endMs, tags -> true);
+                return false;
+            });
             return 0;
         }
         long written = 0;
@@ -77,7 +77,8 @@ return false;
             var rollUps = new RollUps(metric, rule.intervalMs(), times[0], times[1]);
             store.read(metric, startMs, endMs, tags -> true, (series, detail, atMs, value) -> {
                 // A point can lack all series tags of its layout, but its roll-up needs a tag.
-rollUps.add(series.values().isEmpty() ? Tags.of(Map.of("metric", metric)) : series, atMs, value.asDouble());
+                rollUps.add(
+                        series.values().isEmpty() ? Tags.of(Map.of("metric", metric)) : series, atMs, value.asDouble());
                 return true;
             });
             rollUps.finish();

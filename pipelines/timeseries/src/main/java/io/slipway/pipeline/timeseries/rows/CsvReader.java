@@ -33,11 +33,6 @@ public final class CsvReader implements Closeable {
     private long linesInAnsi;
     private boolean openEnded;
 
-    /** @param separator the character between fields */
-    CsvReader(LineReader lines, char separator) {
-        this(lines, separator, false);
-    }
-
     /**
      * @param separator the character between fields
      * @param exact whether quoted fields keep their line ends, and fields without quotes lose spaces around them
@@ -49,7 +44,7 @@ public final class CsvReader implements Closeable {
     }
 
     /** Returns the fields of a line; empty if it is not a complete record. */
-    static List<String> split(LineReader.Line line, char separator) {
+    public static List<String> split(LineReader.Line line, char separator) {
         var fields = new Fields(separator, false);
         return fields.add(line) == null && !fields.insideQuotes ? fields.done() : List.of();
     }

@@ -1,10 +1,10 @@
 package io.slipway.pipeline.timeseries.rows;
 
+import io.slipway.runtime.web.WebClient;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -62,15 +62,9 @@ public record Input(String location) {
     }
 
     private InputStream download() throws IOException {
-        HttpClient client = HttpClient.newBuilder()
-                .followRedirects(HttpClient.Redirect.NORMAL)
-                .connectTimeout(Duration.ofSeconds(20))
-                .build();
         try {
-            HttpRequest request = HttpRequest.newBuilder(URI.create(location))
-                    .timeout(Duration.ofSeconds(60))
-                    .build();
-            HttpResponse<InputStream> response = client.send(request, HttpResponse.BodyHandlers.ofInputStream());
+            HttpResponse<InputStream> response = new WebClient(Duration.ofSeconds(60))
+                    .send(HttpRequest.newBuilder(URI.create(location)).build());
             if (response.statusCode() != 200) {
                 response.body().close();
                 throw new IOException(
@@ -79,9 +73,6 @@ public record Input(String location) {
             return response.body();
         } catch (IllegalArgumentException e) {
             throw new IOException("SOURCE is '" + location + "', which is not a valid URL: " + e.getMessage(), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted while reading " + location, e);
         }
     }
 }

@@ -4,7 +4,7 @@ import java.io.IOException;
 
 /** An input does not have the expected format. */
 public final class UnknownFormatException extends IOException {
-    UnknownFormatException(String message) {
+    public UnknownFormatException(String message) {
         super(message);
     }
 }

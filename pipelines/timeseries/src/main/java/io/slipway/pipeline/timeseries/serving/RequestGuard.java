@@ -1,8 +1,8 @@
 package io.slipway.pipeline.timeseries.serving;
 
-import java.util.List;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -19,9 +19,9 @@ public final class RequestGuard {
     public static final String CHECKED_HEADER = "Sec-Slipway-Door";
 
     /** The cluster's DNS answers for the first two, and Docker for the last. */
-private static final List<String> OWN_DOMAINS = List.of(".mesos", ".thisdcos.directory", ".docker.internal");
+    private static final List<String> OWN_DOMAINS = List.of(".mesos", ".thisdcos.directory", ".docker.internal");
 
-private final Set<String> names = new HashSet<>(Set.of("localhost", "::1"));
+    private final Set<String> names = new HashSet<>(Set.of("localhost", "::1"));
 
     /** Accepts loopback addresses, {@code localhost}, the cluster's names and {@code names}. */
     public RequestGuard(Collection<String> names) {
@@ -37,7 +37,8 @@ private final Set<String> names = new HashSet<>(Set.of("localhost", "::1"));
      */
     public @Nullable String refusal(@Nullable String host, @Nullable String origin, boolean isChecked) {
         if (host == null || !(isChecked || isKnown(nameOf(host)))) {
-            return "Host '" + host + "' is not a name of this server; to allow it, add it to ALLOWED_HOSTS" + " (the option service.allowed-hosts of the package)";
+            return "Host '" + host + "' is not a name of this server; to allow it, add it to ALLOWED_HOSTS"
+                    + " (the option service.allowed-hosts of the package)";
         }
         if (origin != null && !isSameOrigin(origin, host)) {
             return "Origin '" + origin + "' is not the same site as '" + host + "'";
@@ -46,7 +47,9 @@ private final Set<String> names = new HashSet<>(Set.of("localhost", "::1"));
     }
 
     private boolean isKnown(String name) {
-        return names.contains(name) || OWN_DOMAINS.stream().anyMatch(name::endsWith) || name.matches("127\\.\\d{1,3}\\.\\d{1,3}\\.\\d{1,3}");
+        return names.contains(name)
+                || OWN_DOMAINS.stream().anyMatch(name::endsWith)
+                || name.matches("127\\.\\d{1,3}\\.\\d{1,3}\\.\\d{1,3}");
     }
 
     /** Whether host and port are the same. */

@@ -1,7 +1,5 @@
 package io.slipway.pipeline.timeseries.serving;
 
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.SynchronousQueue;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -19,7 +17,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -34,9 +33,9 @@ public final class WebServer implements AutoCloseable {
     public static final int MAX_BODY = 32 * 1024 * 1024;
 
     private static final Logger LOG = LoggerFactory.getLogger(WebServer.class);
-    
-/** Far more than the lanes hold, so that threads are left for health checks and refusals. */
-private static final int MAX_THREADS = 1024;
+
+    /** Far more than the lanes hold, so that threads are left for health checks and refusals. */
+    private static final int MAX_THREADS = 1024;
 
     private static final String FORM = "application/x-www-form-urlencoded";
 
@@ -63,8 +62,8 @@ private static final int MAX_THREADS = 1024;
     private final ProgramStatus status;
     private final Supplier<? extends Map<String, ?>> counters;
     private final Endpoint endpoint;
-private final Lane writes = new Lane(8, 56);
-private final Lane others = new Lane(8, 120);
+    private final Lane writes = new Lane(8, 56);
+    private final Lane others = new Lane(8, 120);
 
     private WebServer(
             HttpServer server,
@@ -77,11 +76,12 @@ private final Lane others = new Lane(8, 120);
         this.status = status;
         this.counters = counters;
         this.endpoint = endpoint;
-        threads = new ThreadPoolExecutor(0, MAX_THREADS, 10, java.util.concurrent.TimeUnit.SECONDS, new SynchronousQueue<>(), work -> {
-            var thread = new Thread(work, "http");
-            thread.setDaemon(true);
-            return thread;
-        });
+        threads = new ThreadPoolExecutor(
+                0, MAX_THREADS, 10, java.util.concurrent.TimeUnit.SECONDS, new SynchronousQueue<>(), work -> {
+                    var thread = new Thread(work, "http");
+                    thread.setDaemon(true);
+                    return thread;
+                });
     }
 
     /**
@@ -123,23 +123,30 @@ private final Lane others = new Lane(8, 120);
 
     private void handle(HttpExchange exchange) throws IOException {
         String path = exchange.getRequestURI().getPath();
-Headers headers = exchange.getRequestHeaders();
-String refusal = guard.refusal(headers.getFirst("Host"), headers.getFirst("Origin"), headers.containsKey(RequestGuard.CHECKED_HEADER));
-// The paths at which Prometheus, InfluxDB and KairosDB take points.
-Lane lane = path.endsWith("/write") || path.endsWith("/datapoints") ? writes : others;
-if (refusal != null) { finish(exchange, Response.error(403, refusal));
-} else if (path.equals("/health")) { finish(exchange, health());
-} else if (lane.enter()) {
-try { finish(exchange, respond(exchange, path)); } finally { lane.leave(); }
-} else {
-// A client that is still sending would see a broken connection instead of the answer.
-exchange.getRequestBody().transferTo(OutputStream.nullOutputStream());
-exchange.getResponseHeaders().set("Retry-After", "1");
-finish(exchange, Response.error(503, "too many requests are waiting; send this one again later"));
-}
-}
+        Headers headers = exchange.getRequestHeaders();
+        String refusal = guard.refusal(
+                headers.getFirst("Host"), headers.getFirst("Origin"), headers.containsKey(RequestGuard.CHECKED_HEADER));
+        // The paths at which Prometheus, InfluxDB and KairosDB take points.
+        Lane lane = path.endsWith("/write") || path.endsWith("/datapoints") ? writes : others;
+        if (refusal != null) {
+            finish(exchange, Response.error(403, refusal));
+        } else if (path.equals("/health")) {
+            finish(exchange, health());
+        } else if (lane.enter()) {
+            try {
+                finish(exchange, respond(exchange, path));
+            } finally {
+                lane.leave();
+            }
+        } else {
+            // A client that is still sending would see a broken connection instead of the answer.
+            exchange.getRequestBody().transferTo(OutputStream.nullOutputStream());
+            exchange.getResponseHeaders().set("Retry-After", "1");
+            finish(exchange, Response.error(503, "too many requests are waiting; send this one again later"));
+        }
+    }
 
-private static void finish(HttpExchange exchange, Response response) throws IOException {
+    private static void finish(HttpExchange exchange, Response response) throws IOException {
         try {
             send(exchange, response);
         } catch (IOException e) {
@@ -154,7 +161,7 @@ private static void finish(HttpExchange exchange, Response response) throws IOEx
     }
 
     private Response respond(HttpExchange exchange, String path) throws IOException {
-byte[] body = exchange.getRequestBody().readNBytes(MAX_BODY + 1);
+        byte[] body = exchange.getRequestBody().readNBytes(MAX_BODY + 1);
         if (body.length > MAX_BODY) {
             return Response.error(
                     413, "the body is longer than " + MAX_BODY + " bytes; split it into several requests");

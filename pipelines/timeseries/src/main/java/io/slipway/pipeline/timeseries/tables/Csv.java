@@ -1,29 +1,35 @@
 package io.slipway.pipeline.timeseries.tables;
 
-import java.util.regex.Pattern;
 import java.util.List;
+import java.util.regex.Pattern;
+
 /** Writes fields of CSV as in RFC 4180. */
 public final class Csv {
     /** The first columns of an export. */
-public static final List<String> EXPORT_COLUMNS = List.of("metric", "time", "value");
+    public static final List<String> EXPORT_COLUMNS = List.of("metric", "time", "value");
 
-/** Spreadsheets that divide at semicolons or tabs also start a cell within a field. */
-private static final String CELL = "(^|[;\\t\\r\\n])";
+    /** Spreadsheets that divide at semicolons or tabs also start a cell within a field. */
+    private static final String CELL = "(^|[;\\t\\r\\n])";
 
-private static final String FORMULA = "(?=['\"\\p{Zs}]*+[-=+@\uFF0D\uFF1D\uFF0B\uFF20])";
-private static final Pattern UNGUARDED = Pattern.compile(CELL + FORMULA);
-private static final Pattern GUARDED = Pattern.compile(CELL + "'" + FORMULA);
-private static final Pattern NEGATIVE = Pattern.compile("-\\d+(\\.\\d+)?");
+    private static final String FORMULA = "(?=['\"\\p{Zs}]*+[-=+@\uFF0D\uFF1D\uFF0B\uFF20])";
+    private static final Pattern UNGUARDED = Pattern.compile(CELL + FORMULA);
+    private static final Pattern GUARDED = Pattern.compile(CELL + "'" + FORMULA);
+    private static final Pattern NEGATIVE = Pattern.compile("-\\d+(\\.\\d+)?");
 
-private Csv() {}
+    private Csv() {}
 
-/** Returns {@code text} as a field, with an apostrophe before all that a spreadsheet would take for a formula. */
-public static String exported(String text) {
-return quoted(NEGATIVE.matcher(text).matches() ? text : UNGUARDED.matcher(text).replaceAll("$1'"));
-}
+    /** Returns {@code text} as a field, with an apostrophe before all that a spreadsheet would take for a formula. */
+    public static String exported(String text) {
+        return quoted(
+                NEGATIVE.matcher(text).matches()
+                        ? text
+                        : UNGUARDED.matcher(text).replaceAll("$1'"));
+    }
 
-/** Removes the apostrophes of {@link #exported}. */
-static String imported(String text) { return text.indexOf('\'') < 0 ? text : GUARDED.matcher(text).replaceAll("$1"); }
+    /** Removes the apostrophes of {@link #exported}. */
+    static String imported(String text) {
+        return text.indexOf('\'') < 0 ? text : GUARDED.matcher(text).replaceAll("$1");
+    }
 
     /** Returns {@code text} as a field, in quotes if it would not be read back equal without them. */
     public static String quoted(String text) {

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param firstRow the first row that counts
  */
 record CsvLayout(char separator, int skippedRows, boolean hasHeader, List<String> columns, List<String> firstRow) {
-    private static final char[] SEPARATORS = {'\t', ';', '|', ','};
+    static final char[] SEPARATORS = {'\t', ';', '|', ','};
     private static final int SAMPLE_ROWS = 50;
     private static final Pattern DATA =
             Pattern.compile("[+-]?[0-9.,]*[0-9]|\\d{1,4}[-/.]\\d{1,2}[-/.]\\d{1,4}([T ,].*)?");
@@ -65,7 +65,7 @@ record CsvLayout(char separator, int skippedRows, boolean hasHeader, List<String
         while (rows.get(skipped).size() != width) {
             skipped++;
         }
-        boolean header = hasHeader == null ? !looksLikeData(rows.get(skipped)) : hasHeader;
+        boolean header = hasHeader == null ? !isData(rows, skipped) : hasHeader;
         skipped = header ? header(rows, skipped, width) : skipped;
         List<String> first = rows.get(skipped);
         return new CsvLayout(found, skipped, header, names(first, header), first);
@@ -79,7 +79,7 @@ record CsvLayout(char separator, int skippedRows, boolean hasHeader, List<String
         int header = first;
         long most = 0;
         for (int i = first; i < rows.size(); i++) {
-            if (looksLikeData(rows.get(i))) {
+            if (isData(rows, i)) {
                 return header;
             }
             long texts = rows.get(i).size() != width
@@ -105,6 +105,16 @@ record CsvLayout(char separator, int skippedRows, boolean hasHeader, List<String
             }
         }
         return repeated;
+    }
+
+    private static boolean isData(List<List<String>> rows, int row) {
+        return looksLikeData(rows.get(row))
+                && !(row + 1 < rows.size() && WideTable.isHeader(rows.get(row), rows.get(row + 1)));
+    }
+
+    /** Whether the pipeline has written the file. */
+    boolean isExport() {
+        return columns.size() > 3 && columns.subList(0, 3).equals(Csv.EXPORT_COLUMNS);
     }
 
     /** Whether a row has a number or a date, so that it is probably not a header. */

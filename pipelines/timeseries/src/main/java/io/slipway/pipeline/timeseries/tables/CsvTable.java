@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class CsvTable implements Table {
     private final CsvReader csv;
     private final CsvLayout layout;
+    private final List<String> columns;
 
     /** Whether the last row fits, but the file ends within its line. */
     private boolean mayBeCutOff;
@@ -19,6 +20,7 @@ final class CsvTable implements Table {
     /** @param in UTF-8, or Windows-1252 in some lines */
     CsvTable(InputStream in, CsvLayout layout) throws IOException {
         this.layout = layout;
+        columns = texts(layout.columns());
         csv = new CsvReader(new LineReader(in), layout.separator(), true);
         for (int i = 0; i < layout.skippedRows() + (layout.hasHeader() ? 1 : 0); i++) {
             csv.next();
@@ -27,7 +29,11 @@ final class CsvTable implements Table {
 
     @Override
     public List<String> columns() {
-        return layout.columns();
+        return columns;
+    }
+
+    private List<String> texts(List<String> fields) {
+        return layout.isExport() ? fields.stream().map(Csv::imported).toList() : fields;
     }
 
     @Override
@@ -36,7 +42,7 @@ final class CsvTable implements Table {
         while (row != null && row.problem() == null && isBlank(row.fields(), 0)) {
             row = csv.next(); // spreadsheets write empty rows as separators only
         }
-        return row == null ? null : new TableRow(row.number(), row.fields(), problem(row));
+        return row == null ? null : new TableRow(row.number(), texts(row.fields()), problem(row));
     }
 
     private @Nullable String problem(CsvReader.CsvRecord row) {

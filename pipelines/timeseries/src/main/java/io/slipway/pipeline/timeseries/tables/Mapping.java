@@ -1,18 +1,19 @@
 package io.slipway.pipeline.timeseries.tables;
 
 import io.slipway.pipeline.timeseries.core.Tags;
-import java.time.ZoneId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * How the rows of a file become points.
  *
- * @param time the column with the time, or two for date and time of day
- * @param zone the time zone of times without one; null if all have one
- * @param repeatedHour null if rows in that hour are refused
+ * @param time the columns with the time; their texts are joined with spaces
+ * @param units what may stand before or behind a number
+ * @param spareTags the tags of a row that has no other
+ * @param given what is never detected, such as the time zone
  * @param values columns with numbers; each makes a point
  * @param tags columns whose texts are tags
  * @param addedTags tags of all points
@@ -22,14 +23,16 @@ import org.jspecify.annotations.Nullable;
 record Mapping(
         List<String> time,
         TimeFormat timeFormat,
-        @Nullable ZoneId zone,
-        @Nullable RepeatedHour repeatedHour,
+
         List<String> values,
         Numbers numbers,
-        List<String> tags,
+        List<String> units,
+        List<TagColumn> tags,
         Tags addedTags,
+        Tags spareTags,
         String metric,
-        @Nullable String metricColumn) {
+        @Nullable String metricColumn,
+        Options given) {
     /** In place of a column of values: each row is an event with the value 1. */
     static final String EVENTS = "1";
 
@@ -43,15 +46,19 @@ record Mapping(
         Map<String, String> options = new LinkedHashMap<>();
         options.put(Options.TIME, Options.list(time));
         options.put(Options.TIME_FORMAT, timeFormat.name());
-        if (zone != null) {
-            options.put(Options.ZONE, zone.getId());
-        }
-        if (repeatedHour != null) {
-            options.put(Options.REPEATED_HOUR, repeatedHour.option());
+        if (given.zone != null) {
+            options.put(Options.ZONE, given.zone.getId());
         }
         options.put(Options.VALUE, Options.list(values));
         options.put(Options.DECIMAL, numbers.option());
-        options.put(Options.TAGS, tags.isEmpty() ? Options.NONE : Options.list(tags));
+        options.put(
+                Options.TAGS,
+                tags.isEmpty()
+                        ? Options.NONE
+                        : Options.list(tags.stream().map(TagColumn::option).toList()));
+        if (!units.isEmpty()) {
+            options.put(Options.UNITS, Options.list(units));
+        }
         if (!addedTags.values().isEmpty()) {
             options.put(
                     Options.ADD_TAGS,
@@ -64,6 +71,21 @@ record Mapping(
         } else {
             options.put(Options.METRIC_COLUMN, metricColumn);
         }
+        given.all().forEach(options::putIfAbsent);
         return options;
+    }
+
+    /** The columns of the tags. */
+    List<String> tagColumns() {
+        return tags.stream().map(TagColumn::column).toList();
+    }
+
+    /** All columns that are used, those of the time first. */
+    List<String> columns() {
+        return Stream.of(time.stream(), values.stream(), tagColumns().stream(), Stream.ofNullable(metricColumn))
+                .flatMap(names -> names)
+                .filter(name -> !name.equals(EVENTS))
+                .distinct()
+                .toList();
     }
 }

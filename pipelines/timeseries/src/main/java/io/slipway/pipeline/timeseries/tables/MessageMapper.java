@@ -1,18 +1,16 @@
 package io.slipway.pipeline.timeseries.tables;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.slipway.pipeline.timeseries.core.JsonProblem;
 import io.slipway.pipeline.timeseries.core.Point;
+import io.slipway.pipeline.timeseries.core.Tags;
+import io.slipway.pipeline.timeseries.rows.JsonRows;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,9 +18,6 @@ import org.jspecify.annotations.Nullable;
  * does not tell enough. Not thread-safe.
  */
 public final class MessageMapper {
-    private static final JsonMapper JSON = JsonMapper.builder()
-            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS, DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-            .build();
 
     private final RowMapper rows;
     private final List<String> columns;
@@ -30,18 +25,12 @@ public final class MessageMapper {
     /** @throws TableException if an option is missing */
     public MessageMapper(Options options) {
         Mapping mapping = mapping(options);
-        Set<String> names = new LinkedHashSet<>(mapping.time());
-        names.addAll(mapping.values());
-        names.addAll(mapping.tags());
-        if (mapping.metricColumn() != null) {
-            names.add(mapping.metricColumn());
-        }
-        names.remove(Mapping.EVENTS);
-        columns = List.copyOf(names);
+        columns = mapping.columns();
         rows = new RowMapper(mapping);
     }
 
-    private static Mapping mapping(Options options) {
+    /** The mapping of options that leave nothing to detect. */
+    static Mapping mapping(Options options) {
         List<String> problems = new ArrayList<>();
         for (String name : List.of(Options.TIME, Options.TIME_FORMAT, Options.VALUE)) {
             if (options.text(name) == null) {
@@ -65,16 +54,19 @@ public final class MessageMapper {
         return new Mapping(
                 options.names(Options.TIME),
                 Objects.requireNonNull(options.timeFormat),
-                options.zone,
-                options.repeatedHour,
                 options.names(Options.VALUE),
                 options.numbers == null ? Numbers.PLAIN : options.numbers,
-                options.names(Options.TAGS),
+                options.names(Options.UNITS),
+                options.names(Options.TAGS).stream()
+                        .map(tag -> TagColumn.parse(tag, List.of()))
+                        .toList(),
                 options.addedTags,
+                Tags.NONE,
                 metric == null ? "" : metric,
                 metricColumn == null
                         ? null
-                        : options.names(Options.METRIC_COLUMN).get(0));
+                        : options.names(Options.METRIC_COLUMN).get(0),
+                options);
     }
 
     /**
@@ -88,7 +80,7 @@ public final class MessageMapper {
         }
         JsonNode object;
         try {
-            object = JSON.readTree(message);
+            object = JsonRows.parse(message);
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException("not one JSON object: " + JsonProblem.text(e), e);
         } catch (IOException e) {

@@ -3,6 +3,7 @@ package io.slipway.pipeline.timeseries.tables;
 import io.slipway.pipeline.timeseries.core.Value;
 import java.math.BigDecimal;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +20,10 @@ enum Numbers {
     /** Spreadsheets and texts also have a minus sign of its own, which is no hyphen. */
     private static final char MINUS = '\u2212';
 
-    private static final Pattern GROUPED = Pattern.compile("[+\u2212-]?[1-9]\\d{0,2}([.,])\\d{3}(\\1\\d{3})*");
+    /** A currency before a number, or a unit behind it. A word needs a space, because 12A is rather a name. */
+    private static final Pattern UNIT =
+            Pattern.compile("[+\u2212-]?([A-Z]{0,2}\\p{Sc}).*\\d|[^\\p{L}]*\\d(?:\\h?([\\p{Sc}%\u2030]|\u00B0[CF]?)"
+                    + "|\\h(\\p{L}[\\p{L}/\u00B2\u00B3]{0,7}))");
 
     private final String name;
     private final Pattern pattern;
@@ -41,16 +45,35 @@ enum Numbers {
         return text.length() <= 4 && MISSING.contains(text.toLowerCase(java.util.Locale.ROOT));
     }
 
-    /** Whether {@code text} is another number with a decimal point than with a decimal comma. */
-    static boolean isAmbiguous(String text) {
-        return GROUPED.matcher(text).matches()
-                && text.indexOf('.') == text.lastIndexOf('.')
-                && text.indexOf(',') == text.lastIndexOf(',');
+    /** What may be the unit of a number; empty if there is none. */
+    static String unit(String text) {
+        if (text.isEmpty()
+                || (Character.isDigit(text.charAt(0)) && Character.isDigit(text.charAt(text.length() - 1)))) {
+            return "";
+        }
+        Matcher unit = UNIT.matcher(text);
+        return !unit.matches() ? "" : unit.group(unit.group(1) != null ? 1 : unit.group(2) != null ? 2 : 3);
     }
 
-    /** Whether {@code text} is a number, not a code such as {@code 007}. */
-    boolean matches(String text) {
-        return parse(text) != null && !text.matches("0\\d+");
+    /** Whether a unit is a sign such as $ or %, which only measurements have. */
+    static boolean isSign(String unit) {
+        return unit.codePoints()
+                .anyMatch(c -> Character.getType(c) == Character.CURRENCY_SYMBOL || "%\u2030\u00B0".indexOf(c) >= 0);
+    }
+
+    /** Removes a unit before or behind a number. */
+    static String without(String unit, String text) {
+        int at = unit.isEmpty() ? -1 : text.indexOf(unit);
+        if (at < 0) {
+            return text;
+        }
+        String before = text.substring(0, at)
+                .replace('\u00A0', ' ')
+                .replace('\u202F', ' ')
+                .strip();
+        String behind =
+                text.substring(at + unit.length()).replace('\u00A0', ' ').strip();
+        return behind.isEmpty() || before.chars().noneMatch(Character::isDigit) ? before + behind : text;
     }
 
     /** The number in {@code text}, or null if it is none. */

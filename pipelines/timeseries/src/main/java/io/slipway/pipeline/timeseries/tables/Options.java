@@ -13,9 +13,11 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -42,6 +44,14 @@ public final class Options {
     static final String DELIMITER = "delimiter";
     static final String HEADER = "header";
     static final String ENCODING = "encoding";
+    static final String ROWS = "rows";
+    static final String FIRST_YEAR = "first-year";
+    static final String SKIPPED_HOUR = "skipped-hour";
+    static final String UNITS = "units";
+    static final String MISSING = "missing";
+    static final String REQUIRED_TAGS = "required-tags";
+    static final String TAG_FORMATS = "tag-formats";
+    static final String DUPLICATES = "duplicates";
 
     /** No tags from columns. */
     static final String NONE = "none";
@@ -60,7 +70,15 @@ public final class Options {
             METRIC_COLUMN,
             DELIMITER,
             HEADER,
-            ENCODING);
+            ENCODING,
+            ROWS,
+            FIRST_YEAR,
+            SKIPPED_HOUR,
+            UNITS,
+            MISSING,
+            REQUIRED_TAGS,
+            TAG_FORMATS,
+            DUPLICATES);
 
     private static final String VALUE_PART = "'([^']*)'|\"([^\"]*)\"|\\\\?([^\\s'\"])";
     private static final Pattern PART = Pattern.compile(VALUE_PART);
@@ -78,6 +96,10 @@ public final class Options {
     final @Nullable Boolean header;
     final @Nullable Charset encoding;
     final Tags addedTags;
+    final int firstYear;
+    final boolean movesSkippedHour;
+    final boolean acceptsDuplicates;
+    final CellRules cells;
 
     /**
      * Reads options by name; an empty text is no option.
@@ -91,7 +113,14 @@ public final class Options {
         NAMES.forEach(unknown::remove);
         unknown.forEach(
                 name -> problems.add("unknown option '" + name + "', expected one of " + String.join(", ", NAMES)));
-        timeFormat = parse(TIME_FORMAT, TimeFormat::of);
+        int year = Objects.requireNonNullElse(parse(FIRST_YEAR, Options::year), TimeFormat.FIRST_YEAR);
+        firstYear = year;
+        timeFormat = parse(TIME_FORMAT, text -> TimeFormat.of(text, year));
+        movesSkippedHour = choice(SKIPPED_HOUR, List.of("later"), word -> word) != null;
+        acceptsDuplicates = choice(DUPLICATES, List.of("last"), word -> word) != null;
+        Map<String, String> formats = parse(
+                TAG_FORMATS, text -> CellRules.checked(pairs(TAG_FORMATS, text).values()));
+        cells = new CellRules(names(MISSING), names(REQUIRED_TAGS), formats == null ? Map.of() : Map.copyOf(formats));
         zone = parse(ZONE, Options::zone);
         repeatedHour = choice(REPEATED_HOUR, List.of(RepeatedHour.values()), RepeatedHour::option);
         numbers = choice(DECIMAL, List.of(Numbers.values()), Numbers::option);
@@ -99,7 +128,7 @@ public final class Options {
         Boolean yes = choice(HEADER, List.of(true, false), value -> value ? "yes" : "no");
         header = yes;
         encoding = parse(ENCODING, Options::charset);
-        Tags added = parse(ADD_TAGS, Options::tags);
+        Tags added = parse(ADD_TAGS, text -> pairs(ADD_TAGS, text));
         addedTags = added == null ? Tags.NONE : added;
         if (given.containsKey(METRIC) && given.containsKey(METRIC_COLUMN)) {
             problems.add("metric and metric-column are both set; expected one of them");
@@ -144,6 +173,18 @@ public final class Options {
         return new Options(options);
     }
 
+    /** These options and one more. */
+    Options with(String name, String text) {
+        var all = new TreeMap<>(given);
+        all.put(name, text);
+        return new Options(all);
+    }
+
+    /** All options that are set. */
+    Map<String, String> all() {
+        return Collections.unmodifiableMap(given);
+    }
+
     /** The text of an option, or null. */
     @Nullable
     String text(String name) {
@@ -168,7 +209,8 @@ public final class Options {
         }
         List<String> columns = split(text);
         for (String column : columns) {
-            if (!known.contains(column)) {
+            if (!known.contains(
+                    name.equals(TAGS) ? TagColumn.parse(column, known).column() : column)) {
                 throw new TableException(List.of(name + ": there is no column '" + column + "'; the columns are "
                         + list(known.stream().limit(50).toList())));
             }
@@ -199,6 +241,13 @@ public final class Options {
                                 + values.stream().map(option).collect(Collectors.joining(", ")))));
     }
 
+    private static Integer year(String text) {
+        if (!text.matches("[12]\\d{3}")) {
+            throw new IllegalArgumentException("first-year is '" + text + "', expected a year such as 1950");
+        }
+        return Integer.valueOf(text);
+    }
+
     private static ZoneId zone(String text) {
         try {
             return ZoneId.of(text);
@@ -226,12 +275,12 @@ public final class Options {
         return one.charAt(0);
     }
 
-    private static Tags tags(String text) {
+    private static Tags pairs(String option, String text) {
         var tags = new TreeMap<String, String>();
         for (String tag : split(text)) {
             int equals = tag.indexOf('=');
             if (equals < 1 || equals == tag.length() - 1) {
-                throw new IllegalArgumentException("add-tags has '" + tag + "', expected name=value,name=value");
+                throw new IllegalArgumentException(option + " has '" + tag + "', expected name=value,name=value");
             }
             tags.put(tag.substring(0, equals), tag.substring(equals + 1));
         }
@@ -248,8 +297,8 @@ public final class Options {
         try (var csv = new CsvReader(new LineReader(in), ',', true)) {
             CsvReader.CsvRecord row = csv.next();
             if (row == null || row.problem() != null) {
-                throw new IllegalArgumentException("'" + text + "' is not a list of names with commas between them"
-                        + (row == null ? "" : ": " + row.problem()));
+                throw new TableException(List.of("'" + text + "' is not a list of names with commas between them"
+                        + (row == null ? "" : ": " + row.problem())));
             }
             return row.fields();
         } catch (IOException e) {

@@ -14,19 +14,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Converts rows to points. Not thread-safe: with {@link RepeatedHour#IN_ORDER} the order of the rows matters. */
 final class RowMapper {
-    /** Columns such as {@code tag.time} have tags that would otherwise have the name of another column. */
-    private static final Pattern TAG_PREFIX = Pattern.compile("tags?\\.(?=.)");
 
     /** The column of {@link Mapping#EVENTS}. */
     private static final int EVENT = -2;
 
     /** Rows in the hour that clocks repeat need {@code repeated-hour}. */
-    static final class RepeatedHourException extends RuntimeException {
+    static final class RepeatedHourException extends IllegalArgumentException {
         RepeatedHourException(String text, ZoneId zone) {
             super("time '" + text + "' occurs twice in " + zone + ", because clocks were set back; set repeated-hour");
         }
@@ -40,17 +37,11 @@ final class RowMapper {
     private int[] time = {};
     private int[] values = {};
     private int[] tags = {};
-    private final String[] tagNames;
+
     private int metric = -1;
 
     RowMapper(Mapping mapping) {
         this.mapping = mapping;
-        tagNames = mapping.tags().stream().map(RowMapper::tagName).toArray(String[]::new);
-    }
-
-    private static String tagName(String column) {
-        Matcher prefix = TAG_PREFIX.matcher(column);
-        return prefix.lookingAt() ? column.substring(prefix.end()) : column;
     }
 
     /**
@@ -72,10 +63,10 @@ final class RowMapper {
         long atMs = Long.MIN_VALUE;
         for (int i = 0; i < values.length; i++) {
             String text = values[i] == EVENT ? Mapping.EVENTS : value(row, values[i]);
-            if (Numbers.isMissing(text)) {
+            if (Numbers.isMissing(text) || mapping.given().cells.isMissing(text)) {
                 continue;
             }
-            Value number = mapping.numbers().parse(text);
+            Value number = number(text);
             if (number == null) {
                 throw new IllegalArgumentException(
                         mapping.values().get(i) + " is '" + excerpt(text) + "', expected a number"
@@ -94,6 +85,14 @@ final class RowMapper {
         return points;
     }
 
+    private @Nullable Value number(String text) {
+        Value number = mapping.numbers().parse(text);
+        for (int i = 0; number == null && i < mapping.units().size(); i++) {
+            number = mapping.numbers().parse(Numbers.without(mapping.units().get(i), text));
+        }
+        return number;
+    }
+
     private void bind(List<String> columns) {
         bound = columns;
         time = mapping.time().stream().mapToInt(columns::indexOf).toArray();
@@ -101,7 +100,7 @@ final class RowMapper {
                 .mapToInt(
                         name -> name.equals(Mapping.EVENTS) && !columns.contains(name) ? EVENT : columns.indexOf(name))
                 .toArray();
-        tags = mapping.tags().stream().mapToInt(columns::indexOf).toArray();
+        tags = mapping.tagColumns().stream().mapToInt(columns::indexOf).toArray();
         metric = mapping.metricColumn() == null ? -1 : columns.indexOf(mapping.metricColumn());
     }
 
@@ -113,29 +112,30 @@ final class RowMapper {
         if (mapping.metricColumn() == null) {
             return mapping.metricOf(mapping.values().get(value));
         }
-        return metric < 0 ? "" : row.value(metric);
+        String name = row.value(metric);
+        return values.length == 1 || name.isEmpty()
+                ? name
+                : name + "." + mapping.values().get(value);
     }
 
     private Tags tags(TableRow row) {
         var found = new TreeMap<>(mapping.addedTags().values());
         for (int i = 0; i < tags.length; i++) {
-            String text = tags[i] < 0 ? "" : row.value(tags[i]);
+            TagColumn tag = mapping.tags().get(i);
+            String text = mapping.given().cells.value(tag, row.value(tags[i]));
             if (!text.isEmpty()) {
-                found.put(tagNames[i], text);
+                found.put(tag.name(), text);
             }
         }
-        if (found.isEmpty()) {
-            throw new IllegalArgumentException("the row has no tag in " + Options.list(mapping.tags())
+        if (found.isEmpty() && mapping.spareTags().values().isEmpty()) {
+            throw new IllegalArgumentException("the row has no tag in " + Options.list(mapping.tagColumns())
                     + "; add one to all rows with add-tags, such as site=north");
         }
-        return Tags.of(found);
+        return found.isEmpty() ? mapping.spareTags() : Tags.of(found);
     }
 
     private Instant time(TableRow row, Tags tagsOfRow) {
-        String text = value(row, time[0]);
-        if (time.length > 1) {
-            text = text + " " + value(row, time[1]);
-        }
+        String text = row.joined(time);
         TimeFormat.Moment moment = mapping.timeFormat().parse(text);
         if (moment == null) {
             throw new IllegalArgumentException(Options.list(mapping.time()) + " is '" + excerpt(text)
@@ -145,11 +145,14 @@ final class RowMapper {
         if (local == null) {
             return Objects.requireNonNull(moment.instant());
         }
-        ZoneId zone = mapping.zone();
+        ZoneId zone = mapping.given().zone;
         if (zone == null) {
             throw new IllegalArgumentException("time '" + text + "' has no time zone; set zone");
         }
         List<ZoneOffset> offsets = zone.getRules().getValidOffsets(local);
+        if (offsets.isEmpty() && mapping.given().movesSkippedHour) {
+            return local.atZone(zone).toInstant();
+        }
         if (offsets.isEmpty()) {
             throw new IllegalArgumentException(
                     "time '" + text + "' does not exist in " + zone + ", because clocks were set forward");
@@ -159,7 +162,7 @@ final class RowMapper {
 
     private ZoneOffset repeated(String text, LocalDateTime local, ZoneId zone, Tags tagsOfRow) {
         ZoneOffsetTransition transition = zone.getRules().getTransition(local);
-        RepeatedHour choice = mapping.repeatedHour();
+        RepeatedHour choice = mapping.given().repeatedHour;
         if (choice == null) {
             throw new RepeatedHourException(text, zone);
         }

@@ -1,6 +1,7 @@
 package io.slipway.pipeline.timeseries.tables;
 
 import io.slipway.pipeline.timeseries.core.Point;
+import io.slipway.pipeline.timeseries.core.Series;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -14,57 +15,53 @@ import java.util.TreeSet;
 public final class Summary {
     private static final int FIRST_POINTS = 5;
     private static final int SHOWN_REJECTIONS = 20;
-    private static final int COMPARED_POINTS = 500_000;
+
     private static final int SHOWN_METRICS = 50;
     private static final int MANY_SERIES = 10_000;
+    private static final long DAY_MS = 86_400_000;
     private static final long YEAR_1973_MS = 100_000_000_000L;
 
     private final List<Map<String, Object>> first = new ArrayList<>();
     private final List<Map<String, Object>> rejections = new ArrayList<>();
-    private final Set<Long> keys = new HashSet<>();
+
     private final Set<Integer> series = new HashSet<>();
     private final Set<String> metrics = new TreeSet<>();
     private long rows;
     private long points;
     private long rejected;
     private long repeatedHour;
-    private long same;
+    private Collisions.Count collisions = new Collisions.Count(0, 0);
+    private long future;
     private long before1973;
     private long startMs = Long.MAX_VALUE;
     private long endMs = Long.MIN_VALUE;
 
-    synchronized void add(List<Point> ofRow) {
+    synchronized void add(List<Point> ofRow, Understanding file) {
         rows++;
         for (Point point : ofRow) {
             points++;
             startMs = Math.min(startMs, point.atMs());
             endMs = Math.max(endMs, point.atMs());
-            before1973 += point.atMs() >= 0 && point.atMs() < YEAR_1973_MS ? 1 : 0;
+            future += point.atMs() > file.now().toEpochMilli() + DAY_MS ? 1 : 0;
+            before1973 += file.hasEpochs() && point.atMs() >= 0 && point.atMs() < YEAR_1973_MS ? 1 : 0;
             if (first.size() < FIRST_POINTS) {
                 first.add(fields(point));
             }
             if (metrics.size() < SHOWN_METRICS) {
                 metrics.add(point.metric());
             }
-            int one = 31 * point.metric().hashCode() + point.tags().hashCode();
             if (series.size() <= MANY_SERIES) {
-                series.add(one);
-            }
-            if (keys.size() < COMPARED_POINTS && !keys.add(hash(point))) {
-                same++;
+                series.add(Series.of(point, file.layouts()).text().hashCode());
             }
         }
     }
 
-    /** A 64-bit hash, so that different points do not look like the same one. */
-    private static long hash(Point point) {
-        long hash = point.atMs() * 0x9E3779B97F4A7C15L;
-        String text = point.metric() + '{' + point.tags().text();
-        for (int i = 0; i < text.length(); i++) {
-            hash = (hash ^ text.charAt(i)) * 0x100000001B3L;
-            hash ^= hash >>> 29;
-        }
-        return hash;
+    synchronized void collisions(Collisions.Count count) {
+        collisions = count;
+    }
+
+    synchronized Collisions.Count collisions() {
+        return collisions;
     }
 
     synchronized void reject(long number, String reason) {
@@ -127,8 +124,12 @@ public final class Summary {
 
     private List<String> warnings() {
         List<String> warnings = new ArrayList<>();
-        if (same > 0) {
-            warnings.add(same + " points have the same time and tags as an earlier one and replace it;"
+        if (future > 0) {
+            warnings.add(future + " points are in the future, up to " + Instant.ofEpochMilli(endMs)
+                    + "; unless they are a forecast, check time-format");
+        }
+        if (collisions.same() > 0) {
+            warnings.add(collisions.same() + " points have the same time and tags as an earlier one and replace it;"
                     + " a tag that tells them apart keeps both");
         }
         if (series.size() > MANY_SERIES) {

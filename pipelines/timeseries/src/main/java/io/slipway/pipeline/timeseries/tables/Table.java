@@ -7,6 +7,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The rows of a file, with the names of its columns. Not thread-safe. */
 interface Table extends Closeable {
+    /** Opens a table at its first row, any number of times. */
+    interface Opener {
+        Table open() throws IOException;
+    }
+
     /** The unique names of the columns. JSON adds columns while it is read; the list is another one then. */
     List<String> columns();
 

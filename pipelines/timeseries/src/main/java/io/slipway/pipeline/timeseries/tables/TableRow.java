@@ -1,6 +1,8 @@
 package io.slipway.pipeline.timeseries.tables;
 
+import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +15,15 @@ import org.jspecify.annotations.Nullable;
 record TableRow(long number, List<String> values, @Nullable String problem) {
     /** The value of a column; empty if there is none. */
     String value(int column) {
-        return column < values.size() ? values.get(column) : "";
+        return column >= 0 && column < values.size() ? values.get(column) : "";
+    }
+
+    /** The values of some columns, with a space between them. */
+    String joined(int[] columns) {
+        return columns.length == 1
+                ? value(columns[0]).strip()
+                : Arrays.stream(columns)
+                        .mapToObj(column -> value(column).strip())
+                        .collect(Collectors.joining(" "));
     }
 }

@@ -2,23 +2,31 @@ package io.slipway.pipeline.timeseries.tables;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.text.ParsePosition;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
-import java.time.OffsetDateTime;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.chrono.IsoChronology;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.time.format.ResolverStyle;
 import java.time.temporal.ChronoField;
+import java.time.temporal.IsoFields;
 import java.time.temporal.TemporalAccessor;
+import java.time.temporal.TemporalQueries;
+import java.time.temporal.WeekFields;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -26,9 +34,10 @@ import org.jspecify.annotations.Nullable;
  * One way to write times. A file has one format: a time in another one is a problem, not a guess.
  *
  * @param name {@code iso}, {@code epoch-s}, {@code epoch-ms}, {@code epoch-us}, {@code epoch-ns}, or a pattern of
- *     {@link DateTimeFormatter} such as {@code MM/dd/yyyy hh:mm:ss a}
+ *     {@link DateTimeFormatter} such as {@code MM/dd/yyyy hh:mm:ss a}, or several of them with {@code |} between them
+ * @param readers one for each of these; they return null for a text in another format
  */
-record TimeFormat(String name, @Nullable DateTimeFormatter formatter, int epochDigits) {
+record TimeFormat(String name, List<Function<String, @Nullable Moment>> readers) {
     /** The format of ISO 8601, also with a space instead of the T. */
     static final String ISO = "iso";
 
@@ -38,25 +47,11 @@ record TimeFormat(String name, @Nullable DateTimeFormatter formatter, int epochD
 
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,19}(\\.\\d{1,9})?([eE]\\+?\\d{1,2})?");
 
-    private static final List<String> DATES = List.of(
-            "M/d/yyyy",
-            "d/M/yyyy",
-            "yyyy/M/d",
-            "d.M.yyyy",
-            "M-d-yyyy",
-            "d-M-yyyy",
-            "M/d/yy",
-            "d/M/yy",
-            "d.M.yy",
-            "d-MMM-yyyy",
-            "d MMM yyyy",
-            "MMM d[,] yyyy",
-            "d-MMM-yy",
-            "yyyyMMdd");
-    private static final List<String> CLOCKS = List.of("", "[,] H:mm[:ss][.SSS]", "[,] h:mm[:ss][ ]a");
+    /** Years of two digits are in the hundred years from this one, unless the user says otherwise. */
+    static final int FIRST_YEAR = 2000;
 
-    /** The formats that are detected. */
-    private static final List<TimeFormat> KNOWN = known();
+    /** Text in quotes, or a year. */
+    private static final Pattern YEAR = Pattern.compile("(?:'[^']*')++|[yu]+");
 
     /**
      * A time.
@@ -64,16 +59,41 @@ record TimeFormat(String name, @Nullable DateTimeFormatter formatter, int epochD
      * @param instant null if the time zone is not known
      * @param local the time without a zone, if {@code instant} is null
      */
-    record Moment(@Nullable Instant instant, @Nullable LocalDateTime local) {}
+    record Moment(@Nullable Instant instant, @Nullable LocalDateTime local) {
+        /** The time, in UTC if it has no zone. */
+        Instant roughly() {
+            return instant != null ? instant : Objects.requireNonNull(local).toInstant(ZoneOffset.UTC);
+        }
+    }
 
     /** @throws IllegalArgumentException if {@code name} is not a format */
     static TimeFormat of(String name) {
+        return of(name, FIRST_YEAR);
+    }
+
+    /** As {@link #of(String)}, with years of two digits from {@code firstYear} on. */
+    static TimeFormat of(String name, int firstYear) {
+        List<Function<String, @Nullable Moment>> readers = new ArrayList<>();
+        for (String one : name.split(" \\| ")) {
+            readers.add(reader(one, firstYear));
+        }
+        return new TimeFormat(name, List.copyOf(readers));
+    }
+
+    private static Function<String, @Nullable Moment> reader(String name, int firstYear) {
         Integer digits = EPOCHS.get(name);
         if (digits != null) {
-            return new TimeFormat(name, null, digits);
+            return text -> NUMBER.matcher(text).matches() ? epoch(text, digits) : null;
         }
         try {
-            return new TimeFormat(name, name.equals(ISO) ? iso() : pattern(name), 0);
+            // Unlike the formatter, this reports a text of another form without the cost of an exception.
+            java.text.Format format = (name.equals(ISO) ? iso() : pattern(name, firstYear)).toFormat();
+            return text -> {
+                var end = new ParsePosition(0);
+                return format.parseObject(text, end) instanceof TemporalAccessor time && end.getIndex() == text.length()
+                        ? moment(time)
+                        : null;
+            };
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
                     "time-format is '" + name + "', expected iso, epoch-s, epoch-ms, epoch-us, epoch-ns, or a pattern"
@@ -82,109 +102,79 @@ record TimeFormat(String name, @Nullable DateTimeFormatter formatter, int epochD
         }
     }
 
-    /**
-     * Returns the formats that fit most of the texts, with their number. Several if they are ambiguous, such as a day
-     * and month that can be swapped.
-     *
-     * @param texts not empty
-     */
-    static Map<TimeFormat, Integer> detect(List<String> texts) {
-        List<TimeFormat> candidates = new ArrayList<>();
-        List<String> few = texts.subList(0, Math.min(20, texts.size()));
-        for (TimeFormat format : KNOWN) {
-            if (few.stream().anyMatch(text -> format.parse(text) != null)) {
-                candidates.add(format);
-            }
-        }
-        Map<TimeFormat, Integer> found = new LinkedHashMap<>();
-        int most = 0;
-        for (TimeFormat format : candidates) {
-            int count = (int)
-                    texts.stream().filter(text -> format.parse(text) != null).count();
-            found.put(format, count);
-            most = Math.max(most, count);
-        }
-        int best = most;
-        Map<TimeFormat, Integer> others = new LinkedHashMap<>(found);
-        found.values().removeIf(count -> count < best);
-        if (found.size() == 1 && best < texts.size()) {
-            // Some rows may have the day first and others the month: no order is right for all.
-            TimeFormat only = found.keySet().iterator().next();
-            others.forEach((format, count) -> {
-                if (format.name.equals(only.swapped())
-                        && texts.stream().anyMatch(text -> only.parse(text) == null && format.parse(text) != null)) {
-                    found.put(format, count);
-                }
-            });
-        }
-        return found;
-    }
-
-    /** The same format with day and month in the other order. */
-    private String swapped() {
-        return name.startsWith("M") ? name.replaceFirst("M(.)d", "d$1M") : name.replaceFirst("d(.)M", "M$1d");
-    }
-
-    /** Returns the unit of numbers that can be times after 1973, or null. */
-    static @Nullable TimeFormat detectEpoch(List<String> texts) {
-        String found = null;
-        for (String text : texts) {
-            if (!NUMBER.matcher(text).matches()) {
-                return null;
-            }
-            double number = Double.parseDouble(text);
-            String unit =
-                    number >= 1e17 ? "epoch-ns" : number >= 1e14 ? "epoch-us" : number >= 1e11 ? "epoch-ms" : "epoch-s";
-            if (number < 1e8 || (found != null && !found.equals(unit))) {
-                return null;
-            }
-            found = unit;
-        }
-        return found == null ? null : of(found);
-    }
-
     /** Whether this format counts from 1970. */
     boolean isEpoch() {
-        return formatter == null;
+        return EPOCHS.containsKey(name);
+    }
+
+    /** Whether years have two digits. */
+    boolean hasShortYears() {
+        return YEAR.matcher(name).results().anyMatch(found -> isShortYear(found.group()));
+    }
+
+    private static boolean isShortYear(String letters) {
+        return letters.equals("yy") || letters.equals("uu");
     }
 
     /** The time in {@code text}, or null if it has another format. */
     @Nullable
     Moment parse(String text) {
-        if (formatter == null) {
-            Instant instant = NUMBER.matcher(text).matches() ? epoch(text) : null;
-            return instant == null ? null : new Moment(instant, null);
+        for (int i = 0; i < readers.size() && text.length() <= 60; i++) {
+            Moment moment = readers.get(i).apply(text);
+            if (moment != null) {
+                return moment;
+            }
         }
-        if (text.length() < 6 || text.length() > 60) {
-            return null;
+        return null;
+    }
+
+    private static @Nullable Moment moment(TemporalAccessor time) {
+        if (time.isSupported(ChronoField.INSTANT_SECONDS)) {
+            return new Moment(Instant.from(time), null);
         }
         try {
-            TemporalAccessor time = formatter.parseBest(
-                    text, ZonedDateTime::from, OffsetDateTime::from, LocalDateTime::from, LocalDate::from);
-            if (time instanceof LocalDateTime local) {
-                return new Moment(null, local);
-            }
-            return time instanceof LocalDate date
-                    ? new Moment(null, date.atStartOfDay())
-                    : new Moment(Instant.from(time), null);
+            LocalDate date = time.query(TemporalQueries.localDate());
+            LocalDateTime local = (date == null ? firstDay(time) : date).atTime(clock(time));
+            ZoneId zone = time.query(TemporalQueries.zone());
+            return zone == null
+                    ? new Moment(null, local)
+                    : new Moment(local.atZone(zone).toInstant(), null);
         } catch (DateTimeException e) {
             return null;
         }
     }
 
-    private @Nullable Instant epoch(String text) {
-        BigDecimal ms = new BigDecimal(text).movePointRight(3 - epochDigits).setScale(0, RoundingMode.FLOOR);
-        return ms.precision() > 18 ? null : Instant.ofEpochMilli(ms.longValueExact());
+    /** A year, a quarter, a month and a week of ISO 8601 begin on their first day. */
+    private static LocalDate firstDay(TemporalAccessor period) {
+        WeekFields weeks = WeekFields.of(Locale.ENGLISH);
+        if (period.isSupported(weeks.weekOfWeekBasedYear())) {
+            long year = period.getLong(period.isSupported(ChronoField.YEAR) ? ChronoField.YEAR : weeks.weekBasedYear());
+            return LocalDate.parse(
+                    String.format(Locale.ROOT, "%04d-W%02d-1", year, period.getLong(weeks.weekOfWeekBasedYear())),
+                    DateTimeFormatter.ISO_WEEK_DATE);
+        }
+        if (period.isSupported(ChronoField.DAY_OF_MONTH) || period.isSupported(ChronoField.MINUTE_OF_HOUR)) {
+            throw new DateTimeException("a day or a minute without its month");
+        }
+        long month = period.isSupported(ChronoField.MONTH_OF_YEAR)
+                ? period.getLong(ChronoField.MONTH_OF_YEAR)
+                : period.isSupported(IsoFields.QUARTER_OF_YEAR) ? 3 * period.getLong(IsoFields.QUARTER_OF_YEAR) - 2 : 1;
+        return LocalDate.of(period.get(ChronoField.YEAR), ChronoField.MONTH_OF_YEAR.checkValidIntValue(month), 1);
     }
 
-    private static List<TimeFormat> known() {
-        List<TimeFormat> all = new ArrayList<>(List.of(of(ISO)));
-        for (String date : DATES) {
-            for (String clock : CLOCKS) {
-                all.add(of(date + clock));
-            }
+    private static LocalTime clock(TemporalAccessor time) {
+        LocalTime clock = time.query(TemporalQueries.localTime());
+        if (clock == null && time.isSupported(ChronoField.HOUR_OF_AMPM)) {
+            throw new DateTimeException("an hour of twelve without AM or PM");
         }
-        return List.copyOf(all);
+        return clock != null
+                ? clock
+                : LocalTime.of(time.isSupported(ChronoField.HOUR_OF_DAY) ? time.get(ChronoField.HOUR_OF_DAY) : 0, 0);
+    }
+
+    private static @Nullable Moment epoch(String text, int digits) {
+        BigDecimal ms = new BigDecimal(text).movePointRight(3 - digits).setScale(0, RoundingMode.FLOOR);
+        return ms.precision() > 18 ? null : new Moment(Instant.ofEpochMilli(ms.longValueExact()), null);
     }
 
     private static DateTimeFormatter iso() {
@@ -209,17 +199,21 @@ record TimeFormat(String name, @Nullable DateTimeFormatter formatter, int epochD
     }
 
     /** Years are those of the calendar: the letter y needs an era to be strict. */
-    private static DateTimeFormatter pattern(String pattern) {
-        var strict = new StringBuilder();
-        boolean quoted = false;
-        for (int i = 0; i < pattern.length(); i++) {
-            char c = pattern.charAt(i);
-            quoted ^= c == '\'';
-            strict.append(c == 'y' && !quoted ? 'u' : c);
+    private static DateTimeFormatter pattern(String pattern, int firstYear) {
+        DateTimeFormatterBuilder builder = new DateTimeFormatterBuilder().parseCaseInsensitive();
+        int from = 0;
+        for (Matcher year = YEAR.matcher(pattern); year.find(); from = year.end()) {
+            if (year.group().startsWith("'")) {
+                builder.appendPattern(pattern.substring(from, year.end()));
+            } else if (isShortYear(year.group())) {
+                builder.appendPattern(pattern.substring(from, year.start()))
+                        .appendValueReduced(ChronoField.YEAR, 2, 2, firstYear);
+            } else {
+                builder.appendPattern(
+                        pattern.substring(from, year.start()) + year.group().replace('y', 'u'));
+            }
         }
-        DateTimeFormatter formatter = new DateTimeFormatterBuilder()
-                .parseCaseInsensitive()
-                .appendPattern(strict.toString())
+        DateTimeFormatter formatter = builder.appendPattern(pattern.substring(from))
                 .toFormatter(Locale.ENGLISH)
                 .withResolverStyle(ResolverStyle.STRICT)
                 .withChronology(IsoChronology.INSTANCE);

@@ -1,53 +1,107 @@
 package io.slipway.pipeline.timeseries.tables;
 
-import java.nio.charset.Charset;
+import io.slipway.pipeline.timeseries.core.Layouts;
+import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What is known about a file before its rows are converted. */
 public final class Understanding {
     private final String kind;
-    private final @Nullable Charset encoding;
-    private final @Nullable CsvLayout layout;
+    private final @Nullable Survey survey;
     private final List<Column> columns;
     private final @Nullable Mapping mapping;
     private final List<Question> questions;
     private final List<String> remarks;
+    private final Instant now;
+    private final Layouts layouts;
 
     /**
      * @param kind for users: {@code CSV} or {@code JSON}
-     * @param encoding null if the file tells it
-     * @param layout null for JSON
+     * @param survey null if it is not known where the rows are
      * @param mapping null as long as there are questions
      */
     Understanding(
             String kind,
-            @Nullable Charset encoding,
-            @Nullable CsvLayout layout,
-            List<Column> columns,
+            @Nullable Survey survey,
             @Nullable Mapping mapping,
-            List<Question> questions,
-            List<String> remarks) {
+            Findings findings,
+            Instant now,
+            Layouts layouts) {
         this.kind = kind;
-        this.encoding = encoding;
-        this.layout = layout;
-        this.columns = columns;
+        this.survey = survey;
         this.mapping = mapping;
-        this.questions = List.copyOf(questions);
-        this.remarks = List.copyOf(remarks);
+        this.now = now;
+        this.layouts = layouts;
+        columns = survey == null ? List.of() : survey.columns();
+        questions = List.copyOf(findings.questions());
+        remarks = List.copyOf(findings.remarks());
     }
 
-    @Nullable
-    Charset encoding() {
-        return encoding;
+    Table open() throws IOException {
+        return Objects.requireNonNull(survey).table().open();
     }
 
-    @Nullable
-    CsvLayout layout() {
-        return layout;
+    Instant now() {
+        return now;
+    }
+
+    Layouts layouts() {
+        return layouts;
+    }
+
+    boolean hasEpochs() {
+        return mapping != null && mapping.timeFormat().isEpoch();
+    }
+
+    /** What can only be asked after all rows were converted, or null. */
+    public @Nullable Question question(Summary summary) {
+        if (summary.repeatedHour() > 0) {
+            return new Question(
+                    Options.REPEATED_HOUR,
+                    summary.repeatedHour() + " rows are in the hour that occurs twice when clocks are set back;"
+                            + " which one is meant?",
+                    Stream.of(RepeatedHour.IN_ORDER, RepeatedHour.EARLIER, RepeatedHour.LATER)
+                            .map(RepeatedHour::option)
+                            .toList());
+        }
+        long lost = summary.collisions().different();
+        if (lost == 0
+                || mapping == null
+                || mapping.given().acceptsDuplicates
+                || mapping.given().text(Options.TAGS) != null) {
+            return null;
+        }
+        String problem = lost + " points would replace one of another row with the same time and tags; ";
+        List<String> choices = furtherTags(mapping);
+        return choices.isEmpty()
+                ? new Question(Options.DUPLICATES, problem + "is the last row the right one?", List.of("last"))
+                : new Question(
+                        Options.TAGS,
+                        problem + "which tags tell the rows apart? With duplicates set to last, the last row counts",
+                        choices);
+    }
+
+    /** The tags with one more column, the likeliest first. */
+    private List<String> furtherTags(Mapping known) {
+        boolean spareValue = known.values().size() > 1 && known.given().text(Options.VALUE) == null;
+        return columns.stream()
+                .filter(column -> column.examples().size() > 1)
+                .filter(column -> use(column.name()).equals("unused")
+                        || (spareValue && use(column.name()).equals("value") && !column.numbers().hasFraction))
+                // An unused column with many values tells the most rows apart; a value with few is no measurement.
+                .sorted(Comparator.comparingDouble(
+                        column -> known.values().contains(column.name()) ? column.distinct() : -column.distinct()))
+                .map(column -> Options.list(Stream.concat(known.tagColumns().stream(), Stream.of(column.name()))
+                        .toList()))
+                .toList();
     }
 
     @Nullable
@@ -70,15 +124,7 @@ public final class Understanding {
         }
         fields.put("columns", described);
         if (mapping != null) {
-            Map<String, String> options = mapping.options();
-            if (layout != null) {
-                options.put(Options.DELIMITER, layout.separator() == '\t' ? "tab" : String.valueOf(layout.separator()));
-                options.put(Options.HEADER, layout.hasHeader() ? "yes" : "no");
-            }
-            if (encoding != null) {
-                options.put(Options.ENCODING, encoding.name());
-            }
-            fields.put("options", options);
+            fields.put("options", mapping.options());
         }
         fields.put("questions", questions.stream().map(Question::fields).toList());
         fields.put("remarks", remarks);
@@ -95,6 +141,8 @@ public final class Understanding {
         if (mapping.values().contains(column)) {
             return "value";
         }
-        return mapping.tags().contains(column) ? "tag" : column.equals(mapping.metricColumn()) ? "metric" : "unused";
+        return mapping.tagColumns().contains(column)
+                ? "tag"
+                : column.equals(mapping.metricColumn()) ? "metric" : "unused";
     }
 }

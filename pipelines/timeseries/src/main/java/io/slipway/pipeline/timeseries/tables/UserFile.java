@@ -1,80 +1,139 @@
 package io.slipway.pipeline.timeseries.tables;
 
+import io.slipway.pipeline.timeseries.core.Layouts;
 import io.slipway.pipeline.timeseries.core.Point;
 import io.slipway.pipeline.timeseries.rows.Decompression;
+import io.slipway.pipeline.timeseries.rows.JsonRows;
 import io.slipway.pipeline.timeseries.rows.Unicode;
 import java.io.BufferedInputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A CSV or JSON file, which may be compressed and in UTF-8, UTF-16 or Windows-1252.
  *
  * @param name the name that users know
+ * @param bytesRead is set to the position in the file, which is read several times
  */
-public record UserFile(Path path, String name) {
-    private static final int SAMPLE_ROWS = 5_000;
-    private static final int SAMPLE_BYTES = 1 << 18;
-
+public record UserFile(Path path, String name, AtomicLong bytesRead) {
     /**
-     * Finds out how the rows become points.
+     * Finds out from the whole file how the rows become points.
      *
      * @throws TableException if the file cannot be read with these options
      */
-    public Understanding understand(Options options) throws IOException {
-        List<String> remarks = new ArrayList<>();
-        List<Question> questions = new ArrayList<>();
-        List<Column> columns;
-        CsvLayout layout;
-        try (BufferedInputStream in = open(new AtomicLong(), options.encoding)) {
-            int first = firstNonBlank(in);
-            if (first < 0) {
-                throw new TableException(List.of("the file " + name + " is empty"));
+    public Understanding understand(Options given, Instant now, Layouts layouts) throws IOException {
+        byte[] start;
+        try (BufferedInputStream in = open(given)) {
+            start = JsonRows.start(in);
+        }
+        if (new String(start, StandardCharsets.UTF_8).isBlank()) {
+            throw new TableException(List.of("the file " + name + " is empty"));
+        }
+        var findings = new Findings();
+        boolean json = JsonRows.isJson(start);
+        try {
+            Shape shape = json ? json(given, findings) : csv(start, given, findings);
+            Mapping mapping = null;
+            if (shape != null && findings.questions().isEmpty()) {
+                shape = narrowed(shape, findings);
+                mapping = new Proposal(shape.options, shape.survey, findings, name).mapping(now, layouts);
             }
-            layout = first == '{' || first == '[' ? null : layout(in, options);
-            Table table = table(in, layout);
-            List<TableRow> rows = new ArrayList<>();
-            for (TableRow row = table.next(); row != null && rows.size() < SAMPLE_ROWS; row = table.next()) {
-                if (row.problem() == null) {
-                    rows.add(row);
-                }
-            }
-            columns = columns(table.columns(), rows);
-            if (columns.isEmpty() || rows.isEmpty()) {
-                throw new TableException(List.of("the file " + name + " has no row that can be read"));
-            }
+            return new Understanding(
+                    json ? "JSON" : "CSV", shape == null ? null : shape.survey, mapping, findings, now, layouts);
         } catch (IllegalArgumentException e) {
             throw new TableException(List.of(String.valueOf(e.getMessage())));
         }
-        if (layout != null && options.header == null && !layout.hasHeader()) {
-            questions.add(new Question(
+    }
+
+    /** The rows of the file, and the options with what was detected to find them. */
+    private record Shape(Survey survey, Options options) {}
+
+    private Shape shape(Table.Opener table, Options options) throws IOException {
+        return new Shape(Survey.of(table, options.cells, name), options);
+    }
+
+    private Shape csv(byte[] start, Options options, Findings findings) throws IOException {
+        CsvLayout layout = CsvLayout.detect(start, options.delimiter, options.header);
+        String separator = String.valueOf(layout.separator());
+        if (options.header == null && !layout.hasHeader()) {
+            findings.ask(
                     Options.HEADER,
-                    "the first row is '" + String.join(String.valueOf(layout.separator()), layout.firstRow())
+                    "the first row is '" + String.join(separator, layout.firstRow())
                             + "'; does it have the names of the columns?",
-                    List.of("yes", "no")));
-            return new Understanding("CSV", options.encoding, layout, columns, null, questions, remarks);
+                    List.of("yes", "no"));
         }
-        var proposal = new Proposal(options, columns, layout != null && layout.separator() == ',', name);
-        Mapping mapping = proposal.mapping();
-        questions.addAll(proposal.questions());
-        remarks.addAll(proposal.remarks());
-        return new Understanding(
-                layout == null ? "JSON" : "CSV",
-                options.encoding,
-                layout,
-                columns,
-                questions.isEmpty() ? mapping : null,
-                questions,
-                remarks);
+        return shape(
+                () -> new CsvTable(open(options), layout),
+                options.with(Options.DELIMITER, separator.replace("\t", "tab"))
+                        .with(Options.HEADER, layout.hasHeader() ? "yes" : "no"));
+    }
+
+    private @Nullable Shape json(Options options, Findings findings) throws IOException {
+        String given = options.text(Options.ROWS);
+        if (given != null) {
+            return shape(() -> new JsonTable(new JsonRows(open(options), given)), options);
+        }
+        List<String> arrays;
+        try (InputStream in = open(options)) {
+            arrays = JsonRows.arrays(in);
+        }
+        if (arrays.size() > 1) {
+            findings.ask(
+                    Options.ROWS,
+                    "the file has several lists of objects; which one has the rows? " + JsonRows.TOP
+                            + " reads the file as one row",
+                    Stream.concat(arrays.stream(), Stream.of(JsonRows.TOP)).toList());
+            return null;
+        }
+        findings.remark(
+                "the rows are those of a list", arrays, "with rows set to " + JsonRows.TOP + " the file is one row");
+        return arrays.isEmpty()
+                ? shape(() -> new JsonTable(new JsonRows(open(options), JsonRows.TOP)), options)
+                : json(options.with(Options.ROWS, arrays.get(0)), findings);
+    }
+
+    /** Turns a table with a column for each time into one with a row for each. */
+    private Shape narrowed(Shape shape, Findings findings) throws IOException {
+        Survey survey = shape.survey;
+        Options options = shape.options;
+        List<String> time = options.text(Options.TIME) == null && options.text(Options.VALUE) == null
+                ? WideTable.detect(survey)
+                : options.names(Options.TIME);
+        if (!time.contains(WideTable.TIME) || survey.names().contains(WideTable.TIME)) {
+            return shape;
+        }
+        List<String> times = WideTable.times(survey, time, options.timeFormat);
+        if (times.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "time is " + Options.list(time) + ", but no column has a time as its name; set time-format");
+        }
+        findings.remark("the names of " + times.size() + " columns are times, from " + times.get(0) + " to "
+                + times.get(times.size() - 1) + "; each of their cells counts as a row");
+        // Next to the months of a year stand their sums and averages, which would make each year a series.
+        List<String> names = survey.names(column -> time.size() == 1
+                || time.contains(column.name())
+                || column.kind() != Column.Kind.MEASUREMENT
+                || shape.options.names(Options.TAGS).contains(column.name()));
+        List<String> shared =
+                names.stream().filter(column -> !times.contains(column)).toList();
+        findings.remark(
+                "not used",
+                survey.names(column -> !names.contains(column.name()) && !times.contains(column.name())),
+                "to use one, name all tags with tags");
+        return shape(
+                () -> new WideTable(survey.table().open(), survey.names(), shared, times),
+                options.with(Options.TIME, Options.list(time)).with(Options.VALUE, WideTable.VALUE));
     }
 
     /**
@@ -82,20 +141,18 @@ public record UserFile(Path path, String name) {
      *
      * @param understanding of this file, without questions
      * @param summary counts the rows
-     * @param bytesRead the position in the file
      * @param points gets the points of each row
      * @return what was unusual about the file
      */
-    public List<String> read(
-            Understanding understanding, Summary summary, AtomicLong bytesRead, Consumer<List<Point>> points)
+    public List<String> read(Understanding understanding, Summary summary, Consumer<List<Point>> points)
             throws IOException {
         Mapping mapping = understanding.mapping();
         if (mapping == null) {
             throw new IllegalArgumentException("there are open questions: " + understanding.questions());
         }
         var mapper = new RowMapper(mapping);
-        try (BufferedInputStream in = open(bytesRead, understanding.encoding());
-                Table table = table(in, understanding.layout())) {
+        try (Table table = understanding.open();
+                var collisions = new Collisions(path.toAbsolutePath().resolveSibling("."))) {
             for (TableRow row = table.next(); row != null; row = table.next()) {
                 List<Point> converted;
                 try {
@@ -107,66 +164,20 @@ public record UserFile(Path path, String name) {
                     summary.reject(row.number(), String.valueOf(e.getMessage()));
                     continue;
                 }
-                summary.add(converted);
+                summary.add(converted, understanding);
+                collisions.add(row, converted);
                 points.accept(converted);
             }
+            summary.collisions(collisions.count());
             return table.remarks();
         }
     }
 
-    /** What can only be asked after all rows were read, or null. */
-    public static @Nullable Question question(Summary summary) {
-        return summary.repeatedHour() == 0
-                ? null
-                : new Question(
-                        Options.REPEATED_HOUR,
-                        summary.repeatedHour() + " rows are in the hour that occurs twice when clocks are set back;"
-                                + " which one is meant?",
-                        List.of(
-                                RepeatedHour.IN_ORDER.option(),
-                                RepeatedHour.EARLIER.option(),
-                                RepeatedHour.LATER.option()));
-    }
-
-    private BufferedInputStream open(AtomicLong bytesRead, @Nullable Charset encoding) throws IOException {
+    private BufferedInputStream open(Options options) throws IOException {
+        Charset encoding = options.encoding;
+        bytesRead.set(0);
         InputStream in = Decompression.of(new Counted(Files.newInputStream(path), bytesRead));
         return encoding == null ? Unicode.utf8(in) : Unicode.utf8(in, encoding);
-    }
-
-    private static Table table(BufferedInputStream in, @Nullable CsvLayout layout) throws IOException {
-        return layout == null ? JsonTable.open(in, firstNonBlank(in) == '[') : new CsvTable(in, layout);
-    }
-
-    private static CsvLayout layout(BufferedInputStream in, Options options) throws IOException {
-        in.mark(SAMPLE_BYTES);
-        byte[] start = in.readNBytes(SAMPLE_BYTES - 1);
-        in.reset();
-        return CsvLayout.detect(start, options.delimiter, options.header);
-    }
-
-    private static int firstNonBlank(BufferedInputStream in) throws IOException {
-        in.mark(1024);
-        int b = in.read();
-        for (int i = 0; i < 1000 && b >= 0 && b <= ' '; i++) {
-            b = in.read();
-        }
-        in.reset();
-        return b;
-    }
-
-    private static List<Column> columns(List<String> names, List<TableRow> rows) {
-        List<Column> columns = new ArrayList<>();
-        for (int i = 0; i < names.size(); i++) {
-            List<String> texts = new ArrayList<>();
-            for (TableRow row : rows) {
-                String text = row.value(i).strip();
-                if (!text.isEmpty()) {
-                    texts.add(text);
-                }
-            }
-            columns.add(new Column(names.get(i), texts));
-        }
-        return columns;
     }
 
     /** Counts the bytes that were read. */

@@ -266,7 +266,7 @@
   async function draw() {
     working("Reading");
     const metrics = await ask("api/v1/metricnames");
-    options(at("metric"), metrics.results.map(m => [m, m]), at("metric").value || (metrics.results.includes("crimes") ? "crimes" : undefined));
+    options(at("metric"), metrics.results.map(m => [m, m]), at("metric").value || undefined);
     if (!metrics.results.length) return showProblem(`There is no data yet. ${await sinkProblems()}`);
     await tags();
     const made = await picture(), { during } = made;

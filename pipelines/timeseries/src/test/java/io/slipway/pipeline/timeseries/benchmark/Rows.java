@@ -1,7 +1,6 @@
 package io.slipway.pipeline.timeseries.benchmark;
 
 import io.slipway.pipeline.timeseries.core.Layouts;
-import io.slipway.pipeline.timeseries.core.Layout;
 import io.slipway.pipeline.timeseries.core.Parsed;
 import io.slipway.pipeline.timeseries.core.Point;
 import io.slipway.pipeline.timeseries.core.PointJson;
@@ -9,9 +8,10 @@ import io.slipway.pipeline.timeseries.core.Series;
 import io.slipway.pipeline.timeseries.core.StoredPoint;
 import io.slipway.pipeline.timeseries.core.Tags;
 import io.slipway.pipeline.timeseries.core.Value;
-import io.slipway.pipeline.timeseries.rows.CrimeRows;
 import io.slipway.pipeline.timeseries.rows.Row;
+import io.slipway.pipeline.timeseries.rows.RowReader;
 import io.slipway.pipeline.timeseries.sample.CrimeGenerator;
+import io.slipway.pipeline.timeseries.tables.Format;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -77,7 +77,7 @@ record Rows(List<Point> points, List<Message> messages, List<List<StoredPoint>> 
         var plan = new CrimeGenerator.Plan(count, 11, LocalDate.of(2020, 1, 1), Math.max(1, count / A_DAY), 0);
         byte[] file = String.join("\n", new CrimeGenerator(plan).lines()).getBytes(StandardCharsets.UTF_8);
         var points = new ArrayList<Point>(count);
-        try (CrimeRows rows = CrimeRows.open(new ByteArrayInputStream(file))) {
+        try (RowReader rows = Format.AUTO.open(new ByteArrayInputStream(file))) {
             for (Row row = rows.next(); row != null; row = rows.next()) {
                 points.add(((Parsed.Valid) row.parsed()).point());
             }

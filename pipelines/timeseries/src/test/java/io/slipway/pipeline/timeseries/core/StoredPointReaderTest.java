@@ -48,7 +48,9 @@ class StoredPointReaderTest {
             StoredPoint placed = reader.read(PointJson.encode(point));
             if (placed != null) {
                 taken++;
-                assertThat(exact(placed)).as("seed %d, %s", seed, point).isEqualTo(exact(StoredPoint.of(point, Layouts.DEFAULTS)));
+                assertThat(exact(placed))
+                        .as("seed %d, %s", seed, point)
+                        .isEqualTo(exact(StoredPoint.of(point, Layouts.DEFAULTS)));
             } else {
                 assertThat(odd || !isPlain(point))
                         .as("seed %d, %s", seed, point)
@@ -76,7 +78,8 @@ class StoredPointReaderTest {
                         .as("seed %d, %s", seed, new String(message, StandardCharsets.UTF_8))
                         .isInstanceOfSatisfying(
                                 Parsed.Valid.class,
-                                usable -> assertThat(exact(placed)).isEqualTo(exact(StoredPoint.of(usable.point(), Layouts.DEFAULTS))));
+                                usable -> assertThat(exact(placed))
+                                        .isEqualTo(exact(StoredPoint.of(usable.point(), Layouts.DEFAULTS))));
             }
         }
         assertThat(taken).isGreaterThan(1000);

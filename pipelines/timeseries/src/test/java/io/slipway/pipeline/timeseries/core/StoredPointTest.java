@@ -34,8 +34,8 @@ class StoredPointTest {
 
     @Test
     void usesAllTagsOfOtherMetricsAsSeriesTags() {
-        StoredPoint placed =
-                StoredPoint.of(new Point("cpu", Tags.of(Map.of("host", "a", "id", "7")), 0, Value.of(0.5)), Layouts.DEFAULTS);
+        StoredPoint placed = StoredPoint.of(
+                new Point("cpu", Tags.of(Map.of("host", "a", "id", "7")), 0, Value.of(0.5)), Layouts.DEFAULTS);
 
         assertThat(placed.series()).isEqualTo("cpu{host=a,id=7}");
         assertThat(placed.detail()).isEmpty();

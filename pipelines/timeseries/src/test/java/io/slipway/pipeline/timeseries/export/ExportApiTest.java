@@ -1,8 +1,8 @@
 package io.slipway.pipeline.timeseries.export;
 
-import io.slipway.pipeline.timeseries.core.Layouts;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.pipeline.timeseries.core.Layouts;
 import io.slipway.pipeline.timeseries.core.Point;
 import io.slipway.pipeline.timeseries.core.StoredPoint;
 import io.slipway.pipeline.timeseries.core.Tags;
@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -73,6 +74,7 @@ class ExportApiTest {
                         Value.of(1),
                         Map.of("type", "THEFT", "district", "008", "id", "007", "note", "a\nb")),
                 point("crimes", 5, Value.of(1), Map.of("type", "THEFT", "district", "008", "id", "008")),
+                point("=m", 3, Value.of(-3), Map.of("@a", "'=1", "b", "'-5", "c", "-5", "d", "x;+1\n\t=2", "e", "'x")),
                 point("m", 0, Value.of(1e300), Map.of("time", "2024-01-31", "value", "7", "metric", "m", "tag.x", "1")),
                 point("m", 1, Value.of(Long.MIN_VALUE), Map.of("a b", " spaces ", "c,d", "\"quoted\"", "tags.y", "2")),
                 point("m", 2, Value.of(0.1 + 0.2), Map.of("é", "日本\r\n", "x", "=1+1", "tag", "t")),
@@ -80,11 +82,11 @@ class ExportApiTest {
                 point("metric, \"two\"", 1_700_000_000_123L, Value.of(3), Map.of("none", "null", "nan", "NaN")));
         points.forEach(this::add);
         Path path = Files.writeString(folder.resolve("export.csv"), export(Map.of()));
-        var file = new UserFile(path, "export.csv");
+        var file = new UserFile(path, "export.csv", new AtomicLong());
 
         List<Point> loaded = new ArrayList<>();
         var summary = new Summary();
-        file.read(file.understand(new Options(Map.of())), summary, new AtomicLong(), loaded::addAll);
+        file.read(file.understand(new Options(Map.of()), Instant.EPOCH, Layouts.DEFAULTS), summary, loaded::addAll);
 
         assertThat(summary.firstRejection()).isEmpty();
         assertThat(loaded).containsExactlyInAnyOrderElementsOf(points);
@@ -95,5 +97,14 @@ class ExportApiTest {
         assertThat(answer(Map.of("metric", "unknown")).status()).isEqualTo(404);
         assertThat(answer(Map.of("start", "yesterday")).status()).isEqualTo(400);
         assertThat(answer(Map.of("from", "1")).status()).isEqualTo(400);
+    }
+
+    @Test
+    void writesNoFormulas() throws IOException {
+        add(point("=m", 0, Value.of(-3), Map.of("@a", "=1+1", "b", "-87.6", "c", "x;-1+A1", "d", " +1")));
+
+        assertThat(export(Map.of()))
+                .isEqualTo("metric,time,value,'@a,b,c,d\r\n"
+                        + "'=m,1970-01-01T00:00:00Z,-3,'=1+1,-87.6,x;'-1+A1,' +1\r\n");
     }
 }

@@ -2,6 +2,7 @@ package io.slipway.pipeline.timeseries.influx;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.pipeline.timeseries.core.Layouts;
 import io.slipway.pipeline.timeseries.core.Store;
 import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.core.StoredPoint;
@@ -22,6 +23,7 @@ import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class InfluxApiTest {
     private static final Instant NOW = Instant.parse("2026-01-31T00:00:00Z");
@@ -119,6 +121,9 @@ class InfluxApiTest {
     void tellsClientsWhetherToRetry() throws IOException {
         Store down = (Store) Proxy.newProxyInstance(
                 Store.class.getClassLoader(), new Class<?>[] {Store.class}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("layouts")) {
+                        return Layouts.DEFAULTS;
+                    }
                     assertThat(((List<?>) arguments[0]).get(0)).isInstanceOf(StoredPoint.class);
                     return CompletableFuture.failedFuture(
                             new StoreException(StoreException.Kind.RETRY, "no node responds", new IOException()));
@@ -144,5 +149,20 @@ class InfluxApiTest {
         assertThat(api.respond(new Request("POST", "/query", Map.of("q", "DROP DATABASE x"), new byte[0]))
                         .status())
                 .isEqualTo(400);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "m,c=1,c=2 value=1",
+                "m value=9223372036854775808i",
+                "m value=-1u",
+                "m value=18446744073709551616u"
+            })
+    void refusesRepeatedTagsAndIntegersBeyond64Bits(String line) {
+        assertThat(write(api, "/write", "s", line.getBytes(StandardCharsets.UTF_8))
+                        .status())
+                .isEqualTo(400);
+        assertThat(points()).isEmpty();
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.slipway.pipeline.timeseries.core.Layout;
 import io.slipway.pipeline.timeseries.serving.Request;
 import io.slipway.pipeline.timeseries.serving.Response;
 import io.slipway.pipeline.timeseries.testing.MemoryStore;
@@ -15,7 +16,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
@@ -74,7 +77,7 @@ class FilesApiTest {
         assertThat(answer("POST", file + "/" + work, options, "").status()).isEqualTo(202);
         Await.despiteErrors("the file to be ready", Duration.ofSeconds(30), () -> {
             String state = json(answer("GET", file, Map.of(), "")).path("state").asText();
-            return !state.equals("checking") && !state.equals("loading");
+            return !state.equals("checking") && !state.endsWith("loading");
         });
         return json(answer("GET", file, Map.of(), ""));
     }
@@ -170,5 +173,37 @@ class FilesApiTest {
         try (Stream<Path> files = Files.list(folder)) {
             assertThat(files).hasSize(1);
         }
+    }
+
+    @Test
+    void unloadsOnlyThePointsOfTheFile() throws Exception {
+        store.add("power", Instant.parse("2024-03-25T15:30:00Z").toEpochMilli(), Map.of("site", "b"));
+        run(upload(CONTENT), "load", Map.of("zone", "UTC"));
+
+        assertThat(run(upload(CONTENT), "unload", Map.of("zone", "UTC"))
+                        .path("deleted")
+                        .asInt())
+                .isEqualTo(4);
+
+        assertThat(stored()).isOne();
+    }
+
+    @Test
+    void correctsThePointsOfAnyMetricWithAnIdentity() throws Exception {
+        store.setLayout("power", new Layout(List.of("site"), "reading"));
+
+        run(
+                upload("time,site,reading,kw\n2024-03-25,a,1,5\n2024-03-25,a,2,6\n2024-03-25,b,1,7\n"),
+                "load",
+                Map.of("zone", "UTC"));
+
+        List<String> points = new ArrayList<>();
+        store.read(
+                "power",
+                0,
+                Long.MAX_VALUE / 2,
+                tags -> true,
+                (series, detail, atMs, value) -> points.add(series + " " + detail + " " + value));
+        assertThat(points).containsExactly("site=a reading=2 6", "site=b reading=1 7");
     }
 }

@@ -1,11 +1,11 @@
 package io.slipway.pipeline.timeseries.prometheus;
 
-import io.slipway.pipeline.timeseries.core.Layouts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.slipway.pipeline.timeseries.core.Layouts;
 import io.slipway.pipeline.timeseries.core.Point;
 import io.slipway.pipeline.timeseries.core.StoredPoint;
 import io.slipway.pipeline.timeseries.core.Tags;
@@ -50,11 +50,13 @@ class PrometheusAnswersTest {
             Map<String, String> labels = labels(series.path("labels"));
             String name = Objects.requireNonNull(labels.remove(WriteMessage.NAME));
             for (JsonNode sample : series.path("values")) {
-                STORE.write(List.of(StoredPoint.of(new Point(
-                        name,
-                        Tags.of(labels),
-                        sample.path(0).asLong() * 1000,
-                        Value.of(sample.path(1).asDouble())), Layouts.DEFAULTS)));
+                STORE.write(List.of(StoredPoint.of(
+                        new Point(
+                                name,
+                                Tags.of(labels),
+                                sample.path(0).asLong() * 1000,
+                                Value.of(sample.path(1).asDouble())),
+                        Layouts.DEFAULTS)));
             }
         }
     }

@@ -1,10 +1,10 @@
 package io.slipway.pipeline.timeseries.prometheus;
 
-import io.slipway.pipeline.timeseries.core.Layouts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.slipway.pipeline.timeseries.core.Layouts;
 import io.slipway.pipeline.timeseries.core.Point;
 import io.slipway.pipeline.timeseries.core.StoredPoint;
 import io.slipway.pipeline.timeseries.core.Tags;
@@ -12,9 +12,12 @@ import io.slipway.pipeline.timeseries.core.Value;
 import io.slipway.pipeline.timeseries.serving.Request;
 import io.slipway.pipeline.timeseries.serving.Response;
 import io.slipway.pipeline.timeseries.testing.MemoryStore;
+import io.slipway.testing.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +50,8 @@ class PrometheusApiTest {
     }
 
     private void add(String metric, long at, double value, Map<String, String> tags) {
-        store.write(List.of(StoredPoint.of(new Point(metric, Tags.of(tags), at * 1000, Value.of(value)), Layouts.DEFAULTS)));
+        store.write(List.of(
+                StoredPoint.of(new Point(metric, Tags.of(tags), at * 1000, Value.of(value)), Layouts.DEFAULTS)));
     }
 
     private JsonNode answer(int status, String path, String... parameters) throws IOException {
@@ -108,6 +112,23 @@ class PrometheusApiTest {
             })
     void evaluatesExpressions(String expression, String result) throws IOException {
         assertThat(query(expression)).isEqualTo(result);
+    }
+
+    @Test
+    void readsSeveralMetricsAtATime() {
+        var both = new java.util.concurrent.CyclicBarrier(2);
+        List<String> results = new ArrayList<>();
+
+        new MetricReaders()
+                .forEach(
+                        List.of("a", "b"),
+                        metric -> Await.value(
+                                "the other read",
+                                Duration.ofMinutes(1),
+                                () -> both.await(1, java.util.concurrent.TimeUnit.MINUTES)),
+                        (metric, arrival) -> results.add(metric));
+
+        assertThat(results).containsExactly("a", "b");
     }
 
     @Test
@@ -223,7 +244,7 @@ class PrometheusApiTest {
                 "requests requests         | unexpected 'requests' at position 10",
                 "sum by (site (requests)   | expected ')'",
                 "{site=~\".*\"}            | expected the name of a metric",
-                "rate(requests[5])         | '5' is not a duration"
+                "rate(requests[x])         | 'x' is not a duration"
             })
     void explainsErrors(String expression, String problem) throws IOException {
         JsonNode error = answer(400, "query", "query=" + expression);

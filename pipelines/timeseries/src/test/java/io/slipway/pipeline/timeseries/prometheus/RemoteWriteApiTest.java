@@ -1,5 +1,6 @@
 package io.slipway.pipeline.timeseries.prometheus;
 
+import static io.slipway.pipeline.timeseries.prometheus.RemoteWriteApiTest.STALE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -18,17 +19,17 @@ import org.xerial.snappy.Snappy;
 
 class RemoteWriteApiTest {
     /** The NaN with which Prometheus marks the end of a series. */
-    private static final double STALE = Double.longBitsToDouble(0x7ff0000000000002L);
+    static final double STALE = Double.longBitsToDouble(0x7ff0000000000002L);
 
     private final MemoryStore store = new MemoryStore();
     private final LongAdder written = new LongAdder();
     private final RemoteWriteApi api = new RemoteWriteApi(store, written);
 
-    private interface Fields {
+    interface Fields {
         void writeTo(CodedOutputStream out) throws IOException;
     }
 
-    private static ByteString message(Fields fields) throws IOException {
+    static ByteString message(Fields fields) throws IOException {
         ByteString.Output bytes = ByteString.newOutput();
         CodedOutputStream out = CodedOutputStream.newInstance(bytes);
         fields.writeTo(out);
@@ -37,7 +38,7 @@ class RemoteWriteApiTest {
     }
 
     /** A series with labels as name, value, name, value, and samples one second apart. */
-    private static ByteString series(List<String> labels, double... values) throws IOException {
+    static ByteString series(List<String> labels, double... values) throws IOException {
         return message(out -> {
             for (int i = 0; i < labels.size(); i += 2) {
                 int label = i;
@@ -53,7 +54,7 @@ class RemoteWriteApiTest {
                     one.writeInt64(2, 1_700_000_000_000L + sample * 1000L);
                 }));
             }
-            out.writeBytes(3, ByteString.copyFromUtf8("an exemplar"));
+            out.writeBytes(3, message(exemplar -> exemplar.writeDouble(2, 1)));
         });
     }
 

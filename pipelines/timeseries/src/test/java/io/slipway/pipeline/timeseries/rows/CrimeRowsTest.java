@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slipway.pipeline.timeseries.core.Parsed;
 import io.slipway.pipeline.timeseries.core.Point;
+import io.slipway.pipeline.timeseries.tables.Format;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -71,12 +72,12 @@ class CrimeRowsTest {
             value = {
                 "1,10/18/2015 11:50:00 PM,THEFT|the row has 3 fields, expected 7",
                 "1,10/18/2015 11:50:00 PM,THEFT,008,A,41.5,-87.6,x|the row has 8 fields",
-                "1,13/18/2015 11:50:00 PM,THEFT,008,A,41.5,-87.6|date is '13/18/2015",
-                "1,10/18/2015 13:50:00 PM,THEFT,008,A,41.5,-87.6|date is",
-                "1,10/18/2015 11:50:00 XM,THEFT,008,A,41.5,-87.6|date is",
-                "1,02/30/2015 11:50:00 PM,THEFT,008,A,41.5,-87.6|date is",
-                "1,10-18-2015 11:50:00 PM,THEFT,008,A,41.5,-87.6|date is",
-                "1,,THEFT,008,A,41.5,-87.6|column Date is empty",
+                "1,13/18/2015 11:50:00 PM,THEFT,008,A,41.5,-87.6|Date is '13/18/2015",
+                "1,10/18/2015 13:50:00 PM,THEFT,008,A,41.5,-87.6|Date is",
+                "1,10/18/2015 11:50:00 XM,THEFT,008,A,41.5,-87.6|Date is",
+                "1,02/30/2015 11:50:00 PM,THEFT,008,A,41.5,-87.6|Date is",
+                "1,10-18-2015 11:50:00 PM,THEFT,008,A,41.5,-87.6|Date is",
+                "1,,THEFT,008,A,41.5,-87.6|Date is ''",
                 ",10/18/2015 11:50:00 PM,THEFT,008,A,41.5,-87.6|column ID is empty",
                 "1,10/18/2015 11:50:00 PM,THEFT,,A,41.5,-87.6|column District is empty",
                 "1,10/18/2015 11:50:00 PM,THEFT,008,A,north,-87.6|latitude is 'north'",
@@ -114,7 +115,7 @@ class CrimeRowsTest {
         bytes.writeBytes(new byte[] {'1', (byte) 0xC3, (byte) 0x81, (byte) 0x81, '\n'});
         bytes.writeBytes(GOOD.getBytes(StandardCharsets.UTF_8));
 
-        List<Row> read = all(CrimeRows.open(new ByteArrayInputStream(bytes.toByteArray())));
+        List<Row> read = all(Format.AUTO.open(new ByteArrayInputStream(bytes.toByteArray())));
 
         assertThat(read.get(0).parsed()).isEqualTo(new Parsed.Invalid("the line is neither UTF-8 nor Windows-1252"));
         assertThat(read.get(0).bytes()).containsExactly('1', 0xC3, 0x81, 0x81);
@@ -131,17 +132,18 @@ class CrimeRowsTest {
     }
 
     @Test
-    void usesTheFirstOfTheRepeatedHoursInAutumn() {
-        assertThat(new CrimeTimes(false).ms("11/01/2015 01:30:00 AM")).isEqualTo(1_446_359_400_000L);
-        assertThat(new CrimeTimes(false).ms("10/18/2015 12:00:00 AM")).isEqualTo(1_445_144_400_000L);
-        assertThat(new CrimeTimes(false).ms("10/18/2015 12:00:00 PM")).isEqualTo(1_445_187_600_000L);
+    void usesTheFirstOfTheRepeatedHoursInAutumn() throws IOException {
+        assertThat(ms("03/08/2015 02:30:00 AM")).isEqualTo(ms("03/08/2015 03:30:00 AM"));
+        assertThat(ms("11/01/2015 01:30:00 AM")).isEqualTo(1_446_359_400_000L);
+        assertThat(ms("10/18/2015 12:00:00 AM")).isEqualTo(1_445_144_400_000L);
+        assertThat(ms("10/18/2015 12:00:00 PM")).isEqualTo(1_445_187_600_000L);
     }
 
     @Test
     void rejectsOtherFiles() {
         assertThatThrownBy(() -> read("a,b,c\n1,2,3\n"))
                 .isInstanceOf(UnknownFormatException.class)
-                .hasMessageContaining("[ID, Date, Primary Type, District]");
+                .hasMessageContaining("[Date, ID, Primary Type, District]");
         assertThatThrownBy(() -> read("")).isInstanceOf(UnknownFormatException.class);
     }
 
@@ -150,7 +152,7 @@ class CrimeRowsTest {
     }
 
     private static List<Row> read(String text) throws IOException {
-        return all(CrimeRows.open(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8))));
+        return all(Format.AUTO.open(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8))));
     }
 
     private static List<Row> all(RowReader reader) throws IOException {
@@ -159,5 +161,9 @@ class CrimeRowsTest {
             rows.add(row);
         }
         return rows;
+    }
+
+    private static long ms(String time) throws IOException {
+        return usable(read(HEADER + "1," + time + ",THEFT,008,,,").get(0)).atMs();
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slipway.pipeline.timeseries.core.Parsed;
 import io.slipway.pipeline.timeseries.core.Point;
+import io.slipway.pipeline.timeseries.tables.Format;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -46,9 +47,9 @@ class GithubEventsTest {
         assertThat(rows.subList(0, 3))
                 .extracting(row -> ((Parsed.Invalid) row.parsed()).reason())
                 .containsExactly(
-                        "created_at is 'yesterdayT10:15:40Z', expected a time like 2016-02-10T10:15:40Z",
-                        "the event has no id, expected a GitHub event",
-                        "the event has no type, expected a GitHub event");
+                        "created_at is 'yesterdayT10:15:40Z', expected a time in the format iso",
+                        "expected a JSON object, found NUMBER",
+                        "column type is empty, expected a value");
         assertThat(rows.get(3).parsed()).isInstanceOf(Parsed.Valid.class);
     }
 
@@ -64,10 +65,22 @@ class GithubEventsTest {
 
     @Test
     void isDistinguishedFromACrimeFileByItsFirstCharacter() throws IOException {
-        assertThat(Format.AUTO.open(in("\n [" + EVENT + "]"))).isInstanceOf(JsonRows.class);
-        assertThat(Format.AUTO.open(in("ID,Date,Primary Type,District\n"))).isInstanceOf(CrimeRows.class);
+        assertThat(Format.AUTO.open(in("\n [" + EVENT + "]")).next().parsed()).isInstanceOf(Parsed.Valid.class);
+        assertThat(Format.AUTO.open(in("ID,Date,Primary Type,District\n")).next())
+                .isNull();
         assertThatThrownBy(() -> Format.AUTO.open(in("\"what\""))).isInstanceOf(UnknownFormatException.class);
-        assertThatThrownBy(() -> Format.GITHUB_EVENTS.open(in("what"))).isInstanceOf(UnknownFormatException.class);
+        assertThatThrownBy(() -> Format.of("github-events").orElseThrow().open(in("what")))
+                .isInstanceOf(UnknownFormatException.class);
+    }
+
+    @Test
+    void findsEventsInsideAnIndentedObject() throws IOException {
+        String withList = EVENT.replace("'size':1", "'commits':[{'sha':'a'},{'sha':'b'}]");
+
+        assertThat(read("{\n  'links': [{'a': 1}],\n  'items': [\n" + EVENT + ",\n" + withList + "\n  ]\n}\n"))
+                .hasSize(2)
+                .allMatch(row -> row.parsed() instanceof Parsed.Valid);
+        assertThat(read(withList.replace(",", ",\n"))).hasSize(1).allMatch(row -> row.parsed() instanceof Parsed.Valid);
     }
 
     private static ByteArrayInputStream in(String text) {
@@ -76,7 +89,7 @@ class GithubEventsTest {
 
     private static List<Row> read(String text) throws IOException {
         var rows = new ArrayList<Row>();
-        RowReader reader = Format.GITHUB_EVENTS.open(in(text));
+        RowReader reader = Format.of("github-events").orElseThrow().open(in(text));
         for (Row row = reader.next(); row != null; row = reader.next()) {
             rows.add(row);
         }

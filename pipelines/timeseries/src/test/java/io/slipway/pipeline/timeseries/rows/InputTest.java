@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.luben.zstd.ZstdOutputStream;
 import com.sun.net.httpserver.HttpServer;
+import io.slipway.pipeline.timeseries.tables.Format;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

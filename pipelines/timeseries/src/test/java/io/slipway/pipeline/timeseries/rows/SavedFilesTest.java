@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slipway.pipeline.timeseries.core.Parsed;
 import io.slipway.pipeline.timeseries.core.Point;
+import io.slipway.pipeline.timeseries.core.Tags;
+import io.slipway.pipeline.timeseries.core.Value;
+import io.slipway.pipeline.timeseries.tables.Format;
+import io.slipway.pipeline.timeseries.tables.Options;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -138,6 +142,22 @@ class SavedFilesTest {
         assertThat(points(point + point.replace("3.25", "4")))
                 .hasSize(2)
                 .allSatisfy(one -> assertThat(one.metric()).isEqualTo("power.kw"));
+    }
+
+    @Test
+    void readsAnyFileWithAMapping() throws IOException {
+        Format format = Format.mapped(Options.parse("--time day --time-format iso --zone UTC --value a,b --metric m"
+                + " --tags shop=Store --tag-formats shop=000"));
+
+        try (RowReader rows = format.open(
+                new ByteArrayInputStream("day;Store;a;b\n1970-01-02;7;1;2\n".getBytes(StandardCharsets.UTF_8)))) {
+            Tags tags = Tags.parse("shop=007");
+            assertThat(rows.next().parsed())
+                    .isEqualTo(new Parsed.Valid(new Point("m.a", tags, 86_400_000, Value.of(1))));
+            assertThat(rows.next().parsed())
+                    .isEqualTo(new Parsed.Valid(new Point("m.b", tags, 86_400_000, Value.of(2))));
+            assertThat(rows.next()).isNull();
+        }
     }
 
     @Test

@@ -3,8 +3,9 @@ package io.slipway.pipeline.timeseries.sample;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.pipeline.timeseries.core.Parsed;
-import io.slipway.pipeline.timeseries.rows.CrimeRows;
 import io.slipway.pipeline.timeseries.rows.Row;
+import io.slipway.pipeline.timeseries.rows.RowReader;
+import io.slipway.pipeline.timeseries.tables.Format;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -53,7 +54,7 @@ class CrimeGeneratorTest {
 
     private static List<Row> read(String text) throws IOException {
         var rows = new ArrayList<Row>();
-        CrimeRows reader = CrimeRows.open(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
+        RowReader reader = Format.AUTO.open(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
         for (Row row = reader.next(); row != null; row = reader.next()) {
             rows.add(row);
         }

@@ -3,6 +3,7 @@ package io.slipway.pipeline.timeseries.serving;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slipway.testing.Await;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -15,6 +16,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,11 +25,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class WebServerTest {
     private final ProgramStatus status = new ProgramStatus("test", InstantSource.system());
+    private final CompletableFuture<Response> stored = new CompletableFuture<>();
     private final WebServer server = WebServer.start(
             new WebServer.Address("127.0.0.1", 0, List.of("node.example")),
             status,
             () -> Map.of("rows", 7),
             request -> {
+                if (request.path().equals("/api/v1/write")) {
+                    return stored.join();
+                }
                 if (request.path().equals("/bad")) {
                     throw new IllegalStateException("it broke");
                 }
@@ -80,6 +87,10 @@ class WebServerTest {
         "NODE.example.,,200",
         "[::1]:PORT,,200",
         "evil.example,,403",
+        "query-timeseries.marathon.mesos:PORT,,200",
+        "query.marathon.l4lb.thisdcos.directory,,200",
+        "host.docker.internal,,200",
+        "a.mesos.evil.example,,403",
         "evil.example:PORT,,403",
         "127.0.0.1.evil.example,,403",
         "localhost.evil.example,,403",
@@ -120,5 +131,32 @@ class WebServerTest {
                         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.port() + path))
                                 .build(),
                         HttpResponse.BodyHandlers.ofString());
+    }
+
+    @Test
+    void refusesSurplusWritesAndAnswersEverythingElse() throws Exception {
+        status.running();
+        HttpClient client = HttpClient.newHttpClient();
+        HttpRequest write = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.port() + "/api/v1/write"))
+                .POST(HttpRequest.BodyPublishers.ofByteArray(new byte[100_000]))
+                .build();
+        List<CompletableFuture<Integer>> writes = Stream.generate(
+                        () -> client.sendAsync(write, HttpResponse.BodyHandlers.discarding())
+                                .thenApply(HttpResponse::statusCode))
+                .limit(100)
+                .toList();
+        try {
+            Await.until(
+                    "all but 64 writes are refused",
+                    () -> writes.stream().filter(one -> one.getNow(0) == 503).count() == 36);
+
+            assertThat(get("/health").statusCode()).isEqualTo(200);
+            assertThat(get("/api/v1/query").statusCode()).isEqualTo(200);
+        } finally {
+            stored.complete(Response.empty(204));
+        }
+        Await.until(
+                "the others are stored",
+                () -> writes.stream().filter(one -> one.getNow(0) == 204).count() == 64);
     }
 }

@@ -1,8 +1,8 @@
 package io.slipway.pipeline.timeseries.system;
 
-import io.slipway.pipeline.timeseries.core.Layouts;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.pipeline.timeseries.core.Layouts;
 import io.slipway.pipeline.timeseries.core.Point;
 import io.slipway.pipeline.timeseries.core.StoredPoint;
 import io.slipway.pipeline.timeseries.core.Tags;
@@ -127,7 +127,8 @@ class PageTest {
         long at = Instant.parse("2025-10-18T05:00:00Z").toEpochMilli();
         for (int i = 0; i < 10; i++) {
             Tags tags = Tags.of(Map.of("site", i % 2 == 0 ? "north" : "south"));
-            store.write(List.of(StoredPoint.of(new Point("power", tags, at + i * MINUTE, Value.of(10.5 * i)), Layouts.DEFAULTS)));
+            store.write(List.of(
+                    StoredPoint.of(new Point("power", tags, at + i * MINUTE, Value.of(10.5 * i)), Layouts.DEFAULTS)));
         }
 
         assertThat(page("#metric=power"))

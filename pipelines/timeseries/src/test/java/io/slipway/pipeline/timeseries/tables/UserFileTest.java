@@ -3,6 +3,7 @@ package io.slipway.pipeline.timeseries.tables;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slipway.pipeline.timeseries.core.Layouts;
 import io.slipway.pipeline.timeseries.core.Point;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -14,8 +15,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class UserFileTest {
+    private static final Instant NOW = Instant.parse("2026-06-01T00:00:00Z");
     private static final String POWER = """
         time,site,kw
         2024-03-05 14:30:00,Nord,12.5
@@ -38,7 +44,7 @@ class UserFileTest {
     private UserFile file(byte[] content) throws IOException {
         Path path = folder.resolve("power.csv");
         Files.write(path, content);
-        return new UserFile(path, "power.csv");
+        return new UserFile(path, "power.csv", new AtomicLong());
     }
 
     private static Options options(String text) {
@@ -51,10 +57,10 @@ class UserFileTest {
 
     private List<String> points(byte[] content, String options) throws IOException {
         UserFile file = file(content);
-        Understanding understanding = file.understand(options(options));
+        Understanding understanding = file.understand(options(options), NOW, Layouts.DEFAULTS);
         assertThat(understanding.questions()).isEmpty();
         var points = new ArrayList<Point>();
-        file.read(understanding, summary, new AtomicLong(), points::addAll);
+        file.read(understanding, summary, points::addAll);
         return points.stream()
                 .map(point -> point.metric() + "{" + point.tags() + "} " + Instant.ofEpochMilli(point.atMs()) + " "
                         + point.value())
@@ -66,16 +72,19 @@ class UserFileTest {
     }
 
     private Question question(String content, String options) throws IOException {
-        List<Question> questions = file(content.getBytes(StandardCharsets.UTF_8))
-                .understand(options(options))
-                .questions();
-        assertThat(questions).isNotEmpty();
-        return questions.get(0);
+        UserFile file = file(content.getBytes(StandardCharsets.UTF_8));
+        Understanding understanding = file.understand(options(options), NOW, Layouts.DEFAULTS);
+        if (!understanding.questions().isEmpty()) {
+            return understanding.questions().get(0);
+        }
+        var counts = new Summary();
+        file.read(understanding, counts, points -> {});
+        return Objects.requireNonNull(understanding.question(counts), "no question");
     }
 
     private List<String> remarks(String content) throws IOException {
         UserFile file = file(content.getBytes(StandardCharsets.UTF_8));
-        return file.read(file.understand(options("")), summary, new AtomicLong(), points -> {});
+        return file.read(file.understand(options(""), NOW, Layouts.DEFAULTS), summary, points -> {});
     }
 
     private String rejection() {
@@ -162,7 +171,7 @@ class UserFileTest {
 
         assertThat(points(content, "zone=UTC")).containsExactly("power{file=power.csv} 2015-10-18T22:50:00Z 1");
         assertThat(file(content.getBytes(StandardCharsets.UTF_8))
-                        .understand(options("zone=UTC"))
+                        .understand(options("zone=UTC"), NOW, Layouts.DEFAULTS)
                         .fields()
                         .get("options"))
                 .asString()
@@ -209,7 +218,7 @@ class UserFileTest {
         String content = "time,kw\n2024-10-27 01:30,1\n2024-10-27 02:30,2\n2024-10-27 02:30,3\n2024-10-27 03:30,4\n";
 
         assertThat(points(content, "zone=Europe/Berlin")).hasSize(2);
-        assertThat(UserFile.question(summary)).isNotNull();
+        assertThat(question(content, "zone=Europe/Berlin").option()).isEqualTo("repeated-hour");
         assertThat(points(content, "zone=Europe/Berlin; repeated-hour=in-order"))
                 .extracting(point -> point.substring(22))
                 .containsExactly(
@@ -360,11 +369,15 @@ class UserFileTest {
     @Test
     void optionsOfAnUnderstandingGiveTheSamePoints() throws IOException {
         UserFile file = file(POWER.getBytes(StandardCharsets.UTF_8));
-        var found = (Map<?, ?>) file.understand(options("zone=UTC")).fields().get("options");
+        var found = (Map<?, ?>) file.understand(options("zone=UTC"), NOW, Layouts.DEFAULTS)
+                .fields()
+                .get("options");
         var explicit = new TreeMap<String, String>();
         found.forEach((name, value) -> explicit.put(String.valueOf(name), String.valueOf(value)));
 
-        assertThat(file.understand(new Options(explicit)).fields().get("options"))
+        assertThat(file.understand(new Options(explicit), NOW, Layouts.DEFAULTS)
+                        .fields()
+                        .get("options"))
                 .isEqualTo(found);
     }
 
@@ -382,8 +395,127 @@ class UserFileTest {
                 "colour=red             | unknown option 'colour'"
             })
     void reportsInvalidOptions(String options, String problem) {
-        assertThatThrownBy(() -> file(POWER.getBytes(StandardCharsets.UTF_8)).understand(options(options)))
+        assertThatThrownBy(() -> file(POWER.getBytes(StandardCharsets.UTF_8))
+                        .understand(options(options), NOW, Layouts.DEFAULTS))
                 .isInstanceOf(TableException.class)
                 .hasMessageContaining(problem);
+    }
+
+    private static String rows(int count, IntFunction<String> row) {
+        return IntStream.range(0, count).mapToObj(row).collect(Collectors.joining("\n", "", "\n"));
+    }
+
+    /** A tilde ends a line. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            date,v~12/31/99,2~1/13/00,3         | first-year  | 1927       | 1999-12-31T00:00:00Z 2
+            date,v~2024010100,1~2024013123,3    | time-format | yyyyMMddHH | 2024-01-01T00:00:00Z 1
+            date,v~2024010100,1~2024013124,3    | time-format | yyyyMMddHH | 2024-01-01T00:00:00Z 1
+            date,v~202401010030,1               | time-format | yyyyMMddHHmm | 2024-01-01T00:30:00Z 1
+            date,v~201011,1~201012,2            | time-format | yyyyMM     | 2010-11-01T00:00:00Z 1
+            date,v~24/03/15,1~24/03/16,2        | time-format | yy/MM/dd   | 2024-03-15T00:00:00Z 1
+            date,NO,O3~2024-01-01,7,30          | value       | O3,NO      | power.O3{file=power.csv}
+            date,v~2024-01-01,1.5~2024-01-02,<1 | value       | v          | Z 1.5
+            date,v~2024-01-01,12 kW             | value       | v          | Z 12
+            date,v~2024-01-01,$1~2024-01-02,€2  | units       | €          | Z 2
+            date,v~2024-01-01,1~2024-01-01,2    | duplicates  | last       | Z 1
+            date,store,sales~2024-01-01,1,5~2024-01-01,2,6 | tags | store  | power{store=1}
+            {"a":[{"x":1}],"b":[{"date":"2024-01-01","v":4}]} | rows | b   | Z 4
+            """)
+    void asksWhereTwoReadingsExist(String lines, String option, String answer, String first) throws IOException {
+        String content = lines.replace('~', '\n');
+
+        Question question = question(content, "zone=UTC");
+
+        assertThat(question.option()).isEqualTo(option);
+        assertThat(question.choices()).contains(answer);
+        assertThat(points(content, "zone=UTC; " + option + "=" + answer).get(0)).contains(first);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Month,v~1949-01,112~1949-02,118                      | 2 | 1949-02-01T00:00:00Z 118
+            Year,v~1880,-0.2~1881,0.1                            | 2 | 1881-01-01T00:00:00Z 0.1
+            period,v~2020-Q3,1                                   | 1 | 2020-07-01T00:00:00Z 1
+            week,v~2020-W53,1                                    | 1 | 2020-12-28T00:00:00Z 1
+            when,v~May 2020,1~June 2020,2                        | 2 | 2020-06-01T00:00:00Z 2
+            year,month,day,hour,v~2010,1,2,3,9                   | 1 | 2010-01-02T03:00:00Z 9
+            Day,Month,Year,Time,v~2,Jan,2010,3:15,9              | 1 | 2010-01-02T03:15:00Z 9
+            year,quarter,v~2010,2,9                              | 1 | 2010-04-01T00:00:00Z 9
+            date,hour,v~2010-01-02,3,9                           | 1 | 2010-01-02T03:00:00Z 9
+            land,1/22/20,1/23/20~a,1,2~b,,4                      | 3 | power{land=b} 2020-01-23T00:00:00Z 4
+            Title,,~land,1960,1961~a,1.5,2~b,3,4                 | 4 | power{land=b} 1961-01-01T00:00:00Z 4
+            Year,Jan,Feb,Mean~1880,1,2,1.5                       | 2 | {file=power.csv} 1880-02-01T00:00:00Z 2
+            time,NO,NO2,O3~2024-01-01,1.5,20.1,30                | 3 | power.O3{file=power.csv}
+            time,price,change~2024-01-01,"$1,185.92",-1.2%       | 2 | Z -1.2
+            time,v,note~2024-01-01,1,~2024-01-02,2,x~2024-01-03,3, | 3 | {file=power.csv} 2024-01-03T00:00:00Z 3
+            [{"date":"2024-01-01","a":NaN,"b":1}]                | 1 | Z 1
+            {"features":[~{"p":{"time":1700000000000,"mag":1.234}}~],"bbox":[1]} | 1 | 22:13:20Z 1.234
+            {~"date":"2024-01-01","v":1}~{~"date":"2024-01-02","v":2} | 2 | Z 2
+            """)
+    void readsTheUsualFormsOfPublicFiles(String lines, int count, String last) throws IOException {
+        String content = lines.replace('~', '\n');
+
+        List<String> points = points(content, "zone=UTC");
+
+        assertThat(points).hasSize(count).last().asString().contains(last);
+        assertThat(rejection()).isEmpty();
+        var shown = (Map<?, ?>) file(content.getBytes(StandardCharsets.UTF_8))
+                .understand(options("zone=UTC"), NOW, Layouts.DEFAULTS)
+                .fields()
+                .get("options");
+        assertThat(points(
+                        content, shown.entrySet().stream().map(Object::toString).collect(Collectors.joining("; "))))
+                .isEqualTo(points);
+    }
+
+    @Test
+    void judgesColumnsAndTimesByAllRows() throws IOException {
+        for (String none : List.of("", "NA")) {
+            assertThat(points(
+                            "time,temp,humidity\n"
+                                    + rows(6000, i -> (1_700_000_000 + i) + ",1," + (i < 5000 ? none : i)),
+                            ""))
+                    .hasSize(7000);
+        }
+        assertThat(points(
+                        rows(
+                                6000,
+                                i -> "{\"time\":" + (1_700_000_000 + i) + ",\"t\":1" + (i < 5000 ? "}" : ",\"h\":2}")),
+                        ""))
+                .hasSize(7000);
+        assertThat(points(
+                        "time,meter,kwh\n" + rows(9000, i -> (1_700_000_000 + i / 3000) + ",m" + i % 3000 + ",1"), ""))
+                .hasSize(9000)
+                .doesNotHaveDuplicates();
+        assertThat(points("date,v\n" + "01/02/2024,1\n".repeat(6000) + "13/02/2024,1\n", "zone=UTC")
+                        .get(0))
+                .contains("2024-02-01");
+        assertThat(question("date,v\n" + "01/13/24,1\n".repeat(6000) + "13/02/24,1\n", "zone=UTC")
+                        .option())
+                .isEqualTo("time-format");
+    }
+
+    @Test
+    void warnsOfTheFutureButNotOfOldDates() throws IOException {
+        points("date,v\n1958-03-01,1\n1971-01-01,1\n2020-01-01,1\n2034-01-01,1\n", "zone=UTC");
+
+        assertThat((List<?>) summary.fields().get("warnings"))
+                .singleElement()
+                .asString()
+                .startsWith("1 points are in the future");
+    }
+
+    @Test
+    void namesThePlaceOfAnErrorInJson() {
+        assertThatThrownBy(() -> points("[\n{\"v\": None}]", ""))
+                .hasMessageContainingAll("from line 2, column", "'None'");
+    }
+
+    @Test
+    void refusesPatternsThatWouldLoseAPartOfTheTime() throws IOException {
+        assertThat(points("t,v\n2024-01-02 03:15,1\n", "zone=UTC; time-format=yyyy-MM-dd hh:mm"))
+                .isEmpty();
+        assertThat(points("t,v\n2024-03,1\n", "zone=UTC; time-format=yyyy-mm")).isEmpty();
     }
 }

@@ -87,6 +87,11 @@ final class FileSession implements AutoCloseable {
         return run("load", options);
     }
 
+    /** Deletes the points of the file. */
+    Json unload(Map<String, String> options) {
+        return run("unload", options);
+    }
+
     private Json run(String work, Map<String, String> options) {
         service.send("POST", path + "/" + work, new LinkedHashMap<>(options), EMPTY);
         Json[] last = {Json.MISSING};
@@ -97,7 +102,8 @@ final class FileSession implements AutoCloseable {
                         () -> {
                             last[0] = service.send("GET", path, Map.of(), EMPTY);
                             String state = last[0].get("state").text("");
-                            boolean busy = state.equals("checking") || state.equals("loading");
+                            boolean busy =
+                                    state.equals("checking") || state.equals("loading") || state.equals("unloading");
                             return busy ? Poller.Status.pending(progress(state, last[0])) : Poller.Status.done("");
                         },
                         () -> "Its last state was " + last[0].get("state"));

@@ -9,8 +9,9 @@ import picocli.CommandLine.Option;
 final class MappingOptions {
     @Option(
             names = "--time",
-            paramLabel = "COLUMN[,COLUMN]",
-            description = "The column with the time, or two for date and time of day.")
+            paramLabel = "COLUMN,...",
+            description = "The columns with the time, such as year,month,day; header if the names of columns are the"
+                    + " times.")
     private @Nullable String time;
 
     @Option(
@@ -44,7 +45,10 @@ final class MappingOptions {
             description = "How numbers are written: point (1,234.5), comma (1.234,5) or plain (1234.5).")
     private @Nullable String decimal;
 
-    @Option(names = "--tags", paramLabel = "COLUMN,...", description = "The columns that become tags, or none.")
+    @Option(
+            names = "--tags",
+            paramLabel = "COLUMN,...",
+            description = "The columns that become tags, or none. NAME=COLUMN gives a tag another name.")
     private @Nullable String tags;
 
     @Option(names = "--add-tags", paramLabel = "NAME=VALUE,...", description = "Tags of all points.")
@@ -79,6 +83,54 @@ final class MappingOptions {
                     + " gbk.")
     private @Nullable String encoding;
 
+    @Option(
+            names = "--first-year",
+            paramLabel = "YEAR",
+            description = "The earliest year that two digits can mean, such as 1950.")
+    private @Nullable String firstYear;
+
+    @Option(
+            names = "--skipped-hour",
+            paramLabel = "WHICH",
+            description = "later moves times that do not exist because clocks are set forward.")
+    private @Nullable String skippedHour;
+
+    @Option(
+            names = "--rows",
+            paramLabel = "PATH",
+            description = "The list inside a JSON object that has the rows, such as data.items.")
+    private @Nullable String rows;
+
+    @Option(
+            names = "--units",
+            paramLabel = "UNIT,...",
+            description = "What may stand before or behind a number, such as kW. It is dropped.")
+    private @Nullable String units;
+
+    @Option(
+            names = "--missing",
+            paramLabel = "TEXT,...",
+            description = "Further texts that mean that there is no value, such as -999.")
+    private @Nullable String missing;
+
+    @Option(
+            names = "--required-tags",
+            paramLabel = "TAG,...",
+            description = "Rows without one of these tags are left out.")
+    private @Nullable String requiredTags;
+
+    @Option(
+            names = "--tag-formats",
+            paramLabel = "TAG=FORMAT,...",
+            description = "Normalizes tags: lowercase, latitude, longitude, or 000 for three digits.")
+    private @Nullable String tagFormats;
+
+    @Option(
+            names = "--duplicates",
+            paramLabel = "WHICH",
+            description = "last keeps the last of several rows with the same time and tags.")
+    private @Nullable String duplicates;
+
     /** The options that are set, by their names in the pipeline's API. */
     Map<String, String> given() {
         Map<String, String> given = new LinkedHashMap<>();
@@ -95,6 +147,14 @@ final class MappingOptions {
         put(given, "delimiter", delimiter);
         put(given, "header", header);
         put(given, "encoding", encoding);
+        put(given, "first-year", firstYear);
+        put(given, "skipped-hour", skippedHour);
+        put(given, "rows", rows);
+        put(given, "units", units);
+        put(given, "missing", missing);
+        put(given, "required-tags", requiredTags);
+        put(given, "tag-formats", tagFormats);
+        put(given, "duplicates", duplicates);
         return given;
     }
 

@@ -7,5 +7,12 @@ import picocli.CommandLine.Command;
         name = "pipeline",
         description = "Loads your own files into the time-series pipeline, and exports its data.",
         mixinStandardHelpOptions = true,
-        subcommands = {PipelinePreview.class, PipelineLoad.class, PipelineExport.class})
+        subcommands = {
+            PipelinePreview.class,
+            PipelineLoad.class,
+            PipelineUnload.class,
+            PipelineExport.class,
+            PipelineDelete.class,
+            PipelineLayout.class
+        })
 public final class PipelineCommand {}

@@ -34,7 +34,8 @@ record QueryService(String url, HttpTransport transport, String prefix) {
 
     /** How earlier releases of the program refuse a path that they do not have. */
     private static final Pattern OLDER_PROGRAM =
-            Pattern.compile("^(unknown path|there is nothing at /api/|/api/v1/files does not take POST)");
+            Pattern.compile("^(unknown path|there is nothing at /api/|/api/v1/files does not take POST"
+                    + "|/api/v1/\\S+ does not support (POST|PUT), expected (GET$|POST /api/v1/files))");
 
     /**
      * Finds the program.

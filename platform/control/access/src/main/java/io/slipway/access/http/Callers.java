@@ -22,9 +22,9 @@ public final class Callers {
 
     private static final String AUTHORIZATION = "Authorization";
     private static final String TOKEN = "token=";
-    
-/** Clients of InfluxDB, such as Telegraf, can only send the second. */
-private static final List<String> SCHEMES = List.of("Bearer ", "Token ");
+
+    /** Clients of InfluxDB, such as Telegraf, can only send the second. */
+    private static final List<String> SCHEMES = List.of("Bearer ", "Token ");
 
     private final Sessions sessions;
     private final Optional<BearerToken> joinToken;
@@ -105,7 +105,10 @@ private static final List<String> SCHEMES = List.of("Bearer ", "Token ");
         if (field.startsWith(TOKEN)) {
             return Optional.of(field.substring(TOKEN.length()).strip());
         }
-        return SCHEMES.stream().filter(scheme -> field.regionMatches(true, 0, scheme, 0, scheme.length())).findFirst().map(scheme -> field.substring(scheme.length()).strip());
+        return SCHEMES.stream()
+                .filter(scheme -> field.regionMatches(true, 0, scheme, 0, scheme.length()))
+                .findFirst()
+                .map(scheme -> field.substring(scheme.length()).strip());
     }
 
     private Caller session(String text, boolean cookie) {

@@ -72,13 +72,16 @@ class GateTest {
     }
 
     @Test
-    void aTokenIsTakenInBothForms() {
+    void aTokenIsTakenInAllForms() {
         String token = door.adminToken();
         HttpRequest bearer =
                 HttpRequest.of("GET", "/v2/apps", Headers.of("Authorization", "Bearer " + token), new byte[0]);
 
         assertThat(status(token, "GET", "/v2/apps", "")).isEqualTo(200);
         assertThat(door.ask(bearer).status()).isEqualTo(200);
+        assertThat(door.ask(bearer.withHeaders(Headers.of("Authorization", "Token " + token)))
+                        .status())
+                .isEqualTo(200);
         assertThat(status(token + "x", "GET", "/v2/apps", "")).isEqualTo(401);
     }
 

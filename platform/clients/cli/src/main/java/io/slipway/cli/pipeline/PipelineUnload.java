@@ -1,0 +1,44 @@
+package io.slipway.cli.pipeline;
+
+import io.slipway.cli.connection.Consent;
+import io.slipway.cli.connection.Context;
+import io.slipway.cli.terminal.Format;
+import io.slipway.client.json.Json;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code slipway pipeline unload}. */
+@Command(
+        name = "unload",
+        description = "Takes a load back: deletes the points that 'load' stores for the same file and options. Values"
+                + " that the load replaced do not come back.",
+        footer = {"%nExamples:", "  slipway pipeline unload power.csv --zone Europe/Berlin"})
+public final class PipelineUnload extends FileCommand {
+    @Mixin
+    private final Consent consent = new Consent();
+
+    /** @param context the environment of the command */
+    public PipelineUnload(Context context) {
+        super(context);
+    }
+
+    @Override
+    void run(QueryService query, FileSession session, MappingOptions mapping) {
+        Map<String, String> given = mapping.given();
+        Json checked = session.check(given, Dialog.of(context()));
+        if (!json()) {
+            FileReport.print(terminal(), checked);
+        }
+        String points = Format.count(checked.at("result", "points").number(0), "point");
+        consent.require(context(), () -> "Delete " + points + "?", "nothing was deleted");
+        Json unloaded = session.unload(given);
+        if (json()) {
+            terminal().json(unloaded);
+        } else {
+            terminal()
+                    .line("Deleted " + Format.number(unloaded.get("deleted").number(0)) + " of the file's " + points
+                            + ".");
+        }
+    }
+}
