@@ -326,6 +326,9 @@ final class TaskFlow {
     }
 
     private void sendLatestState(Framework framework, Task task, Moment moment) {
+        if (task.state().terminal() && task.lastSent() == null) {
+            return; // its agent has just registered and repeats its updates in order, which the end must not overtake
+        }
         TaskStatus answer = byMaster(task, framework.visibleState(task.lastSentState()), moment)
                 .because(Reason.REASON_RECONCILIATION, "Reconciliation: Latest task state");
         state.out.send(framework, new Event.Update(answer));

@@ -389,6 +389,23 @@ class AgentsTest {
     }
 
     @Test
+    void aReconciliationDoesNotOvertakeTheUpdatesOfAnEndedTask() {
+        TaskInfo task = aware.launch("t1");
+        TaskStatus running = agent.report(task, TaskState.TASK_RUNNING);
+        agent.report(task, TaskState.TASK_GONE);
+        bench.restart();
+        aware.events.clear();
+        aware.subscribe();
+        aware.reconcile(new Call.TaskRef(task.taskId(), agent.id()));
+
+        agent.register();
+        aware.reconcile();
+        agent.resend(running, TaskState.TASK_GONE);
+
+        assertThat(aware.takeStates()).containsExactly(TaskState.TASK_RUNNING);
+    }
+
+    @Test
     void tellsSubscribersAndFrameworksOfAnAgentsNewAddress() {
         List<String> told = new ArrayList<>();
         bench.master.watch(new Change.Listener() {
