@@ -224,7 +224,7 @@ public final class StatusUpdates {
             builder.publish(ApiEvents.instanceChanged(next, next.condition(), builder.now()));
         }
         Failure failure = ended.failure();
-        if (failure == null) {
+        if (failure == null || isLostLaunch(instance, status)) {
             return Result.NOTHING;
         }
         builder.record(new Entry.TaskFailed(failure));
@@ -242,6 +242,13 @@ public final class StatusUpdates {
         return endedByItself(status)
                 ? new Result(builder.core().definition(instance).orElse(null), ran(run, status))
                 : Result.NOTHING;
+    }
+
+    /** A launch that never reached its agent, as in a failover, is no failure: it must not count against a release. */
+    private static boolean isLostLaunch(Instance instance, TaskStatus status) {
+        boolean unknown =
+                status.state() == TaskState.TASK_GONE && status.reason() == TaskStatus.Reason.REASON_RECONCILIATION;
+        return instance.condition() == Condition.PROVISIONED && (unknown || status.state() == TaskState.TASK_DROPPED);
     }
 
     /** Whether the app caused the end, and not the cluster. */
