@@ -184,4 +184,16 @@ class ReservationsTest {
                 .as("the data stays")
                 .isEmpty();
     }
+
+    @Test
+    void aClaimWithSizesInItsNameIsKeptByTheNameWithoutThem() {
+        Traits.Claim claim = new Traits.Claim(framework.id().value(), "db", "v db 10+20");
+        Resources cpus = Resources.parse("cpus:1").map(one -> one.with(Traits.NONE.withClaim(claim)));
+        accept(new Conversion(Conversion.Type.RESERVE, cpus));
+
+        framework.call(new Call.KeepClaims(Set.of("v db"), Set.of()));
+        assertThat(total().contains(cpus)).isTrue();
+        framework.call(new Call.KeepClaims(Set.of("v web"), Set.of()));
+        assertThat(total()).isEqualTo(ALL);
+    }
 }
