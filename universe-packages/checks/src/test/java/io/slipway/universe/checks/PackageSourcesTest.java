@@ -85,6 +85,7 @@ class PackageSourcesTest {
 
     @ParameterizedTest
     @CsvSource({
+        "kafka,   {'kafka':{'server-properties':'log.retention.ms=-1'}}, KAFKA_HEAP_MB, 256, 1",
         "kafka,   {'node':{'count':3;'heap':512};'service':{'name':'data/log'}}, KAFKA_HEAP_MB, 512, 3",
         "cassandra, {'node':{'count':3};'cassandra':{'rack':'r1'}}, CASSANDRA_RACK, r1, 3",
         "jenkins, {'service':{'name':'ci/a'};'plugins':{'list':'git:5.7.0'}}, JENKINS_PLUGINS, git:5.7.0, 1"
@@ -174,6 +175,13 @@ class PackageSourcesTest {
         "kafka,      {'node':{'count':2}},       count",
         "kafka,      {'node':{'heap':'much'}},   heap",
         "kafka,      {'brokers':3},              brokers",
+        "kafka,      {'node':{'heap':2048}},     heap",
+        "kafka,      {'node':{'jvm-options':'Xss1m'}}, jvm-options",
+        "kafka,      {'kafka':{'num-partitions':10001}}, num-partitions",
+        "kafka,      {'kafka':{'server-properties':'log.retention.bytes=10GB'}}, whole numbers",
+        "kafka,      {'kafka':{'server-properties':'a=b\\ncompression.type'}}, server-properties",
+        "cassandra,  {'node':{'heap':2048}},     heap",
+        "cassandra,  {'backup':{'location':'s3://B'}}, location",
         "cassandra,  {'node':{'heap':64}},       heap",
         "kairosdb,   {'cassandra':{'app':''}},   app",
         "timeseries, {'kafka':{'topic':'a b'}},  topic",

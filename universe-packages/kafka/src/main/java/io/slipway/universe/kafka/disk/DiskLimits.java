@@ -1,8 +1,6 @@
 package io.slipway.universe.kafka.disk;
 
-import io.slipway.runtime.config.ConfigException;
 import io.slipway.universe.discovery.TaskSettings;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -24,12 +22,7 @@ public record DiskLimits(int cordonPercent, int fullPercent, int volumeMb) {
         int full = task.number("KAFKA_DISK_FULL_PERCENT", 95, LOWEST, OFF);
         int volume = task.number("KAFKA_DISK_MB", 0, 0, 999_999_999);
         task.throwIfAny();
-        if (full < cordon && cordon < OFF) {
-            throw new ConfigException(
-                    List.of("the option disk.full-percent is " + full + ", below disk.cordon-percent, "
-                            + cordon + ": producers would be stopped before the broker is spared. Set it to " + cordon
-                            + " or more"));
-        }
-        return new DiskLimits(cordon, full, volume);
+        // A broker is spared new replicas at the latest when producers are stopped.
+        return new DiskLimits(cordon == OFF ? OFF : Math.min(cordon, full), full, volume);
     }
 }

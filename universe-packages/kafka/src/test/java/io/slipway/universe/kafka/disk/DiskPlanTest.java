@@ -4,9 +4,7 @@ import static io.slipway.universe.kafka.disk.DiskPlan.NONE;
 import static io.slipway.universe.kafka.disk.DiskPlan.SAVED;
 import static io.slipway.universe.kafka.disk.DiskPlan.entity;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.slipway.runtime.config.ConfigException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -203,13 +201,11 @@ class DiskPlanTest {
     }
 
     @Test
-    void aLimitCanBeSwitchedOffOrRefused() {
+    void aLimitCanBeSwitchedOffOrLowered() {
         assertThat(DiskLevel.NORMAL.next(99.9, new DiskLimits(100, 100, 0))).isEqualTo(DiskLevel.NORMAL);
         assertThat(DiskLevel.NORMAL.next(100, new DiskLimits(85, 100, 0))).isEqualTo(DiskLevel.CORDONED);
         assertThat(DiskLimits.of(Map.of())).isEqualTo(LIMITS);
-        assertThatThrownBy(() -> DiskLimits.of(Map.of("KAFKA_DISK_FULL_PERCENT", "80")))
-                .isInstanceOf(ConfigException.class)
-                .hasMessageContaining("disk.full-percent is 80, below disk.cordon-percent, 85");
+        assertThat(DiskLimits.of(Map.of("KAFKA_DISK_FULL_PERCENT", "80"))).isEqualTo(new DiskLimits(80, 80, 0));
     }
 
     @Test
