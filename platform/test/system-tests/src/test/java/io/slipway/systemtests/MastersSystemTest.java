@@ -7,7 +7,9 @@ import io.slipway.runtime.loop.Blocking;
 import io.slipway.testing.SystemTest;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.URLConnection;
@@ -172,6 +174,61 @@ class MastersSystemTest {
                     .isTrue();
             assertThat(stream.getURL()).asString().as("it is not redirected").startsWith(fleet.url(follower));
         }
+    }
+
+    @Test
+    @Order(1)
+    void aLargeFileOfATaskArrivesThroughAFollower() throws IOException {
+        Slipway follower = fleet.frontDoor(fleet.other(fleet.awaitLeader()));
+        String agent =
+                "/agent/" + follower.running("web").get(0).path("slaveId").asText();
+        Path file =
+                Path.of(follower.json(agent + "/state").findValue("directory").asText(), "heap");
+        Files.write(file, new byte[40 << 20]);
+        try (InputStream in = URI.create(follower.url() + agent + "/files/download?path=" + file)
+                .toURL()
+                .openStream()) {
+            assertThat(in.transferTo(OutputStream.nullOutputStream())).isEqualTo(Files.size(file));
+        }
+        Files.delete(file);
+    }
+
+    @Test
+    @Order(2)
+    void aNewLeaderGetsABundleFromTheOnlyMasterThatHasIt(@TempDir Path folder) throws IOException {
+        Path bundle = folder.resolve("hello.bundle");
+        fleet.run("package", "new", "hello", "--folder=" + folder.resolve("packages"));
+        fleet.run(
+                "bundle",
+                "create",
+                "--packages=hello",
+                "--repository=" + folder.resolve("packages"),
+                "--cache=" + folder.resolve("cache"),
+                "--output=" + bundle);
+        fleet.run("bundle", "import", bundle.toString());
+        int first = fleet.awaitLeader();
+        for (int other : List.of(fleet.other(first), fleet.other(first, fleet.other(first)))) {
+            Path files = fleet.master(other).home().resolve("bundles/sha256");
+            Files.move(files, files.resolveSibling("lost"));
+            Files.createDirectory(files);
+        }
+
+        fleet.failOver();
+
+        JsonNode copied = Slipway.await(
+                "the bundle on the next leader",
+                SOON,
+                () -> fleet.leader(first)
+                        .filter(next -> next != first)
+                        .map(next ->
+                                fleet.frontDoor(next).json("/package/bundles").at("/bundles/0"))
+                        .filter(one -> one.has("files")
+                                && one.path("masters")
+                                        .valueStream()
+                                        .allMatch(state -> state.asText().equals("complete")))
+                        .orElse(null));
+        fleet.run("package", "describe", "hello");
+        fleet.run("package", "repo", "remove", copied.path("name").asText());
     }
 
     @Test

@@ -55,6 +55,7 @@ public final class BundleCopies {
     private volatile Map<String, Long> wanted = Map.of();
 
     private int runs;
+    private boolean led;
 
     /**
      * @param self the id of this master
@@ -86,6 +87,8 @@ public final class BundleCopies {
     public void run(boolean leads, HttpTransport leader) {
         List<String> ids = ids();
         boolean everything = runs++ % RUNS_UNTIL_CHECK == 0;
+        boolean elected = leads && !led;
+        led = leads;
         Map<String, String> before = own;
         Map<String, String> states = new ConcurrentHashMap<>();
         before.forEach((id, state) -> {
@@ -95,7 +98,7 @@ public final class BundleCopies {
         });
         own = states;
         for (String id : ids) {
-            if (everything || !COMPLETE.equals(before.get(id))) {
+            if (everything || elected || !COMPLETE.equals(before.get(id))) {
                 states.put(id, update(id, leads, leader, states));
             }
         }
