@@ -36,8 +36,9 @@ class DependencyRulesTest {
     private static final String FRAMEWORK_SDK = "universe.framework framework placement http runtime resources " + API;
 
     /** {@code runtime}, and the programs that run without it on their class path. */
-    private static final String WITH_OWN_TIME = "io\\.slipway\\.(runtime|pipeline|universe\\.sparkmanager)\\..*"
-            + "|io\\.slipway\\.(installer\\..*\\.(Probe|FileTransfer)|universe\\.jenkins\\..*BuildGuard)";
+    private static final String WITH_OWN_TIME =
+            "io\\.slipway\\.(runtime|pipeline.*cassandra|universe\\.sparkmanager)\\..*"
+                    + "|io\\.slipway\\.(installer\\..*\\.(Probe|FileTransfer)|universe\\.jenkins\\..*BuildGuard)";
 
     /**
      * Module to the modules it may import. A module that is missing here may import nothing and be imported by none.
@@ -253,6 +254,34 @@ class DependencyRulesTest {
                 .dependOnClassesThat()
                 .areAssignableTo(LockSupport.class)
                 .because("Clock, Ids and Pause of the module runtime do that")
+                .check(classes);
+    }
+
+    @Test
+    void httpClientsComeFromWebClient() {
+        // UrlTransport makes commands start faster; the others run without runtime on their class path.
+        onlyFrom(
+                "java.net.http.HttpClient.new.*|java.net.URL.open.*",
+                "WebClient|UrlTransport|BuildGuard|sparkmanager.ServiceClient");
+    }
+
+    @Test
+    void filesAreReplacedByWholeFile() {
+        // The others replace nothing: they set data aside, or hand a download to a sandbox on any file system.
+        onlyFrom(
+                "java.nio.file.Files.move.*|java.io.File.renameTo.*",
+                "WholeFile|FileTree|Checkpoints|Volumes|DataMarkers|SingleFile");
+        onlyFrom("java.nio.file.StandardCopyOption.ATOMIC_MOVE", "WholeFile");
+    }
+
+    private static void onlyFrom(String members, String callers) {
+        noClasses()
+                .that()
+                .haveNameNotMatching(".*\\.(" + callers + ")(\\$.*)?")
+                .should()
+                .accessTargetWhere(DescribedPredicate.describe(
+                        members, access -> access.getTarget().getFullName().matches(members)))
+                .because("docs/develop/changes.md names the shared mechanism")
                 .check(classes);
     }
 

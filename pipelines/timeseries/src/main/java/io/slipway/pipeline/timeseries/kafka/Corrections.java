@@ -3,6 +3,8 @@ package io.slipway.pipeline.timeseries.kafka;
 import io.slipway.pipeline.timeseries.cassandra.PointStore;
 import io.slipway.pipeline.timeseries.core.StoreException;
 import io.slipway.pipeline.timeseries.core.StoredPoint;
+import io.slipway.runtime.time.Pause;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
@@ -77,7 +79,7 @@ final class Corrections {
                 long now = clock.millis();
                 PendingChecks.Key place = now < busyUntilMs ? null : pending.due(now);
                 if (place == null) {
-                    Thread.sleep(POLL_INTERVAL_MS);
+                    Pause.sleep(Duration.ofMillis(POLL_INTERVAL_MS));
                 } else {
                     check(place);
                 }
@@ -95,7 +97,7 @@ final class Corrections {
             pending.onChecked(place, started, clock.millis());
         } catch (StoreException e) {
             LOG.info("cannot remove corrected points, retrying: {}", e.getMessage());
-            Thread.sleep(RETRY_INTERVAL_MS);
+            Pause.sleep(Duration.ofMillis(RETRY_INTERVAL_MS));
         }
     }
 }

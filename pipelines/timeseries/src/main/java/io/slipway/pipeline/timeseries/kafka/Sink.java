@@ -10,6 +10,7 @@ import io.slipway.pipeline.timeseries.core.StoredPoint;
 import io.slipway.pipeline.timeseries.core.StoredPointReader;
 import io.slipway.pipeline.timeseries.serving.ProgramStatus;
 import io.slipway.pipeline.timeseries.tables.MessageMapper;
+import io.slipway.runtime.time.Pause;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -26,7 +27,6 @@ import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.CommitFailedException;
@@ -401,7 +401,7 @@ public final class Sink {
     /** Polling a paused consumer only keeps it in its group, so it is not done after each short wait. */
     private void writeWhilePaused() {
         for (long left = IDLE_WAIT.toMillis(); paused && left > 0; left -= BUSY_WAIT.toMillis()) {
-            LockSupport.parkNanos(BUSY_WAIT.toNanos());
+            Pause.unlessInterrupted(BUSY_WAIT);
             handleCompleted();
         }
     }
@@ -460,7 +460,7 @@ public final class Sink {
         draining = true;
         while (clock.millis() < deadline && !of.stream().allMatch(this::isDone)) {
             handleCompleted();
-            LockSupport.parkNanos(1_000_000);
+            Pause.unlessInterrupted(Duration.ofMillis(1));
         }
         draining = false;
         Map<TopicPartition, OffsetAndMetadata> offsets = committable(of);

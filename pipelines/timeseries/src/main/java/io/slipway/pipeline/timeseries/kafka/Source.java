@@ -8,6 +8,7 @@ import io.slipway.pipeline.timeseries.core.Series;
 import io.slipway.pipeline.timeseries.rows.EventSorter;
 import io.slipway.pipeline.timeseries.rows.Row;
 import io.slipway.pipeline.timeseries.rows.RowReader;
+import io.slipway.runtime.time.Pause;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -17,7 +18,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.jspecify.annotations.Nullable;
@@ -151,7 +151,7 @@ public final class Source implements AutoCloseable {
 
     private void waitUntil(long atMs) {
         for (long left = atMs - clock.millis(); left > 0 && !stopping; left = atMs - clock.millis()) {
-            LockSupport.parkNanos(Math.min(left, 100) * 1_000_000);
+            Pause.unlessInterrupted(Duration.ofMillis(Math.min(left, 100)));
         }
     }
 

@@ -6,6 +6,7 @@ import io.slipway.pipeline.timeseries.serving.Request;
 import io.slipway.pipeline.timeseries.serving.Response;
 import io.slipway.pipeline.timeseries.tables.Options;
 import io.slipway.pipeline.timeseries.tables.TableException;
+import io.slipway.runtime.loop.Daemons;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -41,11 +42,7 @@ public final class FilesApi implements Endpoint, AutoCloseable {
     private final InstantSource clock;
     private final Path folder;
     private final Map<String, Entry> uploads = new LinkedHashMap<>();
-    private final ExecutorService threads = Executors.newFixedThreadPool(THREADS, work -> {
-        var thread = new Thread(work, "load");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService threads = Executors.newFixedThreadPool(THREADS, Daemons.named("load"));
 
     /** @param folder for the files while they are used */
     public FilesApi(Store store, InstantSource clock, Path folder) {

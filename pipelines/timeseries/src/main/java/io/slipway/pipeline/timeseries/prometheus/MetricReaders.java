@@ -1,5 +1,6 @@
 package io.slipway.pipeline.timeseries.prometheus;
 
+import io.slipway.runtime.loop.Daemons;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
@@ -21,11 +22,12 @@ final class MetricReaders {
 
     /** Each request queues at most {@link #THREADS} reads. Idle threads end, so there is nothing to close. */
     private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
-            THREADS, THREADS, 10, java.util.concurrent.TimeUnit.SECONDS, new LinkedBlockingQueue<>(), work -> {
-                var thread = new Thread(work, "read");
-                thread.setDaemon(true);
-                return thread;
-            });
+            THREADS,
+            THREADS,
+            10,
+            java.util.concurrent.TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
+            Daemons.named("read"));
 
     MetricReaders() {
         threads.allowCoreThreadTimeOut(true);

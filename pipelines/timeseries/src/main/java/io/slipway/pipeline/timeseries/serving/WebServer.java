@@ -4,6 +4,7 @@ import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.slipway.pipeline.timeseries.settings.Settings;
+import io.slipway.runtime.loop.Daemons;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -77,11 +78,12 @@ public final class WebServer implements AutoCloseable {
         this.counters = counters;
         this.endpoint = endpoint;
         threads = new ThreadPoolExecutor(
-                0, MAX_THREADS, 10, java.util.concurrent.TimeUnit.SECONDS, new SynchronousQueue<>(), work -> {
-                    var thread = new Thread(work, "http");
-                    thread.setDaemon(true);
-                    return thread;
-                });
+                0,
+                MAX_THREADS,
+                10,
+                java.util.concurrent.TimeUnit.SECONDS,
+                new SynchronousQueue<>(),
+                Daemons.named("http"));
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.slipway.pipeline.timeseries.sinks;
 
 import io.slipway.pipeline.timeseries.core.StoreException;
+import io.slipway.runtime.loop.Daemons;
 import java.time.InstantSource;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -20,11 +21,7 @@ public final class SinkReporter implements AutoCloseable {
     private final SinkReports reports;
     private final InstantSource clock;
     private final Supplier<@Nullable String> problem;
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(work -> {
-        var thread = new Thread(work, "report");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(Daemons.named("report"));
 
     /** @param problem returns why points cannot be stored, or null; called on another thread */
     public SinkReporter(String topic, SinkReports reports, InstantSource clock, Supplier<@Nullable String> problem) {

@@ -5,6 +5,7 @@ import com.github.dockerjava.transport.DockerHttpClient;
 import com.github.dockerjava.zerodep.ZerodepDockerHttpClient;
 import io.slipway.json.Json;
 import io.slipway.json.JsonException;
+import io.slipway.runtime.loop.Daemons;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -43,11 +44,7 @@ final class Engine implements AutoCloseable {
     private static final int MAX_ERROR_BYTES = 4096;
 
     private final Path socket;
-    private final ExecutorService threads = Executors.newCachedThreadPool(work -> {
-        Thread thread = new Thread(work, "container-engine");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService threads = Executors.newCachedThreadPool(Daemons.named("container-engine"));
     private @Nullable DockerHttpClient client;
     private volatile String version = "";
 

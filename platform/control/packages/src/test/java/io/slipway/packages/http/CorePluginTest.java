@@ -58,6 +58,6 @@ class CorePluginTest {
         assertThat(definition
                         .handle((found, failure) -> String.valueOf(failure))
                         .get(20, TimeUnit.SECONDS))
-                .contains("no more data for 1 s");
+                .contains("received nothing for 1000 ms");
     }
 }

@@ -9,6 +9,7 @@ import io.slipway.cosmosapi.MediaTypes;
 import io.slipway.cosmosapi.Repository;
 import io.slipway.packages.bundle.BundleStore;
 import io.slipway.runtime.testing.SimulatedTime;
+import io.slipway.runtime.time.Retry;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -172,13 +173,17 @@ class RemoteRepositoryTest {
         assertThat(accepts).hasSize(1);
         time.advance(Duration.ofSeconds(61));
         status = 503;
-        RepositoryContent down = reader.contents(repository()).join();
+        RepositoryContent down = Retry.every(Duration.ZERO)
+                .attempts(30)
+                .poll(() -> reader.contents(repository()).join(), content -> content.failure() != null);
         assertThat(down.packages()).hasSize(1);
         assertThat(down.failure()).isNotNull();
-        assertThat(accepts).hasSize(2);
+        int asked = accepts.size();
+        assertThat(asked).as("one read, with retries while there is time").isBetween(2, 4);
+
         RepositoryContent stillDown = reader.contents(repository()).join();
         assertThat(stillDown.failure()).isNotNull();
-        assertThat(accepts).as("one that is down is not asked on every request").hasSize(2);
+        assertThat(accepts).as("one that is down is not asked on every request").hasSize(asked);
         time.advance(Duration.ofSeconds(61));
         status = 200;
         assertThat(reader.contents(repository()).join().failure()).isNull();
@@ -210,7 +215,7 @@ class RemoteRepositoryTest {
         hangs = true;
         RepositoryContent contents = reader.contents(repository()).get(20, TimeUnit.SECONDS);
         assertThat(contents.failure()).isNotNull();
-        assertThat(contents.failure().message()).contains("no more data for 1 s");
+        assertThat(contents.failure().message()).contains("received nothing for 1000 ms");
     }
 
     @Test
