@@ -31,6 +31,8 @@ public final class WholeFile {
     /** Shared file systems that may refuse to flush a folder. */
     private static final String WITHOUT_FOLDER_FLUSH = "cifs|smb.*|vboxsf|9p|fuse.*";
 
+    private static final int NAME_BYTES_MAX = 255;
+
     private WholeFile() {}
 
     /** Writes the content of a file. */
@@ -139,7 +141,9 @@ public final class WholeFile {
     }
 
     private static Path unfinished(Path file) throws IOException {
-        Path part = file.resolveSibling(file.getFileName() + UNFINISHED);
+        String name = file.getFileName() + UNFINISHED;
+        boolean fits = name.getBytes(StandardCharsets.UTF_8).length <= NAME_BYTES_MAX;
+        Path part = file.resolveSibling(fits ? name : "." + Sha256.of(name) + UNFINISHED);
         Files.deleteIfExists(part);
         return part;
     }
