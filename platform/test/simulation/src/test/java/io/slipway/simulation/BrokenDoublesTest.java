@@ -31,12 +31,29 @@ class BrokenDoublesTest {
         List<String> detected = new ArrayList<>();
         for (long seed = 1; seed <= SEEDS && detected.stream().noneMatch(one -> one.contains(message)); seed++) {
             try {
-                FaultRun.flawed(seed, flaw).run();
+                if (flaw == Flaw.ACKNOWLEDGES_UNFLUSHED) {
+                    losePowerAfterWrites(new World(seed, new Masters.Plan(3, true, flaw)));
+                } else {
+                    FaultRun.flawed(seed, flaw).run();
+                }
             } catch (AssertionError | IllegalStateException e) {
                 detected.add(String.valueOf(e.getMessage()));
             }
         }
         assertThat(detected).anySatisfy(error -> assertThat(error).contains(message));
+    }
+
+    /** Random faults hit this moment too rarely. */
+    private static void losePowerAfterWrites(World world) {
+        Masters masters = world.masters();
+        masters.scaleReliably(0);
+        masters.nodes().forEach(node -> masters.slowDisk(node.number(), node.leads() ? 0 : 500));
+        for (int i = 0; i < 10; i++) {
+            masters.create();
+            world.pass(Duration.ofMillis(30));
+        }
+        masters.losePower();
+        world.pass(Duration.ofMinutes(1));
     }
 
     /** Starts a cluster with changed messages of the masters, and scales to six tasks. */
