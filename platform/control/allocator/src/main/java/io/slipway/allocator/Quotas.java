@@ -226,7 +226,9 @@ final class Quotas {
         return isTooLittle(Math.min(cpus, open(own, Resources.CPUS)), Math.min(mem, open(own, Resources.MEM)));
     }
 
-    /** Whether these are all the CPUs or all the memory that the role's limit leaves, so that no offer can have more. */
+    /**
+     * Whether these are all the CPUs or all the memory that the role's limit leaves, so that no offer can have more.
+     */
     boolean isExhaustedBy(String role, Resources offered) {
         Entry own = byRole.get(Quota.owner(role));
         return offered.milli(Resources.CPUS) >= limit(own, Resources.CPUS)

@@ -21,8 +21,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 
 /**
- * Keeps tasks away from an agent that cannot be reached at the address with which it registers, as after its machine got another one. An agent
- * that connects from this address evidently has it. Any other one gets tasks once it has answered there. Thread-safe.
+ * Keeps tasks away from an agent that cannot be reached at the address with which it registers, as after its machine
+ * got another one. An agent that connects from this address evidently has it. Any other one gets tasks once it has
+ * answered there. Thread-safe.
  */
 public final class AddressCheck {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);

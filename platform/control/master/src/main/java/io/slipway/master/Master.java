@@ -224,7 +224,9 @@ public final class Master implements MasterAccess, AutoCloseable {
         return query((present, moment) -> present.runs(hostname, task));
     }
 
-    /** The paths of the secrets of a task, and of the other tasks of its group; empty if its agent is not registered. */
+    /**
+     * The paths of the secrets of a task, and of the other tasks of its group; empty if its agent is not registered.
+     */
     public CompletableFuture<Optional<Set<String>>> secrets(AgentId agent, TaskId task) {
         return query((present, moment) -> present.secrets(agent, task));
     }

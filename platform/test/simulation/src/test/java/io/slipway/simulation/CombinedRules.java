@@ -38,8 +38,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules of a {@link CombinedRun}. They compare what the leader says with the processes on the machines. News takes time, so
- * most differences count only if they last while all agents are connected.
+ * The rules of a {@link CombinedRun}. They compare what the leader says with the processes on the machines. News takes
+ * time, so most differences count only if they last while all agents are connected.
  */
 final class CombinedRules {
     private static final int TOLERATED_SECONDS = 10;

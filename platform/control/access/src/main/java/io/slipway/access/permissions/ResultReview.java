@@ -165,7 +165,8 @@ public record ResultReview(Supplier<Optional<Identity>> who) implements ChangeRe
                         FORBIDDEN,
                         who.name() + " may not give " + is.id() + " the acceptedResourceRoles '" + PUBLIC_ROLE + "': /"
                                 + group
-                                + " enforces its role, and tasks on public agents would not count for its quota; ask an operator or admin");
+                                + " enforces its role, and tasks on public agents would not count for its quota;"
+                                + " ask an operator or admin");
             }
             boolean open = is.role().equals("*") || (is.role().equals(PUBLIC_ROLE) && !enforced);
             if (!kept && !open && !is.role().equals(group)) {

@@ -9,7 +9,8 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * What a framework has asked about tasks, and the master can only answer when their agents register. Owned by the master's loop.
+ * What a framework has asked about tasks, and the master can only answer when their agents register. Owned by the
+ * master's loop.
  */
 public final class OpenReconciliation {
     /** Further questions are not kept; frameworks repeat them. */
