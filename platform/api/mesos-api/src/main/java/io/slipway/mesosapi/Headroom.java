@@ -6,7 +6,8 @@ import java.util.Map;
 /**
  * The resources that tasks could get in addition, without moving to another agent.
  *
- * @param agents for each registered agent: what no task uses, and all claims, used or not
+ * @param agents what no task uses, and all claims, used or not. Unless a quota is set, only of connected agents with
+ *     volumes or reservations
  * @param quotas for each role in use: how much more quotas allow, in thousandths by the name of the resource. A
  *     resource that is not named has no limit
  */

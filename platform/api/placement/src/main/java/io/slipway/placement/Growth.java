@@ -30,7 +30,7 @@ public final class Growth {
 
     /**
      * Takes what an instance needs in addition, or returns why that is not possible. An instance on an agent that is
-     * not registered passes.
+     * not in the headroom passes.
      *
      * @param used the resources of its present task
      */

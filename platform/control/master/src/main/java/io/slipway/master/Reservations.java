@@ -18,6 +18,7 @@ import io.slipway.resources.Resource;
 import io.slipway.resources.Resources;
 import io.slipway.resources.Roles;
 import io.slipway.resources.Traits;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,6 +47,9 @@ final class Reservations {
     private final Map<FrameworkId, Call.KeepClaims> needed = new HashMap<>();
 
     private final Map<OperationKey, Event.OperationUpdate> results = new LinkedHashMap<>();
+
+    /** Agents that registered with tasks that have volumes. Those of early versions have no claims. */
+    private final Set<AgentId> withVolumes = new HashSet<>();
 
     private record OperationKey(FrameworkId framework, String id) {}
 
@@ -172,9 +177,13 @@ final class Reservations {
 
     /** What tasks with claims could grow into. Offered resources count as free. */
     Headroom headroom() {
+        Collection<Agent> watched = state.quotas.isEmpty() ? agentsWithVolumes() : state.agents.registered();
+        if (watched.isEmpty()) {
+            return Headroom.NONE;
+        }
         Map<AgentId, Resources> agents = new HashMap<>();
         Set<String> roles = new HashSet<>();
-        for (Agent agent : state.agents.registered()) {
+        for (Agent agent : watched) {
             Resources claimed =
                     state.converted(agent.id()).filter(one -> one.traits().claim() != null);
             claimed.forEach(one ->
@@ -185,6 +194,9 @@ final class Reservations {
         }
         Map<String, Resources> offered = new HashMap<>();
         for (OpenOffer open : state.offers.all()) {
+            if (!agents.containsKey(open.offer().agentId())) {
+                continue;
+            }
             Resources resources = unclaimed(open.offer().resources());
             agents.merge(open.offer().agentId(), resources, Resources::plus);
             offered.merge(open.offer().role(), resources.filter(one -> one.milli() > 0), Resources::plus);
@@ -195,6 +207,14 @@ final class Reservations {
         Map<String, Map<String, Long>> quotas = new HashMap<>();
         roles.forEach(role -> quotas.put(role, state.allocator.allowance(role, offered)));
         return new Headroom(agents, quotas);
+    }
+
+    private List<Agent> agentsWithVolumes() {
+        withVolumes.removeIf(id -> state.connected(id) == null);
+        return Stream.concat(state.converted.keySet().stream(), withVolumes.stream())
+                .distinct()
+                .flatMap(id -> Stream.ofNullable(state.connected(id)))
+                .toList();
     }
 
     private static Resources unclaimed(Resources resources) {
@@ -228,6 +248,9 @@ final class Reservations {
     void adopt(AgentId agent, List<FromAgent.RunningTask> tasks) {
         Resources used = Resources.EMPTY;
         for (FromAgent.RunningTask running : tasks) {
+            if (!running.task().volumes().isEmpty()) {
+                withVolumes.add(agent);
+            }
             used = running.latest().state().terminal()
                     ? used
                     : used.plus(dynamic(running.task().resources()));
