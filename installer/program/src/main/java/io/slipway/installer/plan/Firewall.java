@@ -37,7 +37,8 @@ public record Firewall(Inventory inventory, HostSpec host) {
                         .map(port -> port.range() + "/" + port.protocol())
                         .collect(Collectors.joining(", ")) + " from the cluster"
                 + (host.runsTasks()
-                        ? " and from the bridges of containers, whose host ports are open to all until a rule closes them"
+                        ? " and from the bridges of containers, whose host ports are open to all"
+                                + " until a rule closes them"
                         : "")
                 + "; 'slipway install firewall " + host.address() + " --network CIDR' prints the commands";
     }

@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Checks what a firewall cuts although hosts reach each other's tasks: DNS, and the way from a container to the ports of
- * its own host, which virtual IPs take too.
+ * Checks what a firewall cuts although hosts reach each other's tasks: DNS, and the way from a container to the ports
+ * of its own host, which virtual IPs take too.
  *
  * @param nodes all reachable hosts
  * @param pages the URL of the test app, by the address of its agent

@@ -1,3 +1,4 @@
+# shellcheck shell=sh disable=SC2154
 # Prints "host PLACE ANSWER" and "container PLACE ANSWER" for what this host and a container on its bridge reach, or
 # "skipped WHY" if no container starts. Requires: the function reach, from_host, from_container.
 PATH=$PATH:/usr/local/sbin:/usr/sbin:/sbin:/usr/local/bin:/usr/bin:/bin

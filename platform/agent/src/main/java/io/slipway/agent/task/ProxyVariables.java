@@ -20,7 +20,8 @@ final class ProxyVariables {
     private ProxyVariables() {}
 
     /**
-     * Nothing for a task that names a proxy itself. A proxy with a login is left out: whoever starts a task could read it.
+     * Nothing for a task that names a proxy itself. A proxy with a login is left out: whoever starts a task could read
+     * it.
      *
      * @param given the task's own variables
      * @param ownNetwork whether it cannot reach the machine's loopback address

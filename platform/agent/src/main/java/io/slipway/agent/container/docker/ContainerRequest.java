@@ -218,8 +218,8 @@ record ContainerRequest(
     }
 
     /**
-     * A folder that the agent has created. Only the form with colons can label it, with all in it, for SELinux; the label
-     * is the shared one, because other containers of a pod and later tasks use it too.
+     * A folder that the agent has created. Only the form with colons can label it, with all in it, for SELinux; the
+     * label is the shared one, because other containers of a pod and later tasks use it too.
      */
     private void bindOwn(ObjectNode host, Path source, String target) {
         if (machine.selinux() && !source.toString().contains(":")) {

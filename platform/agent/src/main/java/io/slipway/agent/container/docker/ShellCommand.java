@@ -32,8 +32,8 @@ final class ShellCommand {
         """;
 
     /**
-     * The arguments are the stop signal and the command. That runs in the foreground, because in the background it would
-     * ignore SIGINT and SIGQUIT. It looks twice, because a process may start another and end during one look.
+     * The arguments are the stop signal and the command. That runs in the foreground, because in the background it
+     * would ignore SIGINT and SIGQUIT. It looks twice, because a process may start another and end during one look.
      */
     private static final String WAIT = """
         unset TINI_SUBREAPER

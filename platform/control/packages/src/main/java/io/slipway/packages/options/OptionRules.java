@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Keywords for what JSON schema draft 4 cannot express, so that wrong options are refused before a task stops. Pure. */
+/**
+ * Keywords for what JSON schema draft 4 cannot express, so that wrong options are refused before a task stops. Pure.
+ */
 public final class OptionRules {
     /** Says in words what a schema accepts, for errors. */
     static final String EXPECTED = "expected";
