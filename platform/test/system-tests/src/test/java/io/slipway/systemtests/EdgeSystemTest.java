@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The package edge with HAProxy, and Pebble as its ACME server, all on loopback. */
-@Needs({Need.HAPROXY, Need.PEBBLE, Need.OPENSSL})
+@Needs({Need.HAPROXY, Need.PEBBLE, Need.OPENSSL, Need.CHROMIUM})
 @SystemTest(seconds = 60)
 class EdgeSystemTest {
     private static final Duration SOON = Duration.ofMinutes(4);
@@ -64,6 +64,7 @@ class EdgeSystemTest {
                     .contains(
                             "Problem: /another does not get localhost: /web has it",
                             "Problem: /broken is left out: HAPROXY_0_BACKEND_WEIGHT is 'x': expected a whole number");
+            thePageShowsWhatEdgeReports();
             String first = awaitCertificate();
             assertThat(Commands.attempt(
                                     List.of(
@@ -88,6 +89,24 @@ class EdgeSystemTest {
             Slipway.await("the end of HAProxy", SOON, () -> get().contains("ConnectException") ? true : null);
         } finally {
             pebble.destroy();
+        }
+    }
+
+    private void thePageShowsWhatEdgeReports() {
+        add(
+                "login",
+                "'instances':0,'cmd':'true'",
+                "'HAPROXY_0_VHOST':'localhost','HAPROXY_0_PATH':'/login','HAPROXY_0_PORT':'0'");
+        add(
+                "root",
+                "'instances':0,'cmd':'true'",
+                "'HAPROXY_0_VHOST':'localhost','HAPROXY_0_PATH':'/','HAPROXY_0_PORT':'0'");
+        try (UiBrowser browser = new UiBrowser(cluster.url())) {
+            browser.open("/ui/networking/edge");
+            browser.sees("/root does not get localhost: /web has it");
+            browser.sees("/root No route");
+            browser.sees("/login localhost/login No backend");
+            browser.inspect("edge-routes");
         }
     }
 

@@ -6,7 +6,7 @@ import { duration, number } from '../core/format.js';
 import { go, here, links } from '../core/router.js';
 import { Address, Card, Empty, Heading, Loaded, Note, Status, Tabs } from '../parts/basics.js';
 import { List, QueryInput, Table, useList } from '../parts/table.js';
-import { edgeHosts } from '../service/endpoints.js';
+import { useBalancers, ways } from '../service/endpoints.js';
 
 const BACKENDS_MAX = 8;
 
@@ -24,10 +24,9 @@ function Vips() {
     const open = own?.connections?.find(one => one.vip === `${vip.vip}/${vip.protocol}` && one.backend === address)?.open;
     return { address, state, note: open > 0 && `${number(open)} open through this master` };
   });
-  const owner = vip => (vip.owner.startsWith('/') ? html`<a href=${links.service(vip.owner)}>${vip.owner}</a>` : vip.owner);
   const columns = [
     { name: 'Virtual IP', sort: 'id', cell: vip => html`<${Address} text=${vip.vip} /><small>${vip.address}, ${vip.protocol}</small>` },
-    { name: 'Service', sort: 'owner', minor: true, cell: owner },
+    { name: 'Service', sort: 'owner', minor: true, cell: vip => owner(vip.owner) },
     { name: 'Backends', cell: vip => html`<${Backends} all=${backends(vip)} />` },
   ];
   return html`
@@ -35,32 +34,56 @@ function Vips() {
     <${List} list=${list} label="Virtual IPs" columns=${columns} none="There are none. The label VIP_0 of a port creates one." />`;
 }
 
+const ROWS_MAX = 200;
+
+const owner = id => (id.startsWith('/') ? html`<a href=${links.service(id)}>${id}</a>` : id);
+
+const Codes = ({ all }) => html`
+  ${all.slice(0, BACKENDS_MAX).map(text => html`<div><code>${text}</code></div>`)}
+  ${all.length > BACKENDS_MAX && html`<small>and ${number(all.length - BACKENDS_MAX)} more</small>`}`;
+
 const ROUTES = [
-  {
-    name: 'Service',
-    sort: 'id',
-    cell: app => html`<a href=${links.service(app.id)}>${app.id}</a><small>${app.labels.HAPROXY_GROUP}</small>`,
-  },
-  {
-    name: 'Routes',
-    cell: app => [...edgeHosts(app.labels), ...app.servicePorts.map(port => `port ${port}`)]
-      .slice(0, BACKENDS_MAX).map(route => html`<div><code>${route}</code></div>`),
-  },
-  {
-    name: 'Backends',
-    cell: app => html`<${Backends} all=${app.endpoints.map(one => ({ ...one, address: `${one.host}:${one.ports.join(',')}` }))} />`,
-  },
+  { name: 'Service', cell: route => owner(route.service) },
+  { name: 'Routes', cell: route => (ways(route).length ? html`<${Codes} all=${ways(route)} />` : html`<span class="status wait">No route</span>`) },
+  { name: 'Backends', cell: route => ways(route).length > 0 && html`<${Backends} all=${route.backends} />` },
+  { name: 'Requests', numeric: true, minor: true, cell: route => number(route.requests) },
+  { name: 'Errors', numeric: true, minor: true, cell: route => number(route.errors) },
 ];
 
-function Edge() {
-  const list = useList('routes', { sort: 'id', watch: { services: '*' } });
-  const balancers = useData(withQuery(`${OVERVIEW}/services`, { label: 'DCOS_PACKAGE_NAME==edge', limit: 1 })).data;
+function Balancer({ balancer: { id, status, failure }, wanted }) {
+  if (failure) return html`<${Note} kind="bad">The routes of ${owner(id)} are not known: ${failure}<//>`;
+  const matches = text => text.toLowerCase().includes(wanted.trim().toLowerCase());
+  const routes = status.routes.filter(route => [route.service, ...ways(route)].some(matches));
   return html`
-    ${balancers?.total === 0 && html`
-      <${Note} kind="wait">
-        The package <a href=${links.package('edge')}>edge</a> is not installed. Routes need it, or a load balancer of your own.
-      <//>`}
-    <${List} list=${list} label="Routes" columns=${ROUTES} none="There are none. The label HAPROXY_GROUP of an app creates one." />`;
+    <${Note}>${owner(id)}, as its instance on ${status.host} reports. Requests count since its last reload.<//>
+    ${status.problems.filter(matches).slice(0, ROWS_MAX).map(problem => html`<${Note} kind="wait">${problem}<//>`)}
+    <${Table} label="Routes of ${id}" columns=${ROUTES} rows=${routes.slice(0, ROWS_MAX)}
+      none=${wanted ? 'No route matches.' : 'There are none. The label HAPROXY_GROUP of an app creates one.'} />
+    ${routes.length > ROWS_MAX && html`<${Empty}>The filter finds ${number(routes.length - ROWS_MAX)} more.<//>`}`;
+}
+
+const LABELS = [
+  { name: 'Service', sort: 'id', cell: app => owner(app.id) },
+  { name: 'Asks for', cell: app => html`<${Codes} all=${Object.entries(app.labels).map(label => label.join('='))} />` },
+];
+
+/** What apps ask for, while no load balancer says what they get. */
+function Labels() {
+  const list = useList('routes', { sort: 'id', watch: { services: '*' } });
+  return html`<${List} list=${list} label="Labels" columns=${LABELS} none="No app has the label HAPROXY_GROUP." />`;
+}
+
+function Edge({ query: { q = '' } }) {
+  return html`
+    <${Loaded} state=${useBalancers()}>${all => html`
+      ${all.length === 0 && html`
+        <${Note} kind="wait">
+          The package <a href=${links.package('edge')}>edge</a> is not installed. Routes need it, or a load balancer of your own.
+        <//>`}
+      ${all.some(one => one.status) && html`<div class="toolbar"><${QueryInput} name="q" label="Filter routes" /></div>`}
+      ${all.map(one => html`<${Balancer} key=${one.id} balancer=${one} wanted=${q} />`)}
+      ${!all.some(one => one.status) && html`<${Labels} />`}`}
+    <//>`;
 }
 
 const ANSWERS = [
