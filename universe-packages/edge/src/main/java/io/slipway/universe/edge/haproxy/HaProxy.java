@@ -3,6 +3,7 @@ package io.slipway.universe.edge.haproxy;
 import io.slipway.runtime.time.Clock;
 import io.slipway.runtime.time.Retry;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
@@ -30,6 +31,8 @@ public final class HaProxy implements AutoCloseable {
     private static final long START_SECONDS = 20;
     private static final long STOP_SECONDS = 20;
     private static final long POLL_MS = 10;
+
+    private static final int SIGUSR2 = 12;
 
     private final String program;
     private final Path folder;
@@ -118,7 +121,26 @@ public final class HaProxy implements AutoCloseable {
         }
     }
 
+    /** A master loses signals for a moment after its new worker has begun to serve. Only Linux shows that. */
+    private static boolean takesSignals(Process process) {
+        try {
+            List<String> status = Files.readAllLines(Path.of("/proc/" + process.pid() + "/status"));
+            return hasReload(status, "SigCgt:") && !hasReload(status, "SigBlk:");
+        } catch (IOException e) {
+            return true;
+        }
+    }
+
+    private static boolean hasReload(List<String> status, String mask) {
+        return status.stream()
+                .filter(line -> line.startsWith(mask))
+                .anyMatch(line -> new BigInteger(line.substring(mask.length()).strip(), 16).testBit(SIGUSR2 - 1));
+    }
+
     private static void signal(String name, Process process) throws IOException, InterruptedException {
+        boolean unused = Retry.every(Duration.ofMillis(10))
+                .within(Clock.system(), Duration.ofSeconds(5))
+                .await(() -> takesSignals(process));
         new ProcessBuilder("/bin/sh", "-c", "kill -" + name + " " + process.pid())
                 .inheritIO()
                 .start()
