@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 
 /**
  * What the leader knows of all proxies. Components name the tasks that they want to know about. Each proxy asks for
- * that list, and reports on it with its next request. A proxy that stops asking is forgotten. Nothing is durable: a new
- * leader hears from all proxies within seconds. Thread-safe.
+ * that list, and reports on it with its next request. A proxy that stops asking is forgotten, unless its own task still
+ * runs. Nothing is durable: a new leader hears from all proxies within seconds. Thread-safe.
  */
 public final class Proxies {
     /** A proxy that has had its answer for this long, and has not asked again, counts as gone. */
@@ -32,7 +32,11 @@ public final class Proxies {
     /** How long a stop or a release waits for proxies to acknowledge a change. */
     public static final Duration ACKNOWLEDGEMENT = Duration.ofSeconds(10);
 
+    /** For so long a silent proxy whose task runs is taken to be busy, and stops wait for it beyond their limit. */
+    public static final Duration BUSY = Duration.ofSeconds(60);
+
     private final LongSupplier nanos;
+    private final Predicate<String> runs;
     private final Map<String, List<Watch>> byOwner = new HashMap<>();
     private final Map<ProxyKind, List<Watch>> byKind = new EnumMap<>(ProxyKind.class);
     private final Map<String, Proxy> proxies = new TreeMap<>();
@@ -49,10 +53,14 @@ public final class Proxies {
         IDLE
     }
 
-    /** What a load balancer reports about itself. */
-    public record About(List<Refusal> refusals) {
+    /**
+     * What a load balancer reports about itself.
+     *
+     * @param task the task that it runs in; may be empty
+     */
+    public record About(String task, List<Refusal> refusals) {
         /** Of other proxies. */
-        public static final About NOTHING = new About(List.of());
+        public static final About NOTHING = new About("", List.of());
     }
 
     /** @param due when it should have asked again, in nanoseconds */
@@ -72,6 +80,12 @@ public final class Proxies {
 
     /** @param nanos a monotonic clock */
     public Proxies(LongSupplier nanos) {
+        this(nanos, task -> false);
+    }
+
+    /** @param runs whether a task runs; called on any thread */
+    public Proxies(LongSupplier nanos, Predicate<String> runs) {
+        this.runs = runs;
         this.nanos = nanos;
     }
 
@@ -130,6 +144,9 @@ public final class Proxies {
     public synchronized Pace report(
             String id, String name, ProxyKind kind, Map<String, TaskTraffic> tasks, About about) {
         proxies.values().removeIf(proxy -> !isPresent(proxy));
+        if (!about.task().isEmpty() && !proxies.containsKey(id)) { // it replaces an earlier process in its task
+            proxies.values().removeIf(proxy -> proxy.about().task().equals(about.task()));
+        }
         Proxy next = new Proxy(name, kind, Map.copyOf(tasks), about, nanos.getAsLong() + SILENCE.toNanos());
         Proxy before = proxies.put(id, next);
         for (String task : before == null || !kind.counts() ? Set.<String>of() : wanted(kind)) {
@@ -162,7 +179,18 @@ public final class Proxies {
     }
 
     private boolean isPresent(Proxy proxy) {
-        return proxy.due() - nanos.getAsLong() > 0;
+        return !isSilent(proxy)
+                || (!proxy.about().task().isEmpty() && runs.test(proxy.about().task()));
+    }
+
+    private boolean isSilent(Proxy proxy) {
+        return proxy.due() - nanos.getAsLong() <= 0;
+    }
+
+    /** Whether a proxy that may lead to a task has fallen silent less than {@link #BUSY} ago. */
+    public synchronized boolean isBusy(Watch task) {
+        return present(task.kinds())
+                .anyMatch(proxy -> isSilent(proxy) && nanos.getAsLong() - proxy.due() < BUSY.toNanos());
     }
 
     private Stream<Proxy> present(Set<ProxyKind> kinds) {
@@ -199,7 +227,7 @@ public final class Proxies {
 
     /** The proxies that have not confirmed that a task gets no new requests. */
     public synchronized List<String> sending(Watch drained) {
-        return names(drained.kinds(), proxy -> !proxy.agrees(drained));
+        return names(drained.kinds(), proxy -> isSilent(proxy) || !proxy.agrees(drained));
     }
 
     /** The requests and connections to a task that have not ended. */

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The labels that set what the stop of a task waits for; not part of Marathon's API. */
+/** The labels that set what stops and releases wait for; not part of Marathon's API. */
 public final class DrainLabels {
     /** The least time between the decision and SIGTERM. */
     public static final String DELAY = "SLIPWAY_DRAIN_DELAY";
@@ -13,7 +13,19 @@ public final class DrainLabels {
     /** How long open requests may take. */
     public static final String TIMEOUT = "SLIPWAY_DRAIN_TIMEOUT";
 
+    /** How long a request may be without a response until it counts as failed in a release. */
+    public static final String RESPONSE = "SLIPWAY_RESPONSE_TIME";
+
+    private static final Duration USUAL_RESPONSE = Duration.ofSeconds(10);
+
     private DrainLabels() {}
+
+    /** The value of {@link #RESPONSE}, or its default; at least a second. */
+    public static Duration responseTime(RunSpec app) {
+        return seconds(app, RESPONSE)
+                .map(time -> time.isZero() ? Duration.ofSeconds(1) : time)
+                .orElse(USUAL_RESPONSE);
+    }
 
     /** Empty without the label, or if it cannot be read. */
     public static Optional<Duration> seconds(RunSpec app, String label) {
@@ -25,7 +37,7 @@ public final class DrainLabels {
 
     /** A sentence for each that cannot be read. */
     public static List<String> warnings(RunSpec app) {
-        return Stream.of(DELAY, TIMEOUT)
+        return Stream.of(DELAY, TIMEOUT, RESPONSE)
                 .filter(label ->
                         app.labels().containsKey(label) && seconds(app, label).isEmpty())
                 .map(label -> "the label " + label + " of " + app.id() + " is '"

@@ -27,6 +27,9 @@ public interface Servers {
          */
         default void begun(Runnable end) {}
 
+        /** The server has the whole request. It may have answered already. */
+        default void sent() {}
+
         /** The server has started to respond. */
         void answered(int status);
 

@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
@@ -27,11 +28,16 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A backend that refuses connections, does not respond, or fails several times in a row comes last for a while. The
  * time grows with each failure, from {@link #OUT} to {@link #OUT_MAX}. It comes last but stays in the list: if all of
- * them fail, each is still tried. Thread-safe.
+ * them fail, each is still tried. After that time it gets one request at a time, until it has answered.
+ *
+ * <p>A request counts as failed also if its client gives up, or its response is overdue. Thread-safe.
  */
 final class Balancer {
     static final Duration OUT = Duration.ofMillis(250);
     static final Duration OUT_MAX = Duration.ofSeconds(10);
+
+    /** A backend that has been asked and has said nothing for this long is taken for dead. */
+    static final Duration SILENCE = Duration.ofSeconds(2);
 
     /** A single status such as 500 may be the fault of the request. */
     static final int ERRORS_MAX = 5;
@@ -62,8 +68,20 @@ final class Balancer {
         /** When it is its turn, on a clock that advances by the inverse of its weight with each of its requests. */
         private double due;
 
+        /** The requests that are not counted yet. */
+        private final Set<Try> unanswered = new HashSet<>();
+
+        /** The first request since it last answered or failed. */
+        private @Nullable Try asked;
+
+        private long lastAskedNanos;
+
         boolean isOut(long now) {
-            return failures > 0 && outUntilNanos - now > 0;
+            return failures > 0 && (outUntilNanos - now > 0 || !unanswered.isEmpty());
+        }
+
+        boolean isSilent(long now) {
+            return asked != null && now - asked.begin >= SILENCE.toNanos() && now - lastAskedNanos < OUT_MAX.toNanos();
         }
     }
 
@@ -121,7 +139,9 @@ final class Balancer {
         } else if (isDivided(backends)) {
             order = order.thenComparingDouble(this::nextTurn);
         } else {
-            order = order.thenComparingInt(backend -> load(backend).requests)
+            // Only here: it may just be slow, and sticky clients and the checks of a release have to stay with it.
+            order = order.thenComparing(backend -> load(backend).isSilent(now))
+                    .thenComparingInt(backend -> load(backend).requests)
                     .thenComparingLong(backend -> load(backend).lastTurn);
         }
         return order;
@@ -140,7 +160,11 @@ final class Balancer {
             load.due = nextTurn(best);
             present = load.due;
         }
-        return new Try(best.address(), load);
+        Try attempt = new Try(best, load);
+        load.unanswered.add(attempt);
+        load.asked = load.asked == null ? attempt : load.asked;
+        load.lastAskedNanos = attempt.begin;
+        return attempt;
     }
 
     private static boolean isDivided(List<Backend> backends) {
@@ -167,6 +191,11 @@ final class Balancer {
     synchronized Map<String, TaskTraffic> traffic(List<Backend> backends, Set<String> tasks) {
         Optional<Endpoint.State> best = backends.stream().map(Backend::state).min(Comparator.naturalOrder());
         Map<String, TaskTraffic> known = new HashMap<>();
+        loads.values().stream()
+                .flatMap(load -> load.unanswered.stream())
+                .filter(Try::isOverdue)
+                .toList()
+                .forEach(late -> late.count(true));
         loads.forEach((task, load) -> known.put(task, new TaskTraffic(0, load.requests, load.counts)));
         backends.stream()
                 .filter(backend -> best.equals(Optional.of(backend.state())))
@@ -187,25 +216,41 @@ final class Balancer {
     }
 
     private final class Try implements Servers.Attempt {
-        private final URI server;
+        private final Backend backend;
         private final Load load;
         private final AtomicBoolean over = new AtomicBoolean();
         private final long begin = clock.nanoTime();
 
-        Try(URI server, Load load) {
-            this.server = server;
+        private OptionalLong sentNanos = OptionalLong.empty();
+
+        Try(Backend backend, Load load) {
+            this.backend = backend;
             this.load = load;
         }
 
         @Override
         public URI server() {
-            return server;
+            return backend.address();
+        }
+
+        @Override
+        public void sent() {
+            synchronized (Balancer.this) {
+                sentNanos = OptionalLong.of(clock.nanoTime());
+            }
+        }
+
+        private boolean isOverdue() {
+            return sentNanos.isPresent()
+                    && clock.nanoTime() - sentNanos.getAsLong()
+                            >= backend.responseTime().toNanos();
         }
 
         @Override
         public void answered(int status) {
             synchronized (Balancer.this) {
                 count(status >= 500);
+                load.asked = null;
                 load.errors = status >= 500 ? load.errors + 1 : 0;
                 if (load.errors >= ERRORS_MAX) {
                     putOut();
@@ -220,10 +265,18 @@ final class Balancer {
             synchronized (Balancer.this) {
                 count(true);
                 putOut();
+                if (sentNanos.isEmpty() && clock.nanoTime() - begin >= SILENCE.toNanos()) {
+                    // Each further try would cost a client as much time.
+                    load.outUntilNanos = clock.nanoTime() + OUT_MAX.toNanos();
+                }
+                load.asked = null;
             }
         }
 
         private void count(boolean error) {
+            if (!load.unanswered.remove(this)) {
+                return;
+            }
             long millis = Math.round((clock.nanoTime() - begin) / 1e6);
             load.counts = load.counts.plus(new Counts(1, error ? 1 : 0, millis));
         }
@@ -240,6 +293,10 @@ final class Balancer {
             if (over.compareAndSet(false, true)) {
                 synchronized (Balancer.this) {
                     load.requests--;
+                    if (sentNanos.isPresent()) {
+                        count(true);
+                    }
+                    load.unanswered.remove(this);
                 }
             }
         }

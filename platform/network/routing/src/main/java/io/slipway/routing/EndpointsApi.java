@@ -14,6 +14,7 @@ import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Need;
 import io.slipway.json.Json;
 import io.slipway.marathonapi.AppDefinition;
+import io.slipway.marathonapi.DrainLabels;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.Timestamps;
 import io.slipway.runtime.collections.PersistentMap;
@@ -101,6 +102,7 @@ public final class EndpointsApi implements HttpHandler, AutoCloseable {
         ObjectNode json = Json.object()
                 .put("id", app.id().toString())
                 .put("configuredAt", Timestamps.format(app.versionInfo().lastConfigChangeAt()));
+        json.put("responseSeconds", DrainLabels.responseTime(app).toSeconds());
         ObjectNode labels = json.putObject("labels");
         app.labels().forEach((name, value) -> {
             if (name.startsWith(AppDefinition.BALANCER_LABELS)) {

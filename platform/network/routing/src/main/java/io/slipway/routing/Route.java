@@ -2,9 +2,11 @@ package io.slipway.routing;
 
 import io.slipway.endpoints.AppEndpoints;
 import io.slipway.endpoints.Endpoint;
+import io.slipway.marathonapi.DrainLabels;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.ServiceLabels;
 import java.net.URI;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,8 +29,9 @@ record Route(ServiceLabels labels, PathId app, List<Backend> backends) {
      * @param address such as {@code http://10.0.0.7:31005}
      * @param state whether it should get requests
      * @param weight its share of them
+     * @param responseTime after which a request without a response counts as failed
      */
-    record Backend(String task, URI address, Endpoint.State state, int weight) {}
+    record Backend(String task, URI address, Endpoint.State state, int weight, Duration responseTime) {}
 
     /**
      * The routes to the versions of an app that have a service name. Versions share one if their requests are treated
@@ -57,6 +60,7 @@ record Route(ServiceLabels labels, PathId app, List<Backend> backends) {
 
     /** An endpoint without the port that the labels name is no backend. */
     private static Route of(ServiceLabels labels, AppEndpoints.Version app) {
+        Duration responseTime = DrainLabels.responseTime(app.app());
         return new Route(
                 labels,
                 app.app().id(),
@@ -70,7 +74,8 @@ record Route(ServiceLabels labels, PathId app, List<Backend> backends) {
                                         endpoint.taskId(),
                                         address(labels, endpoint, port),
                                         endpoint.state(),
-                                        endpoint.weight())))
+                                        endpoint.weight(),
+                                        responseTime)))
                         .toList());
     }
 

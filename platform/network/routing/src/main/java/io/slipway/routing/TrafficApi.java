@@ -102,12 +102,14 @@ public final class TrafficApi implements HttpHandler, AutoCloseable {
     }
 
     private static Proxies.About about(JsonPart report) {
-        return new Proxies.About(report.list(
-                "refused",
-                one -> new Refusal(
-                        one.get("app").text(),
-                        one.get("configuredAt").text(),
-                        one.get("reason").text())));
+        return new Proxies.About(
+                report.get("task", JsonPart::text, ""),
+                report.list(
+                        "refused",
+                        one -> new Refusal(
+                                one.get("app").text(),
+                                one.get("configuredAt").text(),
+                                one.get("reason").text())));
     }
 
     private static String name(JsonPart json) {

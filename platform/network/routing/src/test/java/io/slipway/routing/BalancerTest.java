@@ -28,7 +28,7 @@ class BalancerTest {
     private final Balancer balancer = new Balancer(time);
 
     private static Backend ready(String host) {
-        return new Backend(host, URI.create("http://" + host), Endpoint.State.READY, 100);
+        return new Backend(host, URI.create("http://" + host), Endpoint.State.READY, 100, Duration.ofSeconds(10));
     }
 
     private Servers.Attempt take(List<Backend> instances) {
@@ -152,8 +152,18 @@ class BalancerTest {
     void eachBackendIsTriedOnceAndTheBestOneTwice() {
         Servers servers = balancer.choose(
                 List.of(
-                        new Backend("leaves", URI.create("http://leaves"), Endpoint.State.STOPPING, 100),
-                        new Backend("sick", URI.create("http://sick"), Endpoint.State.UNHEALTHY, 100),
+                        new Backend(
+                                "leaves",
+                                URI.create("http://leaves"),
+                                Endpoint.State.STOPPING,
+                                100,
+                                Duration.ofSeconds(10)),
+                        new Backend(
+                                "sick",
+                                URI.create("http://sick"),
+                                Endpoint.State.UNHEALTHY,
+                                100,
+                                Duration.ofSeconds(10)),
                         ready("well")),
                 null);
         List<String> tried = new ArrayList<>();
@@ -190,7 +200,7 @@ class BalancerTest {
     }
 
     private static Backend weighing(String host, int weight) {
-        return new Backend(host, URI.create("http://" + host), Endpoint.State.READY, weight);
+        return new Backend(host, URI.create("http://" + host), Endpoint.State.READY, weight, Duration.ofSeconds(10));
     }
 
     @Test
@@ -220,8 +230,9 @@ class BalancerTest {
         time.advance(Duration.ofMillis(40));
         slow.answered(503);
         fail("b");
-        List<Backend> draining =
-                List.of(new Backend("a", slow.server(), Endpoint.State.STOPPING, 100), weighing("b", 7));
+        List<Backend> draining = List.of(
+                new Backend("a", slow.server(), Endpoint.State.STOPPING, 100, Duration.ofSeconds(10)),
+                weighing("b", 7));
 
         assertThat(balancer.traffic(draining, Set.of("a", "b", "x")))
                 .containsOnly(
@@ -232,5 +243,70 @@ class BalancerTest {
                         .weight())
                 .as("the last one still serves")
                 .isEqualTo(100);
+    }
+
+    private Counts counts(String task) {
+        return balancer.traffic(THREE, Set.of(task)).get(task).counts();
+    }
+
+    @Test
+    void abandonedAndOverdueRequestsCountAsFailedOnce() {
+        Servers.Attempt abandoned = take(THREE);
+        Servers.Attempt hanging = take(THREE);
+        Servers.Attempt uploading = take(THREE);
+        abandoned.sent();
+        hanging.sent();
+        time.advance(Duration.ofSeconds(3));
+        abandoned.ended();
+        assertThat(counts("a")).isEqualTo(new Counts(1, 1, 3_000));
+        assertThat(counts("b")).isEqualTo(Counts.NONE);
+
+        time.advance(Duration.ofSeconds(7));
+        assertThat(counts("b")).isEqualTo(new Counts(1, 1, 10_000));
+        hanging.answered(200);
+        hanging.ended();
+        uploading.ended();
+        assertThat(counts("b")).isEqualTo(new Counts(1, 1, 10_000));
+        assertThat(counts("c")).as("it never had the whole request").isEqualTo(Counts.NONE);
+    }
+
+    @Test
+    void aHangingCanaryWithHalfOfTheWeightGetsHalfOfTheRequests() {
+        int hanging = 0;
+        for (int i = 0; i < 40; i++) {
+            Servers.Attempt attempt = take(List.of(weighing("old", 256), weighing("new", 256)));
+            time.advance(Duration.ofSeconds(1));
+            if (host(attempt).equals("old")) {
+                attempt.answered(200);
+                attempt.ended();
+            } else {
+                hanging++;
+            }
+        }
+        assertThat(hanging).isEqualTo(20);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void aSilentBackendIsTakenOutAndThenTriedWithOneRequest(boolean accepts) {
+        Servers.Attempt silent = take(THREE);
+        time.advance(Balancer.SILENCE);
+        if (accepts) {
+            silent.sent();
+        } else {
+            silent.failed();
+        }
+        silent.ended();
+        time.advance(Duration.ofSeconds(5));
+        assertThat(hosts(4)).isEqualTo("bcbc");
+
+        time.advance(Balancer.OUT_MAX);
+        Servers.Attempt probe = take(THREE);
+        assertThat(host(probe)).isEqualTo("a");
+        for (int i = 0; i < 6; i++) {
+            assertThat(host(take(THREE))).isNotEqualTo("a");
+        }
+        probe.answered(200);
+        assertThat(hosts(1)).isEqualTo("a");
     }
 }

@@ -8,6 +8,7 @@ import io.slipway.http.HttpRequest;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.ServiceLabels;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -25,8 +26,13 @@ class ProxyHeadersTest {
                         new ServiceLabels("x", "http", 0, stripped, false, false),
                         PathId.absolute("/x"),
                         List.of(
-                                new Route.Backend("t", URI.create("http://10.0.0.8:31006"), Endpoint.State.READY, 100),
-                                new Route.Backend("t", SERVER, Endpoint.State.READY, 100))),
+                                new Route.Backend(
+                                        "t",
+                                        URI.create("http://10.0.0.8:31006"),
+                                        Endpoint.State.READY,
+                                        100,
+                                        Duration.ofSeconds(10)),
+                                new Route.Backend("t", SERVER, Endpoint.State.READY, 100, Duration.ofSeconds(10)))),
                 "slipway:7070");
     }
 

@@ -53,8 +53,14 @@ class RouteTableTest {
         Route route = route("jenkins", "job", "x");
         assertThat(route.backends())
                 .containsExactly(
-                        new Backend("b", URI.create("http://b:2000"), Endpoint.State.READY, 100),
-                        new Backend("::1", URI.create("http://[::1]:2000"), Endpoint.State.STOPPING, 100));
+                        new Backend(
+                                "b", URI.create("http://b:2000"), Endpoint.State.READY, 100, Duration.ofSeconds(10)),
+                        new Backend(
+                                "::1",
+                                URI.create("http://[::1]:2000"),
+                                Endpoint.State.STOPPING,
+                                100,
+                                Duration.ofSeconds(10)));
         assertThat(route.app()).isEqualTo(PathId.absolute("/ci/jenkins"));
         assertThat(route.labels().stripped()).isTrue();
         assertThat(route.segments()).isEqualTo(2);
@@ -132,7 +138,8 @@ class RouteTableTest {
                 new Endpoint("u", "i", List.of(1000), Endpoint.State.READY));
 
         assertThat(route("a").backends())
-                .containsExactly(new Backend("t", URI.create("http://h:2000"), Endpoint.State.READY, 100));
+                .containsExactly(new Backend(
+                        "t", URI.create("http://h:2000"), Endpoint.State.READY, 100, Duration.ofSeconds(10)));
     }
 
     @Test

@@ -69,7 +69,7 @@ public final class EdgeProgram {
                 .collect(Collectors.toMap(
                         Map.Entry::getKey, one -> one.getValue().text("")));
         this.edge = new Edge(ports, setting("EDGE_GROUP", "external"), haproxy, owners);
-        this.reports = new TrafficReports(cluster, edge, setting("HOST", "127.0.0.1"));
+        this.reports = new TrafficReports(cluster, edge, setting("HOST", "127.0.0.1"), setting("MESOS_TASK_ID", ""));
     }
 
     /** Runs until it is stopped or HAProxy ends. */

@@ -20,10 +20,12 @@ final class TrafficReports {
     private final Edge edge;
     private final String id = UUID.randomUUID().toString();
     private final String host;
+    private final String task;
     private List<String> wanted = List.of();
     private volatile boolean refused;
 
-    TrafficReports(HttpTransport cluster, Edge edge, String host) {
+    TrafficReports(HttpTransport cluster, Edge edge, String host, String task) {
+        this.task = task;
         this.cluster = cluster;
         this.edge = edge;
         this.host = host;
@@ -35,6 +37,7 @@ final class TrafficReports {
         Json report = Json.object()
                 .with("id", id)
                 .with("host", host)
+                .with("task", task)
                 .with(
                         "refused",
                         Json.array(edge.refused().stream()

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.slipway.client.json.Json;
+import io.slipway.testing.Await;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
 import io.slipway.testing.Ports;
@@ -25,6 +26,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -43,6 +45,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** With a real HAProxy on loopback. */
 @Timeout(180)
@@ -61,6 +65,7 @@ class EdgeTest {
 
     private HaProxy haproxy;
     private Edge edge;
+    private Duration responseTime = Duration.ofHours(1);
 
     EdgeTest() throws IOException {}
 
@@ -106,6 +111,7 @@ class EdgeTest {
                 all,
                 List.of(0),
                 List.of(),
+                responseTime,
                 IntStream.of(ports)
                         .mapToObj(port -> new App.Task(
                                 id + port, "127.0.0.1", List.of(port), "READY", weights.getOrDefault(port, 100)))
@@ -386,6 +392,7 @@ class EdgeTest {
                         "/x"),
                 List.of(0, servicePort),
                 List.of(),
+                responseTime,
                 List.of(new App.Task("new", "127.0.0.1", List.of(metrics, web), state, 100)));
     }
 
@@ -419,5 +426,52 @@ class EdgeTest {
         edge.takeApps(List.of(old, app("/web", "VHOST=a;BALANCE=least-conn", fresh)));
         assertThat(answers(http, 10)).containsOnly("old /x/y [http]");
         assertThat(edge.refused()).singleElement().asString().contains("HAPROXY_0_BALANCE is 'least-conn'");
+    }
+
+    private Traffic traffic(String task) throws IOException {
+        return edge.traffic().get(task);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRequestThatIsAbandonedOrOverdueHasFailed(boolean abandoned) throws IOException, InterruptedException {
+        responseTime = abandoned ? responseTime : Duration.ofSeconds(1);
+        try (ServerSocket server = new ServerSocket(0, 500, LOOPBACK)) {
+            route(app("/web", "VHOST=a", server.getLocalPort()));
+            try (Socket client = new Socket(LOOPBACK, http)) {
+                write(client, "GET / HTTP/1.1\r\nHost: a\r\n\r\n");
+                try (Socket task = acceptRequest(server)) {
+                    String id = "/web" + task.getLocalPort();
+                    assertThat(traffic(id).errors()).isZero();
+                    if (abandoned) {
+                        client.shutdownOutput();
+                    }
+                    Await.until("the failure", () -> traffic(id).errors() == 1);
+                    assertThat(traffic(id).requests()).isEqualTo(1);
+                    assertThat(haproxy.statistics())
+                            .as("before HAProxy's own time limit")
+                            .allMatch(row -> row.get("eresp").equals("0"));
+                }
+            }
+        }
+    }
+
+    @Test
+    void takesOutTasksThatRefuseOrDoNotAnswer() throws IOException, InterruptedException {
+        try (ServerSocket silent = new ServerSocket(0, 1, LOOPBACK);
+                Socket first = new Socket();
+                Socket second = new Socket()) {
+            first.connect(silent.getLocalSocketAddress());
+            second.connect(silent.getLocalSocketAddress()); // the queue is full, so further packets are dropped
+            route(app("/web", "VHOST=a", silent.getLocalPort(), Ports.free(), backend("well")));
+            assertThat(answers(http, 3)).containsOnly("well /x/y [http]");
+            Await.until("both to be out", () -> states().equals(List.of("unreachable", "unreachable", "up")));
+        }
+    }
+
+    private List<String> states() throws IOException {
+        return status().get("backends").items().stream()
+                .map(one -> one.get("state").text(""))
+                .toList();
     }
 }

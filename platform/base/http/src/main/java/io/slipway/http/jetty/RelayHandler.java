@@ -3,6 +3,7 @@ package io.slipway.http.jetty;
 import io.slipway.http.Forwarding;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpResponse;
+import io.slipway.http.Servers;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -193,9 +194,13 @@ final class RelayHandler extends ProxyHandler {
         sent.idleTimeout(SILENT_MS, TimeUnit.MILLISECONDS);
         relayed.abortBy(() -> sent.abort(new EofException("the proxied request was cancelled")));
         sent.onRequestBegin(begun -> relayed.sent());
+        Servers.Attempt attempt = relayed.attempt();
+        sent.onRequestSuccess(whole -> attempt.sent());
         if (opensWebSocket(request)) {
             HttpUpgrader.Factory upgrades = version -> new WebSocketRelay(request, response, callback, SILENT_MS);
             sent.attribute(HttpUpgrader.Factory.class.getName(), upgrades);
+        } else {
+            sent.onRequestSuccess(whole -> relayed.watchCaller());
         }
         super.sendProxyToServerRequest(request, sent, response, callback);
     }
@@ -208,6 +213,7 @@ final class RelayHandler extends ProxyHandler {
             public void onHeaders(org.eclipse.jetty.client.Response answer) {
                 RelayedRequest.of(request).attempt().answered(answer.getStatus());
                 super.onHeaders(answer);
+                respond(request, response);
                 passBack(request, response.getHeaders());
             }
         };
@@ -243,6 +249,12 @@ final class RelayHandler extends ProxyHandler {
     @Override
     protected @Nullable HttpField filterServerToProxyResponseField(HttpField field) {
         return field.getHeader() == HttpHeader.DATE ? null : field;
+    }
+
+    private static void respond(Request request, Response response) {
+        if (RelayedRequest.of(request).responding()) {
+            response.getHeaders().put(HttpFields.CONNECTION_CLOSE);
+        }
     }
 
     /** Filters the header fields of a response. */
@@ -286,6 +298,7 @@ final class RelayHandler extends ProxyHandler {
             handle(request, response, callback);
             return;
         }
+        respond(request, response);
         int others = relayed.refusals() - 1;
         Response.writeError(
                 request,

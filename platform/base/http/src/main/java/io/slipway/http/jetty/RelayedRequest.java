@@ -26,6 +26,7 @@ final class RelayedRequest {
     private final HttpResponse.Relay relay;
     private final boolean repeatable;
     private final EndPoint caller;
+    private final CallerWatch watch;
     private volatile Servers.@Nullable Attempt attempt;
     private volatile boolean sent;
     private volatile boolean joined;
@@ -34,18 +35,16 @@ final class RelayedRequest {
     private int refusals;
     private int repeated;
 
-    private RelayedRequest(HttpResponse.Relay relay, boolean repeatable, EndPoint caller) {
+    private RelayedRequest(HttpResponse.Relay relay, boolean repeatable, Request request) {
         this.relay = relay;
-        this.caller = caller;
+        this.caller = request.getConnectionMetaData().getConnection().getEndPoint();
+        this.watch = new CallerWatch(request, this::end);
         this.repeatable = repeatable;
     }
 
     static RelayedRequest begin(Request request, HttpResponse.Relay relay) {
         boolean body = request.getLength() > 0 || request.getHeaders().contains(HttpHeader.TRANSFER_ENCODING);
-        RelayedRequest begun = new RelayedRequest(
-                relay,
-                SAFE.contains(request.getMethod()) && !body,
-                request.getConnectionMetaData().getConnection().getEndPoint());
+        RelayedRequest begun = new RelayedRequest(relay, SAFE.contains(request.getMethod()) && !body, request);
         request.setAttribute(ATTRIBUTE, begun);
         return begun;
     }
@@ -95,6 +94,16 @@ final class RelayedRequest {
         sent = true;
     }
 
+    /** The whole request has been read. It ends if the client gives up before the response. */
+    void watchCaller() {
+        watch.start();
+    }
+
+    /** The response is about to begin. Returns whether the client's connection has to end with it. */
+    boolean responding() {
+        return watch.stop();
+    }
+
     /** Whether the present server may have received parts of the request. */
     boolean isSent() {
         return sent;
@@ -112,6 +121,7 @@ final class RelayedRequest {
 
     /** The request has ended; its WebSocket may continue. */
     void over() {
+        watch.stop();
         Servers.Attempt chosen = attempt;
         if (!joined && chosen != null) {
             chosen.ended();

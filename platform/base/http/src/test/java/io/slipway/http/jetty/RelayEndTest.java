@@ -83,6 +83,29 @@ class RelayEndTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"GET", "POST"})
+    void endsARequestWhoseClientHasGivenUp(String method) throws Exception {
+        try (ServerSocket service = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                HttpServer proxy = proxy(URI.create("http://127.0.0.1:" + service.getLocalPort()))) {
+            Socket hanging;
+            try (Socket caller = new Socket(InetAddress.getLoopbackAddress(), proxy.port())) {
+                String end = method.equals("GET") ? "\r\n\r\n" : "\r\n\r\nbody";
+                write(
+                        caller.getOutputStream(),
+                        method + " /s/a HTTP/1.1\r\nHost: 127.0.0.1:" + proxy.port() + "\r\nContent-Length: "
+                                + end.strip().length() + end);
+                hanging = service.accept();
+                hanging.setSoTimeout(SILENT_MS);
+                readUntil(hanging.getInputStream(), end);
+            }
+            try (hanging) {
+                assertThat(isOver(hanging.getInputStream())).isTrue();
+            }
+            assertThat(ended.join()).isTrue();
+        }
+    }
+
     private HttpServer proxy(URI server) {
         return HttpServer.start(
                 HttpServerConfig.loopback(0).withRelayed(path -> path.startsWith("/s/")),

@@ -24,7 +24,7 @@ public final class Balancer {
     private Set<Integer> ports = Set.of();
 
     /** The last figures of each {@code backend/server}. */
-    private final Map<String, Traffic> figures = new HashMap<>();
+    private final Map<String, ServerCounter> figures = new HashMap<>();
 
     /** The connections of each task at reloads. They count for as long as a worker from before a reload runs. */
     private final Map<String, Long> beforeReload = new HashMap<>();
@@ -111,7 +111,7 @@ public final class Balancer {
     }
 
     private Map<String, Traffic> measured() throws IOException {
-        Map<String, String> tasks = new HashMap<>();
+        Map<String, Route.Server> tasks = new HashMap<>();
         slots.values().forEach(own -> tasks.putAll(own.tasks()));
         if (!haproxy.hasOldWorkers()) {
             beforeReload.clear();
@@ -121,11 +121,11 @@ public final class Balancer {
         beforeReload.forEach((task, open) -> all.put(task, new Traffic(0, open, 0, 0, 0)));
         for (Map<String, String> row : haproxy.statistics()) {
             String server = row.get("pxname") + "/" + row.get("svname");
-            String task = tasks.get(server);
+            Route.Server task = tasks.get(server);
             if (task != null) {
-                Traffic now = Traffic.of(row, figures.getOrDefault(server, Traffic.NONE));
-                figures.put(server, now);
-                all.merge(task, now, Traffic::plus);
+                Traffic now = figures.computeIfAbsent(server, any -> new ServerCounter())
+                        .read(row, task.responseTime(), Clock.system().nanoTime());
+                all.merge(task.task(), now, Traffic::plus);
             }
         }
         return all;

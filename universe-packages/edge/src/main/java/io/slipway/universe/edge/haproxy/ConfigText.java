@@ -24,6 +24,7 @@ final class ConfigText {
             defaults
               retries 3
               option redispatch 1
+              option abortonclose
               option http-server-close
               option idle-close-on-response
               timeout connect 2s
@@ -127,17 +128,21 @@ final class ConfigText {
         boolean inTurn = route.isDivided() && List.of("leastconn", "first").contains(options.balance());
         line("balance " + (inTurn ? "roundrobin" : options.balance()));
         line("hash-type consistent");
-        line("default-server check inter 2s fall 3 rise 1" + (options.h2() ? " proto h2" : ""));
+        // A check waits as long as its interval, so a silent server is out after 2.5 s at most.
+        line("default-server check inter 800ms fastinter 100ms fall 2 rise 1" + (options.h2() ? " proto h2" : ""));
         options.networks().forEach(network -> line("acl allowed src " + network));
         if (!options.networks().isEmpty()) {
             line(options.http() ? "http-request deny unless allowed" : "tcp-request content reject unless allowed");
         }
         if (options.http()) {
             http(front, options);
+        } else {
+            line("no option abortonclose"); // clients of other protocols may close their side and still read
         }
     }
 
     private void http(Front front, Route.Options options) {
+
         if (options.toHttps()) {
             line("http-request redirect code 301 location https://%[var(txn.host)]"
                     + (front.httpsPort() == 443 ? "" : ":" + front.httpsPort())

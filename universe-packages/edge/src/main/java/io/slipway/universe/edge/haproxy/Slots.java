@@ -96,9 +96,9 @@ final class Slots {
     }
 
     /** The task that has or last had each slot, by {@code backend/server}. */
-    Map<String, String> tasks() {
-        Map<String, String> tasks = new HashMap<>();
-        holders.forEach((slot, server) -> tasks.put(name(slot), server.task()));
+    Map<String, Route.Server> tasks() {
+        Map<String, Route.Server> tasks = new HashMap<>();
+        holders.forEach((slot, server) -> tasks.put(name(slot), server));
         return tasks;
     }
 

@@ -1,6 +1,7 @@
 package io.slipway.universe.edge.route;
 
 import io.slipway.client.json.Json;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -10,6 +11,7 @@ import java.util.TreeMap;
  *
  * @param configuredAt tells it from other versions
  * @param httpPorts the indexes of the ports that have a health check over HTTP
+ * @param responseTime after which a request without a response counts as failed
  */
 public record App(
         String id,
@@ -17,6 +19,7 @@ public record App(
         Map<String, String> labels,
         List<Integer> servicePorts,
         List<Integer> httpPorts,
+        Duration responseTime,
         List<Task> tasks) {
     /** @param ports on its host; -1 for one that only its container has */
     public record Task(String id, String host, List<Integer> ports, String state, int weight) {}
@@ -39,6 +42,7 @@ public record App(
                 labels,
                 numbers(json.get("servicePorts")),
                 numbers(json.get("httpPortIndexes")),
+                Duration.ofSeconds(json.get("responseSeconds").number(10)),
                 json.get("endpoints").items().stream()
                         .map(task -> new Task(
                                 task.get("task").text(""),

@@ -1,5 +1,6 @@
 package io.slipway.universe.edge.route;
 
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -37,7 +38,7 @@ public record Route(String name, String service, int port, List<Rule> rules, Opt
             String strip) {}
 
     /** A port of a task, and its share of the requests. */
-    public record Server(String task, String ip, int port, int weight) {
+    public record Server(String task, String ip, int port, int weight, Duration responseTime) {
         @Override
         public String toString() {
             return (ip.contains(":") ? "[" + ip + "]" : ip) + ":" + port;

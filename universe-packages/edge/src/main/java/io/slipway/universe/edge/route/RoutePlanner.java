@@ -146,6 +146,7 @@ public record RoutePlanner(String group, Function<String, Optional<String>> reso
         if (ip.isEmpty()) {
             problems.add("the tasks on " + task.host() + " are left out: this machine cannot resolve that name");
         }
-        return ip.map(address -> new Route.Server(task.id(), address, port, task.weight()));
+        return ip.map(address -> new Route.Server(
+                task.id(), address, port, task.weight(), labels.app().responseTime()));
     }
 }

@@ -2,6 +2,7 @@ package io.slipway.universe.edge.route;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +31,7 @@ class RoutePlannerTest {
                 all,
                 List.of(port),
                 List.of(),
+                Duration.ofSeconds(10),
                 IntStream.range(0, states.length)
                         .mapToObj(i -> new App.Task(id + i, "host", List.of(port + i), states[i], 100))
                         .toList());
