@@ -68,6 +68,11 @@ public interface Container {
         throw new IOException("the task has no terminal");
     }
 
+    /** Its image as {@code name@digest}, if this process has started it from a tag of a registry. */
+    default Optional<String> image() {
+        return Optional.empty();
+    }
+
     /** When it was started. */
     Instant started();
 

@@ -2,11 +2,13 @@ package io.slipway.agent.task;
 
 import io.slipway.agent.checkpoint.ReportRecord;
 import io.slipway.agent.checkpoint.TaskRecord;
+import io.slipway.agent.container.Container;
 import io.slipway.agent.status.Reports;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Bytes;
 import io.slipway.mesosapi.CheckResults;
 import io.slipway.mesosapi.ContainerId;
+import io.slipway.mesosapi.ContainerInfo;
 import io.slipway.mesosapi.ExecutorId;
 import io.slipway.mesosapi.ExecutorInfo;
 import io.slipway.mesosapi.TaskState;
@@ -14,6 +16,7 @@ import io.slipway.mesosapi.TaskStatus;
 import io.slipway.mesosapi.agent.FromAgent;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -41,12 +44,16 @@ final class TaskReports {
         this.results = latest == null ? CheckResults.before(record.task().options()) : latest.checks();
     }
 
-    /** @param launched whether the task's container was started */
-    void report(TaskAction.Report report, boolean launched) {
+    /** @param launched the task's container, if it was started */
+    void report(TaskAction.Report report, @Nullable Container launched) {
+        Map<String, String> labels = Optional.ofNullable(launched)
+                .flatMap(Container::image)
+                .map(image -> Map.of(ContainerInfo.IMAGE_LABEL, image))
+                .orElse(Map.of());
         TaskStatus status = new TaskStatus(
                 record.task().taskId(),
                 report.state(),
-                launched ? TaskStatus.Source.SOURCE_EXECUTOR : TaskStatus.Source.SOURCE_AGENT,
+                launched != null ? TaskStatus.Source.SOURCE_EXECUTOR : TaskStatus.Source.SOURCE_AGENT,
                 report.reason(),
                 report.message(),
                 agentId,
@@ -57,7 +64,7 @@ final class TaskReports {
                 report.exitCode(),
                 record.containerId(),
                 results,
-                new TaskStatus.Attached(executor(), Bytes.NONE, Map.of()));
+                new TaskStatus.Attached(executor(), Bytes.NONE, labels));
         if (report.state().terminal()) {
             recordEnd(status);
         }

@@ -408,7 +408,7 @@ public final class TaskRun {
     }
 
     private void report(TaskAction.Report report) {
-        reports.report(report, container.running() != null);
+        reports.report(report, container.running());
         if (report.state().terminal()) {
             secrets.remove();
             events.ended();

@@ -8,7 +8,9 @@ import io.slipway.runtime.text.JsonLayout;
 import io.slipway.runtime.text.TextException;
 import io.slipway.runtime.text.TextReader;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -147,7 +149,14 @@ public final class AppRequests {
         if (updates.isEmpty()) {
             throw ValidationFailure.notValid("/apps", "must not be empty");
         }
-        return new ReleaseRequest(updates, policy);
+        Map<PathId, Instant> versions = new HashMap<>();
+        for (int i = 0; i < updates.size(); i++) {
+            Instant version = new JsonFields(json.path("apps").path(i), "", new Findings()).time("version");
+            if (version != null) {
+                versions.put(updates.get(i).id(), version);
+            }
+        }
+        return new ReleaseRequest(updates, policy, versions);
     }
 
     private AppUpdate app(JsonNode json, @Nullable PathId id, PathId base, Kind kind, String path) {

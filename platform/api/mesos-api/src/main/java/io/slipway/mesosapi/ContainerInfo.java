@@ -35,6 +35,9 @@ public record ContainerInfo(
      */
     public static final String PULL_CONFIG_VARIABLE = "SLIPWAY_PULL_CONFIG";
 
+    /** The label of a status update with the image that the task runs, as {@code name@digest}. */
+    public static final String IMAGE_LABEL = "SLIPWAY_IMAGE";
+
     /** The type of a container. */
     public enum Type {
         DOCKER,

@@ -40,6 +40,7 @@ import io.slipway.scheduler.reconcile.ReconcileLoop;
 import io.slipway.scheduler.reconcile.Throttle;
 import io.slipway.scheduler.snapshot.SchedulerSnapshot;
 import io.slipway.scheduler.snapshot.SnapshotPublisher;
+import io.slipway.scheduler.state.PinnedImages;
 import io.slipway.scheduler.state.SchedulerCore;
 import io.slipway.scheduler.tasks.DrainedAgents;
 import io.slipway.scheduler.tasks.GoneAgents;
@@ -136,11 +137,11 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
         this.metrics = context.metrics();
         this.publishing = new Throttle(loop, this::publish);
         this.events = new HeldEvents(listeners, publishing::soon);
-        this.proxies = new Proxies(loop.clock()::nanoTime);
         this.imagePulls = new ImagePulls(loop, ids, this::pullFailed);
         this.inPlace = new InPlaceChanges(core, gateway, config.defaultAcceptedRoles(), imagePulls);
         this.published =
                 new SnapshotPublisher(SchedulerSnapshot.of(core, Map.of(), Map.of(), Map.of(), gateway, loop.clock()));
+        this.proxies = new Proxies(loop.clock()::nanoTime, published::runs);
         this.masterConnection = new MasterConnection(loop, gateway, ids, this);
         this.taskKiller = new TaskKiller(loop, core, proxies, masterConnection::call, events, context.events());
         this.masterResync =
@@ -583,7 +584,7 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
         for (int begin = 0; begin < reports.size(); ) {
             int end = StatusUpdates.together(reports, begin);
             List<StatusUpdates.Report> these = reports.subList(begin, end);
-            decideNow(builder -> StatusUpdates.decide(builder, these), List.<StatusUpdates.Result>of())
+            decideNow(builder -> decideUpdates(builder, these), List.<StatusUpdates.Result>of())
                     .forEach(this::taskFailed);
             begin = end;
         }
@@ -592,6 +593,14 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
             reconcileLoop.soon();
             publishing.soon();
         }
+    }
+
+    private Decision<Entry, Effect, List<StatusUpdates.Result>> decideUpdates(
+            DecisionBuilder builder, List<StatusUpdates.Report> reports) {
+        if (shell.formatLevel() >= PinnedImages.LEVEL) {
+            StatusUpdates.pinImages(builder, reports);
+        }
+        return StatusUpdates.decide(builder, reports);
     }
 
     private void taskFailed(StatusUpdates.Result result) {

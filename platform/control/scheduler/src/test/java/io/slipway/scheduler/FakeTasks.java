@@ -1,8 +1,10 @@
 package io.slipway.scheduler;
 
 import io.slipway.mesosapi.AgentId;
+import io.slipway.mesosapi.Bytes;
 import io.slipway.mesosapi.Call;
 import io.slipway.mesosapi.CheckResults;
+import io.slipway.mesosapi.ContainerInfo;
 import io.slipway.mesosapi.Event;
 import io.slipway.mesosapi.HealthReport;
 import io.slipway.mesosapi.TaskId;
@@ -37,6 +39,10 @@ final class FakeTasks {
     /** The state that is reported for tasks on removed agents. */
     TaskState stateOfGone = TaskState.TASK_GONE_BY_OPERATOR;
 
+    /** The digest that all tags have in the registry; null if agents report none. */
+    @Nullable
+    String digest;
+
     private final EventLoop loop;
     private final Clock clock;
     private final Map<AgentId, FakeAgent> agents;
@@ -64,6 +70,10 @@ final class FakeTasks {
         final TaskInfo info;
         TaskState state = TaskState.TASK_STAGING;
         boolean wasLost;
+
+        /** What it runs, as {@code name@digest}. */
+        @Nullable
+        String image;
 
         @Nullable
         Boolean healthy;
@@ -99,6 +109,10 @@ final class FakeTasks {
     void launch(TaskInfo info) {
         checkNoTwin(info);
         FakeTask task = new FakeTask(info);
+        String image = info.container() == null ? null : info.container().image();
+        if (digest != null && image != null) {
+            task.image = image.contains("@") ? image : image + "@" + digest;
+        }
         if (tasks.put(info.taskId(), task) != null) {
             violations.add("task " + info.taskId() + " launched twice");
         }
@@ -212,7 +226,9 @@ final class FakeTasks {
                         ? CheckResults.NONE
                         : new CheckResults(
                                 null, new CheckResults.Readiness(task.ready, task.ready ? "" : "answered 503", null)),
-                TaskStatus.Attached.NONE);
+                task.image == null
+                        ? TaskStatus.Attached.NONE
+                        : new TaskStatus.Attached(null, Bytes.NONE, Map.of(ContainerInfo.IMAGE_LABEL, task.image)));
     }
 
     void makeReady(FakeTask task) {

@@ -19,6 +19,7 @@ import io.slipway.marathonapi.AppUpdate;
 import io.slipway.marathonapi.ReleasePolicy;
 import io.slipway.marathonapi.ReleaseRequest;
 import io.slipway.marathonapi.Timestamps;
+import io.slipway.mesosapi.TaskState;
 import io.slipway.scheduler.FakeTasks.Behaviour;
 import io.slipway.scheduler.FakeTasks.FakeTask;
 import io.slipway.scheduler.analysis.Probes;
@@ -491,12 +492,56 @@ class StagedReleaseTest {
         Refusal refusal = new Refusal("/web", Timestamps.format(feed().app().version()), "a wrong label");
         cluster.scheduler()
                 .proxies()
-                .report("edge", "lb", ProxyKind.EDGE, Map.of(), new Proxies.About(List.of(refusal)));
+                .report("edge", "lb", ProxyKind.EDGE, Map.of(), new Proxies.About("", List.of(refusal)));
         cluster.advance(Duration.ofSeconds(20));
 
         assertEnds(policy.endsWith("false") ? State.FAILED : State.ROLLED_BACK, "old", 4);
         assertThat(tasks("old")).isEqualTo(old);
         assertThat(last().status().problem().message())
                 .isEqualTo("edge on lb refuses the new version of /web: a wrong label");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aSilentEdgeIsWaitedForWhileItsTaskRuns(boolean ends) {
+        cluster.put("/edge", "{'cmd':'edge'}");
+        begin(BLUE_GREEN, APP.replace("'labels':{", "'labels':{'HAPROXY_GROUP':'external',"));
+        reach(Phase.PROMOTING);
+        String edge = cluster.snapshot().tasks(id("/edge")).get(0).id();
+        cluster.scheduler()
+                .proxies()
+                .report("edge", "lb", ProxyKind.EDGE, Map.of(), new Proxies.About(edge, List.of()));
+        cluster.await(cluster.api().abortRelease(last().id(), true, PLAIN));
+        cluster.advance(Duration.ofSeconds(30));
+        assertThat(tasks("new")).hasSize(4);
+
+        if (ends) {
+            cluster.put("/edge", "{'instances':0}");
+        }
+        cluster.until(() -> tasks("new").isEmpty(), ends ? Duration.ofSeconds(5) : Proxies.BUSY);
+    }
+
+    @Test
+    void anUnchangedDatabaseDoesNotBlockTheReleaseOfItsGroup() {
+        String db =
+                "{'cmd':'db','container':{'type':'MESOS','volumes':[{'containerPath':'d','mode':'RW','persistent':{'size':10}}]}}";
+        cluster.put("/db", db);
+        cluster.untilDone();
+        AppUpdate web = update("/web", "{'cmd':'new'," + APP);
+        ReleasePolicy policy = ReleasePolicy.read(Json.parse(("{'maxFailures':1," + MANUAL + "}").replace('\'', '"')));
+        assertThatThrownBy(() -> cluster.await(cluster.api()
+                        .release(
+                                new ReleaseRequest(List.of(update("/db", db.replace("'db'", "'db2'")), web), policy),
+                                PLAIN)))
+                .hasMessageContaining("/db cannot run in two versions");
+
+        cluster.await(cluster.api().release(new ReleaseRequest(List.of(update("/db", db), web), policy), PLAIN));
+        reach(Phase.HOLDING);
+        cluster.master.tasks.end(cluster.master.tasks.live("db").get(0), TaskState.TASK_FAILED, "its own fault", 1);
+        cluster.advance(Duration.ofSeconds(5));
+        cluster.put("/db", "{'cmd':'changed by another'}");
+        cluster.advance(Duration.ofSeconds(5));
+        steer(Steering.PROMOTE);
+        assertEnds(State.LIVE, "new", 4);
     }
 }

@@ -53,6 +53,7 @@ final class DockerContainer implements Container {
     private final ContainerSpec spec;
     private final Started started;
     private final ContainerOutput output;
+    private final Optional<String> image;
     private final String path;
     private final CountDownLatch ended = new CountDownLatch(1);
     private final CompletableFuture<ContainerExit> exited = new CompletableFuture<>();
@@ -61,7 +62,14 @@ final class DockerContainer implements Container {
     private volatile boolean stopping;
     private volatile boolean lostNetwork;
 
-    DockerContainer(Engine engine, Clock clock, ContainerSpec spec, Started started, ContainerOutput output) {
+    DockerContainer(
+            Engine engine,
+            Clock clock,
+            ContainerSpec spec,
+            Started started,
+            ContainerOutput output,
+            Optional<String> image) {
+        this.image = image;
         this.engine = engine;
         this.clock = clock;
         this.spec = spec;
@@ -74,6 +82,11 @@ final class DockerContainer implements Container {
     /** Its share of the processors. */
     long cpuMilli() {
         return cpuMilli.get();
+    }
+
+    @Override
+    public Optional<String> image() {
+        return image;
     }
 
     /** Starts watching, until the container has ended or the engine's threads are closed. */

@@ -150,7 +150,7 @@ public final class DockerContainerizer implements Containerizer {
         JsonNode unused = engine.send(Engine.Call.of("POST", "/containers/" + id + "/start"));
         Started started = started(spec, engine.get("/containers/" + id + "/json"));
         records.saveStarted(started);
-        return watch(spec, started, output);
+        return watch(spec, started, output, images.withDigest(image, present));
     }
 
     private Started started(ContainerSpec spec, JsonNode inspected) throws EngineException {
@@ -198,8 +198,8 @@ public final class DockerContainerizer implements Containerizer {
         networks.leave(id);
     }
 
-    private Container watch(ContainerSpec spec, Started started, ContainerOutput output) {
-        DockerContainer container = new DockerContainer(engine, loop.clock(), spec, started, output);
+    private Container watch(ContainerSpec spec, Started started, ContainerOutput output, Optional<String> digested) {
+        DockerContainer container = new DockerContainer(engine, loop.clock(), spec, started, output, digested);
         Network network = image(spec).container().network();
         DesktopNetwork.warning(
                         network == null ? Network.Mode.HOST : network.mode(),
@@ -253,8 +253,11 @@ public final class DockerContainerizer implements Containerizer {
         }
         return started.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        watch(spec, started.get(), new ContainerOutput(spec.sandbox(), settings.limits(), records)));
+                : Optional.of(watch(
+                        spec,
+                        started.get(),
+                        new ContainerOutput(spec.sandbox(), settings.limits(), records),
+                        Optional.empty()));
     }
 
     @Override

@@ -14,7 +14,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -35,6 +37,7 @@ final class Images {
     private final Clock clock;
     private final ImageRecords records;
     private final SharedWork pulls;
+    private final Set<ImageName> fromBundles = ConcurrentHashMap.newKeySet();
 
     /**
      * What tasks must agree on to share the work.
@@ -95,6 +98,7 @@ final class Images {
             Optional<Present> present = find(wanted.name());
             String name = present.map(Present::name).orElse("");
             if (bundled != null && (records.has(name, wanted.bundled()) || load(wanted, bundled, progress))) {
+                fromBundles.add(wanted.name());
                 return;
             }
             if (present.isEmpty() || wanted.force() || !records.mayUse(name, wanted.origin())) {
@@ -105,6 +109,23 @@ final class Images {
             String noBundle = bundled == null ? "" : "; the masters did not send it from an imported bundle either";
             throw new LaunchException("cannot pull " + wanted + ": " + e.getMessage() + noBundle, e);
         }
+    }
+
+    /** Empty unless this agent has pulled the tag: other agents could not get an image that was built or loaded. */
+    Optional<String> withDigest(ImageSpec image, Present present) {
+        ImageName name = ImageName.parse(image.name());
+        boolean pulled = image.container().forcePull() || records.names().contains(present.name());
+        if (name.hasDigest() || !pulled || fromBundles.contains(name)) {
+            return Optional.empty();
+        }
+        return present.inspected()
+                .path("RepoDigests")
+                .valueStream()
+                .flatMap(one -> ImageName.find(one.asText()).stream())
+                .filter(one -> one.registry().equals(name.registry())
+                        && one.repository().equals(name.repository()))
+                .findFirst()
+                .map(one -> image.name() + "@" + one.version());
     }
 
     /** The engine's copy of an image. Blocks. */

@@ -20,6 +20,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Runs one release and reports its progress. Used once. */
 final class ReleaseRunner {
@@ -72,7 +75,26 @@ final class ReleaseRunner {
         this.watch = outageRetry.retry(() -> new ReleaseWatcher(context, client, log, request.desired.ids()));
         this.url = publicUrl(url.split(",", 2)[0].strip()).replaceAll("/+$", "");
         watch.last().apps().forEach(app -> before.put(app.id(), app));
-        this.desired = request.desired.withLabels(request.buildInfo.labels()).keepingInstances(before);
+        this.desired = withBuildInfo(request.desired.keepingInstances(before));
+    }
+
+    /** In a release with steps, the apps of a group that would change only by the labels of the build keep theirs. */
+    private Specification withBuildInfo(Specification given) {
+        Map<String, String> labels = request.buildInfo.labels();
+        if (given.apps().size() == 1 || request.policy.strategy().equals("rolling")) {
+            return given.withLabels(labels);
+        }
+        Function<String, Map<String, String>> present = id -> Optional.ofNullable(before.get(id))
+                .map(app -> BuildInfo.of(app.labels()).labels())
+                .orElse(labels);
+        Set<String> restarted = outageRetry
+                .retry(() -> client.apps().plan(given.withLabels(present).apps()))
+                .stream()
+                .flatMap(List::stream)
+                .filter(action -> action.action().equals("RestartApplication"))
+                .map(action -> action.app())
+                .collect(Collectors.toSet());
+        return given.withLabels(id -> restarted.contains(id) ? labels : present.apply(id));
     }
 
     /** A build on an agent of the cluster uses the agent's local port; links need the URL of the leading master. */

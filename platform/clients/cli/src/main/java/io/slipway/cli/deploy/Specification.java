@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -127,8 +128,17 @@ record Specification(String id, List<Json> apps, List<String> places) {
 
     /** Adds labels to every app. */
     Specification withLabels(Map<String, String> labels) {
+        return withLabels(app -> labels);
+    }
+
+    /** Adds to each app the labels for its id. */
+    Specification withLabels(Function<String, Map<String, String>> labels) {
         return new Specification(
-                id, apps.stream().map(app -> withLabels(app, labels)).toList(), places);
+                id,
+                apps.stream()
+                        .map(app -> withLabels(app, labels.apply(app.get("id").text(""))))
+                        .toList(),
+                places);
     }
 
     private static Json withLabels(Json app, Map<String, String> labels) {

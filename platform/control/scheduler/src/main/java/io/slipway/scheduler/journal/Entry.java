@@ -5,6 +5,7 @@ import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.ReleasePolicy;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.mesosapi.FrameworkId;
+import io.slipway.replication.Since;
 import io.slipway.scheduler.deployment.Answered;
 import io.slipway.scheduler.deployment.Deployment;
 import io.slipway.scheduler.instance.Failure;
@@ -117,6 +118,15 @@ public sealed interface Entry {
 
     /** An instance was removed. */
     record InstanceRemoved(InstanceId id) implements Entry {}
+
+    /**
+     * A version has run an image, and all its further tasks run the same.
+     *
+     * @param configuredAt identifies the version, and those that differ from it only by scaling
+     * @param image as the definition names it
+     */
+    @Since(level = 2, feature = "keeping the image of a version")
+    record ImagePinned(PathId app, Instant configuredAt, String image, String digest) implements Entry {}
 
     /** A task ended without being killed. */
     record TaskFailed(Failure failure) implements Entry {}

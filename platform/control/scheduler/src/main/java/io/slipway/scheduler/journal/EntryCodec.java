@@ -74,6 +74,7 @@ public final class EntryCodec {
             .with("deployment-moved", Entry.DeploymentStepChanged.class)
             .with("deployment", Entry.DeploymentPut.class)
             .with("deployment-removed", Entry.DeploymentRemoved.class)
+            .with("image", Entry.ImagePinned.class)
             .with("failure", Entry.TaskFailed.class)
             .with("volume", Entry.VolumePut.class)
             .with("volume-removed", Entry.VolumeRemoved.class)

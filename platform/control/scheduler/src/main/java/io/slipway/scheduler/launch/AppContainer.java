@@ -27,7 +27,7 @@ final class AppContainer {
      *
      * @param hostPorts in the order of the app's ports; -1 for a port without one
      */
-    static @Nullable ContainerInfo of(AppDefinition app, List<Integer> hostPorts) {
+    static @Nullable ContainerInfo of(AppDefinition app, List<Integer> hostPorts, Map<String, String> digests) {
         Container container = app.container();
         Container.Docker docker = container == null ? null : container.docker();
         if (container == null || docker == null) {
@@ -35,8 +35,8 @@ final class AppContainer {
         }
         return new ContainerInfo(
                 container.type() == Container.Type.DOCKER ? ContainerInfo.Type.DOCKER : ContainerInfo.Type.MESOS,
-                docker.image(),
-                docker.forcePullImage(),
+                image(docker.image(), digests),
+                docker.forcePullImage() && !digests.containsKey(docker.image()),
                 docker.privileged(),
                 docker.parameters().stream()
                         .map(parameter -> new ContainerInfo.Parameter(parameter.key(), parameter.value()))
@@ -45,6 +45,11 @@ final class AppContainer {
                 portMappings(app, hostPorts),
                 mounts(container.volumes()),
                 null);
+    }
+
+    /** The image with the digest that its version first ran, if that is known. */
+    static String image(String name, Map<String, String> digests) {
+        return digests.containsKey(name) ? name + "@" + digests.get(name) : name;
     }
 
     /** @param network not that of the host */

@@ -322,12 +322,15 @@ public final class LaunchPlan {
             Run run =
                     run(builder, offer, assignment.fit(), residence.resources().plain(), residence.volumes());
             if (app instanceof PodDefinition pod) {
-                PodTaskFactory factory = new PodTaskFactory(pod);
+                PodTaskFactory factory = new PodTaskFactory(pod, core.images().digests(pod));
                 operations.add(new Call.Operation.LaunchGroup(factory.tasks(instance, spec)));
                 run = run.with(factory.staging(builder.now()));
             } else {
                 TaskInfo own = factories
-                        .computeIfAbsent(app.id(), id -> new TaskFactory((AppDefinition) app))
+                        .computeIfAbsent(
+                                app.id(),
+                                id -> new TaskFactory(
+                                        (AppDefinition) app, core.images().digests(app)))
                         .task(spec);
                 tasks.add(instance.isPaused() ? TaskFactory.idle(own) : own);
             }

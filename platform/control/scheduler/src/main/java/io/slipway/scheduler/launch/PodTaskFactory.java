@@ -40,8 +40,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class PodTaskFactory {
     private final PodDefinition pod;
+    private final Map<String, String> digests;
 
-    PodTaskFactory(PodDefinition pod) {
+    /** @param digests of the images that this version has run */
+    PodTaskFactory(PodDefinition pod, Map<String, String> digests) {
+        this.digests = digests;
         this.pod = pod;
     }
 
@@ -232,8 +235,8 @@ final class PodTaskFactory {
         }
         return new ContainerInfo(
                 ContainerInfo.Type.MESOS,
-                image.id(),
-                image.forcePull(),
+                AppContainer.image(image.id(), digests),
+                image.forcePull() && !digests.containsKey(image.id()),
                 false,
                 List.of(),
                 pod.usesHostNetwork()

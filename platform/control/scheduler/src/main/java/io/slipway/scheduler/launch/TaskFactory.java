@@ -32,6 +32,7 @@ public final class TaskFactory {
     private static final String IDLE = "exec sleep 2147483647";
 
     private final AppDefinition app;
+    private final Map<String, String> digests;
     private final String name;
     private final TaskEnvironment.Constants constants;
     private final List<CommandInfo.Uri> uris;
@@ -45,6 +46,12 @@ public final class TaskFactory {
 
     /** Creates a factory for tasks of {@code app}, with the values that they share. */
     public TaskFactory(AppDefinition app) {
+        this(app, Map.of());
+    }
+
+    /** @param digests of the images that this version has run */
+    TaskFactory(AppDefinition app, Map<String, String> digests) {
+        this.digests = digests;
         this.app = app;
         this.name = app.id().reversed();
         this.constants = TaskEnvironment.Constants.of(app);
@@ -69,7 +76,7 @@ public final class TaskFactory {
                 portless == null ? discovery(spec) : portless,
                 app.labels(),
                 spec.role(),
-                AppContainer.of(app, spec.ports()),
+                AppContainer.of(app, spec.ports(), digests),
                 null,
                 Options.of(app, reachable),
                 null,

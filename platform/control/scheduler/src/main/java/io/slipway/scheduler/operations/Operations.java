@@ -6,12 +6,14 @@ import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.AppUpdate;
 import io.slipway.marathonapi.AutoscaledInstances;
 import io.slipway.marathonapi.Group;
+import io.slipway.marathonapi.GroupChanges;
 import io.slipway.marathonapi.GroupScope;
 import io.slipway.marathonapi.GroupSpecs;
 import io.slipway.marathonapi.GroupUpdate;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.PodDefinition;
 import io.slipway.marathonapi.PodSpecs;
+import io.slipway.marathonapi.ReleaseRequest;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.Task;
 import io.slipway.marathonapi.ValidationFailure;
@@ -107,20 +109,7 @@ public final class Operations {
     /** Creates or changes apps. */
     public Decision<Entry, Effect, SchedulerApi.Deployment> updateApps(
             List<AppUpdate> updates, AppMode mode, Options options) {
-        Group root = core.root();
-        Set<PathId> created = new TreeSet<>();
-        for (AppUpdate update : updates) {
-            if (update.id().isRoot()) {
-                throw ValidationFailure.notValid("/id", "Path must contain at least one path element");
-            }
-            Optional<AppDefinition> current = root.app(update.id());
-            checkExistence(root, update.id(), current, mode);
-            if (current.isEmpty()) {
-                created.add(update.id());
-                root = root.withoutGroup(update.id(), version); // the app replaces a group without apps
-            }
-            root = root.withApp(updated(update, current.orElse(null), mode, root), version);
-        }
+        Group root = withApps(updates, mode);
         if (updates.size() == 1
                 && !options.dryRun()
                 && StagedRequests.scalesOnlyOld(updates.get(0), mode != AppMode.PUT_WHOLE, core)) {
@@ -132,8 +121,54 @@ public final class Operations {
                 return builder.decide(view(release.get(), Set.of(), List.of()));
             }
         }
-        Set<PathId> ids = updates.stream().map(AppUpdate::id).collect(Collectors.toSet());
-        return deploy(root, options, new ChangeScope(PathId.ROOT, created, ids));
+        return deploy(root, options, scopeOf(updates));
+    }
+
+    /** Starts the deployment of a release. */
+    Decision<Entry, Effect, SchedulerApi.Deployment> release(ReleaseRequest request, Options options) {
+        return deploy(withApps(request), options, scopeOf(request.apps()));
+    }
+
+    /** What {@link #release} would change. */
+    GroupChanges changesOf(ReleaseRequest request, Options options) {
+        Group target = RestoredImages.of(core, withApps(request), version).target();
+        Proposal proposal = Proposal.complete(core.trees().index(), target, version);
+        options.review().check(core.root(), proposal.root());
+        return proposal.changes();
+    }
+
+    private ChangeScope scopeOf(List<AppUpdate> updates) {
+        Set<PathId> named = updates.stream().map(AppUpdate::id).collect(Collectors.toSet());
+        Set<PathId> created = new TreeSet<>(named);
+        created.removeIf(id -> core.root().app(id).isPresent());
+        return new ChangeScope(PathId.ROOT, created, named);
+    }
+
+    private Group withApps(ReleaseRequest request) {
+        Group root = withApps(request.apps(), AppMode.PUT_WHOLE);
+        for (Map.Entry<PathId, Instant> named : request.versions().entrySet()) {
+            RunSpec app = root.runSpec(named.getKey()).orElseThrow();
+            root = root.withRunSpec(app.withVersion(named.getValue(), app.versionInfo()), version);
+        }
+        return root;
+    }
+
+    private Group withApps(List<AppUpdate> updates, AppMode mode) {
+        Group root = core.root();
+
+        for (AppUpdate update : updates) {
+            if (update.id().isRoot()) {
+                throw ValidationFailure.notValid("/id", "Path must contain at least one path element");
+            }
+            Optional<AppDefinition> current = root.app(update.id());
+            checkExistence(root, update.id(), current, mode);
+            if (current.isEmpty()) {
+
+                root = root.withoutGroup(update.id(), version); // the app replaces a group without apps
+            }
+            root = root.withApp(updated(update, current.orElse(null), mode, root), version);
+        }
+        return root;
     }
 
     private static Optional<AppDefinition> appOf(Group root, PathId id) {
@@ -429,7 +464,8 @@ public final class Operations {
     }
 
     private Decision<Entry, Effect, SchedulerApi.Deployment> deploy(Group target, Options options, ChangeScope scope) {
-        Proposal proposal = Proposal.complete(core.trees().index(), target, version);
+        RestoredImages restored = RestoredImages.of(core, target, version);
+        Proposal proposal = Proposal.complete(core.trees().index(), restored.target(), version);
         options.review().check(core.root(), proposal.root());
         builder.inPlace().check(proposal.changes());
         Planner.Order order = new Planner.Order(ids.uuid().toString(), version, scope.killed(), scope.wipe());
@@ -460,6 +496,7 @@ public final class Operations {
         Answered.Request request = options.request();
         Answered answered = request == null ? null : new Answered(request, plan, scope.created());
         begin(proposal, plan, conflicts, options, answered);
+        restored.records().forEach(builder::record);
         builder.publish(new ApiEvent.GroupChangeSuccess(scope.group(), version, builder.now()));
         return builder.decide(view(plan, scope.created(), remarks));
     }

@@ -4,6 +4,7 @@ import io.slipway.json.Json;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.ApiEvent;
 import io.slipway.marathonapi.AppUpdate;
+import io.slipway.marathonapi.GroupChanges;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.ReleasePolicy;
 import io.slipway.marathonapi.ReleaseRequest;
@@ -18,7 +19,6 @@ import io.slipway.scheduler.decision.Effect;
 import io.slipway.scheduler.deployment.Deployment;
 import io.slipway.scheduler.health.Serving;
 import io.slipway.scheduler.http.SchedulerApi;
-import io.slipway.scheduler.http.SchedulerApi.AppMode;
 import io.slipway.scheduler.http.SchedulerApi.Options;
 import io.slipway.scheduler.http.SchedulerApi.StartedRelease;
 import io.slipway.scheduler.instance.Goal;
@@ -80,16 +80,16 @@ public final class Releases {
             throw new ApiError(
                     403, ACTIVE_MAX + " releases are active, which is the limit. Wait for one to end, or abort it.");
         }
-        ReleasePolicy policy = StagedRequests.checked(request, core);
-        SchedulerApi.Deployment deployment = operations
-                .updateApps(request.apps(), AppMode.PUT_WHOLE, options)
-                .reply();
+        GroupChanges changes = operations.changesOf(request, options);
+        ReleasePolicy policy = StagedRequests.checked(request, changes, core);
+        SchedulerApi.Deployment deployment =
+                operations.release(request, options).reply();
         String deploymentId = deployment.id();
         if (deploymentId == null) {
             return Decision.reply(new StartedRelease(null, deployment));
         }
         String id = ids.uuid().toString();
-        List<PathId> apps = request.apps().stream().map(AppUpdate::id).toList();
+        List<PathId> apps = StagedRequests.apps(request, changes);
         builder.record(new Entry.ReleaseStarted(id, policy, apps, deploymentId, deployment.version()));
         builder.publish(new ApiEvent.ReleaseChanged(id, State.DEPLOYING.text(), false, apps, null, builder.now()));
         return builder.decide(new StartedRelease(id, deployment));

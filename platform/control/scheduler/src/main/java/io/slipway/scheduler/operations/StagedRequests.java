@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The rules for requests about apps that run in two versions, or are to. */
 final class StagedRequests {
@@ -33,14 +34,16 @@ final class StagedRequests {
     /**
      * Returns the policy of a new release. It loses the usual check if no proxy counts the requests of its apps.
      *
+     * @param changes what the request changes
      * @throws ApiError if the apps cannot be released in this way
      */
-    static ReleasePolicy checked(ReleaseRequest request, SchedulerCore core) {
-        List<PathId> ids = request.apps().stream().map(AppUpdate::id).toList();
-        ids.forEach(id -> refuseDuringRelease(id, core));
+    static ReleasePolicy checked(ReleaseRequest request, GroupChanges changes, SchedulerCore core) {
+        apps(request, changes).forEach(id -> refuseDuringRelease(id, core));
         Staging staging = request.policy().staging();
-        List<RunSpec> present =
-                ids.stream().flatMap(id -> core.runSpec(id).stream()).toList();
+        List<RunSpec> present = changes.apps().stream()
+                .filter(StagedRequests::restarts)
+                .flatMap(app -> Stream.of(app.before(), app.after()))
+                .toList();
         if (staging == null || present.isEmpty()) {
             return request.policy();
         }
@@ -68,6 +71,22 @@ final class StagedRequests {
                     + " has neither DCOS_SERVICE_NAME nor HAPROXY_GROUP.");
         }
         return request.policy();
+    }
+
+    private static boolean restarts(GroupChanges.OfApp app) {
+        return app.before() != null
+                && app.after() != null
+                && !app.before()
+                        .versionInfo()
+                        .lastConfigChangeAt()
+                        .equals(app.after().versionInfo().lastConfigChangeAt());
+    }
+
+    /** The apps of a new release. One with steps may last for hours, so it leaves out those that it does not change. */
+    static List<PathId> apps(ReleaseRequest request, GroupChanges changes) {
+        return request.policy().staging() == null || changes.apps().isEmpty()
+                ? request.apps().stream().map(AppUpdate::id).toList()
+                : changes.apps().stream().map(GroupChanges.OfApp::id).toList();
     }
 
     /** @throws ApiError 409 if a release divides the app */

@@ -25,6 +25,13 @@ public final class SnapshotPublisher {
         return endpoints;
     }
 
+    /** Whether a task of an app runs, or has not finished stopping. */
+    public boolean runs(String task) {
+        return snapshot.task(task)
+                .filter(one -> List.of("TASK_RUNNING", "TASK_KILLING").contains(one.state()))
+                .isPresent();
+    }
+
     /** Runs {@code listener} after each new snapshot. It must not block. */
     public void onSnapshot(Runnable listener) {
         listeners.add(listener);

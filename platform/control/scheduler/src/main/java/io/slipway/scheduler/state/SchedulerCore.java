@@ -35,6 +35,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,6 +64,7 @@ public final class SchedulerCore implements Core<Entry> {
 
     private PersistentMap<PathId, List<Failure>> failures = PersistentMap.of();
     private final VolumeTable volumes = new VolumeTable();
+    private final PinnedImages images = new PinnedImages();
     private final ReleaseTable releases = new ReleaseTable();
     private @Nullable FrameworkId frameworkId;
     private Set<PathId> touchedApps = new HashSet<>();
@@ -90,6 +92,8 @@ public final class SchedulerCore implements Core<Entry> {
             remember(put.answered());
         } else if (entry instanceof Entry.DeploymentRemoved removed) {
             remove(removed.id());
+        } else if (entry instanceof Entry.ImagePinned pin) {
+            images.put(pin);
         } else if (entry instanceof Entry.TaskFailed noted) {
             note(noted.failure());
         } else if (entry instanceof Entry.VolumePut put) {
@@ -117,6 +121,10 @@ public final class SchedulerCore implements Core<Entry> {
         GroupChanges changes = trees.apply(change);
         for (GroupChanges.OfApp app : changes.apps()) {
             touchedApps.add(app.id());
+            images.keep(
+                    app.id(),
+                    Stream.concat(
+                            trees.versions(app.id()).stream(), releases.split(app.id()).map(Split::old).stream()));
             failures = app.after() == null ? failures.without(app.id()) : failures;
         }
         return changes;
@@ -227,6 +235,7 @@ public final class SchedulerCore implements Core<Entry> {
         List<Entry> rest = new ArrayList<>();
         rest.add(new Entry.FrameworkIdChanged(frameworkId));
         deployments.values().forEach(deployment -> rest.add(new Entry.DeploymentPut(deployment)));
+        rest.addAll(images.all());
         volumes.all().forEach(volume -> rest.add(new Entry.VolumePut(volume)));
         failures.values().forEach(list -> reversed(list).forEach(one -> rest.add(new Entry.TaskFailed(one))));
         releases.all().forEach(release -> rest.add(new Entry.ReleasePut(release))); // last: they include the failures
@@ -259,6 +268,7 @@ public final class SchedulerCore implements Core<Entry> {
         failures = PersistentMap.of();
         volumes.clear();
         releases.clear();
+        images.clear();
         frameworkId = null;
         touchedApps.clear();
         touchedDeployments.clear();
@@ -386,6 +396,11 @@ public final class SchedulerCore implements Core<Entry> {
     /** The volumes of an app, without those to be destroyed. */
     public List<VolumeLocation> volumes(PathId app) {
         return volumes.of(app);
+    }
+
+    /** The images that versions have run. */
+    public PinnedImages images() {
+        return images;
     }
 
     /** The active releases, and the last ones that ended. */

@@ -4,6 +4,7 @@ import io.slipway.marathonapi.ApiEvent;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Call;
+import io.slipway.mesosapi.ContainerInfo;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.TaskStatus;
 import io.slipway.replication.Decision;
@@ -24,11 +25,14 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Processes status updates. They are acknowledged after their changes are durable. */
@@ -38,6 +42,8 @@ public final class StatusUpdates {
 
     /** The maximum number of updates about whole agents in one decision. */
     private static final int AGENTS_MAX = 50;
+
+    private static final Pattern IMAGE = Pattern.compile("([^@]+)@(sha256:[0-9a-f]{64})");
 
     private StatusUpdates() {}
 
@@ -101,6 +107,27 @@ public final class StatusUpdates {
             end++;
         }
         return end;
+    }
+
+    /** Records the digests that tasks report, for images of their versions that have none yet. */
+    public static void pinImages(DecisionBuilder builder, List<Report> reports) {
+        SchedulerCore core = builder.core();
+        Set<Entry> pins = new LinkedHashSet<>();
+        for (Report report : reports) {
+            Matcher image =
+                    IMAGE.matcher(report.status().attached().labels().getOrDefault(ContainerInfo.IMAGE_LABEL, ""));
+            report.ref()
+                    .filter(ref -> image.matches())
+                    .flatMap(ref -> core.instances()
+                            .get(ref.instance())
+                            .filter(instance -> instance.incarnation() == ref.incarnation()))
+                    .flatMap(instance -> instance.definitionIn(core.trees().versions(instance.app())))
+                    .filter(own -> own.images().contains(image.group(1))
+                            && !core.images().digests(own).containsKey(image.group(1)))
+                    .ifPresent(own -> pins.add(new Entry.ImagePinned(
+                            own.id(), own.versionInfo().lastConfigChangeAt(), image.group(1), image.group(2))));
+        }
+        pins.forEach(builder::record);
     }
 
     /** @param reports status updates of different instances */

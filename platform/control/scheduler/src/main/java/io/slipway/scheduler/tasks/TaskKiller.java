@@ -210,6 +210,10 @@ public final class TaskKiller {
                     .flatMap(watch -> proxies.sending(watch).stream())
                     .distinct()
                     .toList();
+            if (now - task.earliest < Proxies.BUSY.toNanos()
+                    && task.watches.stream().anyMatch(proxies::isBusy)) {
+                task.limit = now + Proxies.ACKNOWLEDGEMENT.toNanos();
+            }
             if (!sending.isEmpty() && now - task.limit < 0) {
                 return false;
             } else if (!sending.isEmpty()) {
