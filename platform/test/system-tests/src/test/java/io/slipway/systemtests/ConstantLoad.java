@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -24,10 +25,15 @@ final class ConstantLoad implements AutoCloseable {
 
     /** @param urls by the names of their proxies */
     ConstantLoad(Map<String, String> urls) {
+        this(urls, connection -> {});
+    }
+
+    /** @param prepare changes each request */
+    ConstantLoad(Map<String, String> urls, Consumer<HttpURLConnection> prepare) {
         urls.forEach((proxy, url) -> Stream.of("/", "/slow")
                 .forEach(path -> clients.add(new Thread(() -> {
                     while (running) {
-                        answers.computeIfAbsent(proxy + " " + get(url + path), any -> new LongAdder())
+                        answers.computeIfAbsent(proxy + " " + get(url + path, prepare), any -> new LongAdder())
                                 .increment();
                         LockSupport.parkNanos(20_000_000);
                     }
@@ -37,6 +43,10 @@ final class ConstantLoad implements AutoCloseable {
 
     /** The status and the body, or the failure. */
     static String get(String url) {
+        return get(url, connection -> {});
+    }
+
+    static String get(String url, Consumer<HttpURLConnection> prepare) {
         try {
             HttpURLConnection connection =
                     (HttpURLConnection) URI.create(url).toURL().openConnection();
@@ -44,6 +54,7 @@ final class ConstantLoad implements AutoCloseable {
             connection.setReadTimeout(60_000);
             connection.setDoOutput(true);
             connection.setFixedLengthStreamingMode(0); // a POST in this mode is never repeated
+            prepare.accept(connection);
             int status = connection.getResponseCode();
             try (InputStream body = status == 200 ? connection.getInputStream() : connection.getErrorStream()) {
                 return status + " " + (body == null ? "" : new String(body.readAllBytes(), StandardCharsets.UTF_8));

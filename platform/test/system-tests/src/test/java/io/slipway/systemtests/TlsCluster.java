@@ -43,7 +43,19 @@ final class TlsCluster implements AutoCloseable {
     private ClusterCa ca;
     private String login = "";
 
+    private final Optional<Host> host;
+    private final String address;
+    private final Map<String, String> ofAgent;
+
     TlsCluster(Path folder) {
+        this(folder, Optional.empty(), "127.0.0.1", Map.of());
+    }
+
+    /** @param ofAgent further settings */
+    TlsCluster(Path folder, Optional<Host> host, String address, Map<String, String> ofAgent) {
+        this.host = host;
+        this.address = address;
+        this.ofAgent = ofAgent;
         this.folder = folder;
     }
 
@@ -70,26 +82,32 @@ final class TlsCluster implements AutoCloseable {
 
     /** Runs a client command as the first admin. It must succeed. */
     Slipway.Outcome cli(String... arguments) {
-        Path config = folder.resolve("client");
-        if (!Files.exists(config)) {
-            cli(config, "cluster", "add", "prod", door().toString(), "--fingerprint", ca.fingerprint());
-        }
-        return cli(config, arguments);
+        return cli(0, arguments);
     }
 
-    private Slipway.Outcome cli(Path config, String... arguments) {
+    Slipway.Outcome cli(int exitCode, String... arguments) {
+        Path config = folder.resolve("client");
+        if (!Files.exists(config)) {
+            cli(config, 0, "cluster", "add", "prod", door().toString(), "--fingerprint", ca.fingerprint());
+        }
+        return cli(config, exitCode, arguments);
+    }
+
+    private Slipway.Outcome cli(Path config, int exitCode, String... arguments) {
         Map<String, String> environment =
                 Map.of("SLIPWAY_CONFIG", config.toString(), "SLIPWAY_URL", door().toString(), "SLIPWAY_TOKEN", login);
         Slipway.Outcome outcome = Slipway.run(environment, Duration.ofMinutes(5), arguments);
-        assertThat(outcome.exitCode()).as(outcome.out() + outcome.err()).isZero();
+        assertThat(outcome.exitCode()).as(outcome.out() + outcome.err()).isEqualTo(exitCode);
         return outcome;
     }
 
     private RoleProcess process(String role, Map<String, String> more) {
         Map<String, String> settings = new HashMap<>(more);
         settings.put("role", role);
+        settings.putAll(role.equals("agent") ? ofAgent : Map.of());
+        host.ifPresent(any -> settings.put("host", address));
         settings.put("tls-folder", folder.resolve("tls-" + role).toString());
-        RoleProcess made = new RoleProcess(role, folder, role, settings);
+        RoleProcess made = new RoleProcess(role, folder, role, settings).on(host);
         processes.add(made);
         return made.start();
     }
@@ -98,7 +116,7 @@ final class TlsCluster implements AutoCloseable {
         Path admin = folder.resolve("initial-admin");
         Files.writeString(admin, "admin:" + ADMIN_HASH + "\n");
         ca = ClusterCa.create(folder.resolve("ca"), "prod", Clock.system());
-        ca.issueMaster("m1", List.of("127.0.0.1"), YEAR).write(folder.resolve("tls-master"));
+        ca.issueMaster("m1", List.of(address), YEAR).write(folder.resolve("tls-master"));
         Map<String, String> settings = new HashMap<>(Map.of(
                 "port",
                 String.valueOf(doorPort),
@@ -107,7 +125,7 @@ final class TlsCluster implements AutoCloseable {
                 "member-id",
                 "m1",
                 "members",
-                "m1@127.0.0.1:" + logPort,
+                "m1@" + address + ":" + logPort,
                 "agent-certificate-validity",
                 certificateValidity,
                 "initial-admin-file",
@@ -131,7 +149,7 @@ final class TlsCluster implements AutoCloseable {
     }
 
     URI door() {
-        return URI.create("https://127.0.0.1:" + doorPort);
+        return URI.create("https://" + address + ":" + doorPort);
     }
 
     NodeTls node(String role) {
