@@ -137,7 +137,7 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
         this.metrics = context.metrics();
         this.publishing = new Throttle(loop, this::publish);
         this.events = new HeldEvents(listeners, publishing::soon);
-        this.imagePulls = new ImagePulls(loop, ids, this::pullFailed);
+        this.imagePulls = new ImagePulls(loop, ids, core.images(), this::pullFailed);
         this.inPlace = new InPlaceChanges(core, gateway, config.defaultAcceptedRoles(), imagePulls);
         this.published =
                 new SnapshotPublisher(SchedulerSnapshot.of(core, Map.of(), Map.of(), Map.of(), gateway, loop.clock()));

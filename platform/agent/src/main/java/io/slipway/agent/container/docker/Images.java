@@ -2,6 +2,7 @@ package io.slipway.agent.container.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.agent.container.ImageSource;
+import io.slipway.agent.container.ImageSpec;
 import io.slipway.agent.container.LaunchException;
 import io.slipway.artifacts.image.ImageName;
 import io.slipway.runtime.files.Sha256;

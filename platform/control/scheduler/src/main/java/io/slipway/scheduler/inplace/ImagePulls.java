@@ -12,6 +12,7 @@ import io.slipway.runtime.loop.EventLoop;
 import io.slipway.scheduler.instance.Failure;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.instance.InstanceId;
+import io.slipway.scheduler.state.PinnedImages;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -35,6 +36,7 @@ public final class ImagePulls {
 
     private final EventLoop loop;
     private final Ids ids;
+    private final PinnedImages pinned;
     private final Consumer<Failure> failures;
     private final Map<Key, Progress> pulls = new HashMap<>();
     private volatile ImagePuller puller = ImagePuller.NONE;
@@ -48,7 +50,8 @@ public final class ImagePulls {
     }
 
     /** @param failures gets each failed pull as a task of the new version that could not start */
-    public ImagePulls(EventLoop loop, Ids ids, Consumer<Failure> failures) {
+    public ImagePulls(EventLoop loop, Ids ids, PinnedImages pinned, Consumer<Failure> failures) {
+        this.pinned = pinned;
         this.loop = loop;
         this.ids = ids;
         this.failures = failures;
@@ -130,7 +133,7 @@ public final class ImagePulls {
                 now);
     }
 
-    private static List<Key> keys(RunSpec app, Instance instance) {
+    private List<Key> keys(RunSpec app, Instance instance) {
         List<Key> keys = new ArrayList<>();
         if (app instanceof PodDefinition pod) {
             for (int i = 0; i < pod.containers().size(); i++) {
@@ -148,15 +151,16 @@ public final class ImagePulls {
         return keys;
     }
 
-    private static Key key(
+    private Key key(
             RunSpec app, Instance instance, int container, String image, boolean force, @Nullable String secret) {
         List<TaskId> tasks = instance.taskIds();
+        String digest = pinned.digests(app).get(image);
         return new Key(
                 new ImagePuller.Pull(
                         instance.placed().agentId(),
                         tasks.get(Math.min(container, tasks.size() - 1)),
-                        image,
-                        force,
+                        digest == null ? image : image + "@" + digest,
+                        force && digest == null,
                         secret == null ? null : app.secrets().getOrDefault(secret, secret),
                         app.labels()),
                 app.version());
