@@ -84,6 +84,11 @@ final class LongLivedResponses {
         }
 
         @Override
+        public void sent() {
+            attempt.sent();
+        }
+
+        @Override
         public void answered(int status) {
             attempt.answered(status);
         }
