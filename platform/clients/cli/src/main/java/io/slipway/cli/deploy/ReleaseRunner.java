@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -94,7 +95,17 @@ final class ReleaseRunner {
                 .filter(action -> action.action().equals("RestartApplication"))
                 .map(action -> action.app())
                 .collect(Collectors.toSet());
+        if (restarted.isEmpty() && given.ids().stream().map(present).noneMatch(labels::equals)) {
+            // Only the labels tell this build from the last, as with a tag that moves.
+            return given.withLabels(
+                    id -> hasVolumes(Objects.requireNonNull(before.get(id))) ? present.apply(id) : labels);
+        }
         return given.withLabels(id -> restarted.contains(id) ? labels : present.apply(id));
+    }
+
+    private static boolean hasVolumes(App app) {
+        return app.json().at("container", "volumes").items().stream()
+                .anyMatch(volume -> volume.get("persistent").isObject());
     }
 
     /** A build on an agent of the cluster uses the agent's local port; links need the URL of the leading master. */
