@@ -83,7 +83,7 @@ class ShopSystemTest {
                             folder,
                             Optional.of(host),
                             address,
-                            Map.of("docker", docker.socket().toString(), "container-dns", address))) {
+                            Map.of("docker", docker.socket().toString(), "dns", "true", "container-dns", address))) {
                 engine = docker;
                 cluster = started;
                 open(address);
