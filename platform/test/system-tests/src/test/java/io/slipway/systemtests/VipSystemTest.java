@@ -83,6 +83,7 @@ class VipSystemTest {
         List<String> command = new ArrayList<>(List.of(
                 JAVA,
                 "-Xmx32m",
+                "-XX:-UsePerfData", // hosts share /tmp and repeat process ids; a warning would be taken for an answer
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
@@ -142,9 +143,11 @@ class VipSystemTest {
                         ? true
                         : null);
         clients.add(new ProcessBuilder(host.inside(program(vip, String.valueOf(port))))
-                .redirectErrorStream(true)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start());
-        return clients.get(clients.size() - 1);
+        Process client = clients.get(clients.size() - 1);
+        assertThat(ask(client, "drop")).as("the first line of the client").isEmpty();
+        return client;
     }
 
     private static String ask(Process client, String command) {
