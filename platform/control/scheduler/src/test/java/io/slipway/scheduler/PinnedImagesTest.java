@@ -108,8 +108,9 @@ class PinnedImagesTest {
 
     @Test
     void alsoOfAPod() {
-        String pod =
-                "{'id':'/web','scaling':{'kind':'fixed','instances':1},'containers':[{'name':'one','resources':{'cpus':0.1,'mem':32},'image':{'kind':'DOCKER','id':'api','forcePull':true}}]}";
+        String pod = "{'id':'/web','scaling':{'kind':'fixed','instances':1},'containers':["
+                + "{'name':'one','resources':{'cpus':0.1,'mem':32},"
+                + "'image':{'kind':'DOCKER','id':'api','forcePull':true}}]}";
         RunSpec first = runThenMoveTheTag(() -> putPod(pod, true));
         putPod(pod.replace("'instances':1", "'instances':2"), false);
         assertRuns(2, GOOD);
