@@ -6,11 +6,16 @@ import io.slipway.marathonapi.GroupChanges;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.PortDefinition;
 import io.slipway.marathonapi.PortMapping;
+import io.slipway.marathonapi.PortRequest;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.runtime.collections.PersistentMap;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -115,25 +120,46 @@ public final class ServicePorts {
             }
             List<Integer> earlier = new ArrayList<>(of(before));
             app.servicePorts().forEach(port -> earlier.remove(port));
-            return app.usesHostNetwork() ? hostNetwork(app, earlier) : container(app, earlier);
+            Iterator<Integer> ports = openPorts(app, before, earlier).iterator();
+            return app.usesHostNetwork() ? hostNetwork(app, ports) : container(app, ports);
         }
 
-        private AppDefinition hostNetwork(AppDefinition app, List<Integer> earlier) {
+        /** A named port keeps its number when its position changes, so that its clients reach the same server. */
+        private List<Integer> openPorts(AppDefinition app, @Nullable RunSpec before, List<Integer> earlier) {
+            List<@Nullable String> names = new ArrayList<>();
+            app.portRequests().stream().filter(port -> port.servicePort() == 0).forEach(port -> names.add(port.name()));
+            Map<String, Integer> kept = new HashMap<>();
+            for (PortRequest old : before == null ? List.<PortRequest>of() : before.portRequests()) {
+                Integer number = old.servicePort();
+                if (old.name() != null
+                        && names.contains(old.name())
+                        && number >= MIN
+                        && number <= MAX
+                        && earlier.remove(number)) {
+                    kept.put(old.name(), number);
+                }
+            }
+            return names.stream()
+                    .map(name -> Objects.requireNonNullElseGet(kept.remove(name), () -> give(app, earlier)))
+                    .toList();
+        }
+
+        private AppDefinition hostNetwork(AppDefinition app, Iterator<Integer> open) {
             List<PortDefinition> ports = new ArrayList<>();
             for (PortDefinition port : app.portDefinitions()) {
-                ports.add(port.port() == 0 ? port.withPort(give(app, earlier)) : port);
+                ports.add(port.port() == 0 ? port.withPort(open.next()) : port);
             }
             return app.with().portDefinitions(ports).build();
         }
 
-        private AppDefinition container(AppDefinition app, List<Integer> earlier) {
+        private AppDefinition container(AppDefinition app, Iterator<Integer> open) {
             Container container = app.container();
             if (container == null) {
                 return app;
             }
             List<PortMapping> mappings = new ArrayList<>();
             for (PortMapping mapping : container.portMappings()) {
-                mappings.add(mapping.servicePort() == 0 ? mapping.withServicePort(give(app, earlier)) : mapping);
+                mappings.add(mapping.servicePort() == 0 ? mapping.withServicePort(open.next()) : mapping);
             }
             return app.with().container(container.withPortMappings(mappings)).build();
         }

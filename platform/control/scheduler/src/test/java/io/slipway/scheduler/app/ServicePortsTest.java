@@ -35,6 +35,19 @@ class ServicePortsTest {
     }
 
     @Test
+    void aNamedPortKeepsItsNumberWhenAnotherIsInsertedBeforeIt() {
+        PortDefinition http = new PortDefinition(0, "tcp", "http", Map.of());
+        PortDefinition metrics = new PortDefinition(0, "tcp", "metrics", Map.of());
+        AppDefinition before =
+                app("/a").with().portDefinitions(List.of(http.withPort(10007))).build();
+        AppDefinition after =
+                before.with().portDefinitions(List.of(metrics, http)).build();
+
+        assertThat(with(before).assignment(NOTHING).complete(after, before).servicePorts())
+                .containsExactly(10000, 10007);
+    }
+
+    @Test
     void aNewAppGetsNoPortOfAnUpdatedApp() {
         AppDefinition before = app("/b", 10000);
         GroupChanges changes = new GroupChanges(
