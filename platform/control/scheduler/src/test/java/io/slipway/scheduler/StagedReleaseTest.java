@@ -401,6 +401,16 @@ class StagedReleaseTest {
         assertThatThrownBy(() -> begin(CANARY)).hasMessageContaining("/web cannot run in two versions");
     }
 
+    @Test
+    void refusesANewVersionWithoutInstances() {
+        ReleasePolicy policy = ReleasePolicy.read(Json.parse(("{" + MANUAL + "}").replace('\'', '"')));
+        ReleaseRequest request = new ReleaseRequest(List.of(update("/web", "{'cmd':'new','instances':0}")), policy);
+
+        assertThatThrownBy(() -> cluster.await(cluster.api().release(request, PLAIN)))
+                .hasMessageContaining("/web has 0 instances");
+        assertThat(tasks("old")).hasSize(4);
+    }
+
     private AppEndpoints feed() {
         return cluster.scheduler().endpoints().apps().get(id("/web"));
     }

@@ -47,6 +47,7 @@ final class StagedRequests {
         if (staging == null || present.isEmpty()) {
             return request.policy();
         }
+        changes.apps().stream().filter(StagedRequests::restarts).forEach(StagedRequests::refuseWithoutInstances);
         for (RunSpec app : present) {
             if (app.isResident() || app.isSingleInstance()) {
                 throw ApiError.unprocessable(app.id() + " cannot run in two versions, because it has persistent volumes"
@@ -71,6 +72,14 @@ final class StagedRequests {
                     + " has neither DCOS_SERVICE_NAME nor HAPROXY_GROUP.");
         }
         return request.policy();
+    }
+
+    private static void refuseWithoutInstances(GroupChanges.OfApp app) {
+        if (Objects.requireNonNull(app.before()).instances() > 0
+                && Objects.requireNonNull(app.after()).instances() == 0) {
+            throw ApiError.unprocessable("The new version of " + app.id() + " has 0 instances, so requests cannot"
+                    + " move to it. Give it instances, or use the strategy rolling to stop the app.");
+        }
     }
 
     private static boolean restarts(GroupChanges.OfApp app) {
