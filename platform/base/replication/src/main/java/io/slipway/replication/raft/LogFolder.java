@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
  * id                    random id of this folder: another one means that earlier votes are forgotten
  * founders              "&lt;member&gt; &lt;id of its folder&gt;" for each founder, once they have started
  * raft/&lt;group&gt;/         Ratis' own files; the group's id is derived from the cluster's name
- * snapshot-&lt;index&gt;      the latest snapshot; files that end in .tmp are incomplete
+ * snapshot-&lt;index&gt;      the latest snapshot; files that end in .part are incomplete
  * flushed               the last entry that is certainly flushed
  * outgoing/             a hard link to the snapshot, for Ratis to send; also a snapshot that was received
  * incoming/             parts of a snapshot that is being received

@@ -9,6 +9,7 @@ import io.slipway.replication.ReplicatedLog;
 import io.slipway.replication.testing.ListComponent;
 import io.slipway.replication.testing.LogContract;
 import io.slipway.runtime.files.FileTree;
+import io.slipway.runtime.files.WholeFile;
 import io.slipway.runtime.lifecycle.Closers;
 import io.slipway.runtime.loop.EventLoop;
 import io.slipway.runtime.loop.ThreadEventLoop;
@@ -426,7 +427,7 @@ class RaftLogTest extends LogContract {
         CompletableFuture<Void> safe = a.append("safe");
         await(safe::isDone);
         for (int i = 0; i < 10; i++) {
-            Files.createDirectories(folder.resolve("snapshot-" + i + ".tmp"));
+            Files.createDirectories(folder.resolve("snapshot-" + i + WholeFile.UNFINISHED + "/in-the-way"));
         }
         compact(log);
         await(() -> a.heard("failed"));
