@@ -44,7 +44,10 @@ const Codes = ({ all }) => html`
 
 const ROUTES = [
   { name: 'Service', cell: route => owner(route.service) },
-  { name: 'Routes', cell: route => (ways(route).length ? html`<${Codes} all=${ways(route)} />` : html`<span class="status wait">No route</span>`) },
+  {
+    name: 'Routes',
+    cell: route => (ways(route).length ? html`<${Codes} all=${ways(route)} />` : html`<span class="status wait">No route</span>`),
+  },
   { name: 'Backends', cell: route => ways(route).length > 0 && html`<${Backends} all=${route.backends} />` },
   { name: 'Requests', numeric: true, minor: true, cell: route => number(route.requests) },
   { name: 'Errors', numeric: true, minor: true, cell: route => number(route.errors) },

@@ -26,7 +26,8 @@ export function Addresses({ service, spec }) {
   const path = withQuery(`${OVERVIEW}/vips`, { q: service.id });
   const vips = useData(path, { watch: { services: service.id } }).data?.items ?? [];
   const balancers = useBalancers(Object.keys(spec.labels ?? {}).some(label => label.startsWith('HAPROXY_'))).data ?? [];
-  const hosts = new Set(balancers.flatMap(one => one.status?.routes ?? []).filter(route => route.service === service.id).flatMap(route => route.hosts));
+  const reported = balancers.flatMap(one => one.status?.routes ?? []);
+  const hosts = new Set(reported.filter(route => route.service === service.id).flatMap(route => route.hosts));
   const site = service.serviceName && links.site(service.serviceName);
   const name = `${service.id.split('/').slice(1).reverse().join('.')}.marathon.mesos`;
   return html`
