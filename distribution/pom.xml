@@ -25,12 +25,6 @@
             <groupId>io.slipway</groupId>
             <artifactId>slipway-node</artifactId>
         </dependency>
-        <!-- Otherwise the platform would get the version of the programs below, which Mesos' classes do not run on. -->
-        <dependency>
-            <groupId>com.google.protobuf</groupId>
-            <artifactId>protobuf-java</artifactId>
-            <version>${protobuf.version}</version>
-        </dependency>
         <!-- The installer has a folder of its own beside the platform's class path. -->
         <dependency>
             <groupId>io.slipway</groupId>
@@ -167,11 +161,6 @@
                                     <groupId>com.google.re2j</groupId>
                                     <artifactId>re2j</artifactId>
                                     <version>1.8</version>
-                                </artifactItem>
-                                <artifactItem>
-                                    <groupId>com.google.protobuf</groupId>
-                                    <artifactId>protobuf-java</artifactId>
-                                    <version>4.32.1</version>
                                 </artifactItem>
                             </artifactItems>
                             <outputDirectory>${slipway.layout}/lib/programs</outputDirectory>

@@ -104,7 +104,7 @@
         <dependency>
             <groupId>com.google.protobuf</groupId>
             <artifactId>protobuf-java</artifactId>
-            <version>4.32.1</version>
+            <version>${protobuf.version}</version>
         </dependency>
         <dependency>
             <groupId>io.slipway</groupId>
