@@ -157,10 +157,14 @@ abstract class UiJourneys extends UiPart {
 
         ui.click("Change options");
         ui.click("Node");
-        ui.fill("mem", "1024");
+        ui.fill("mem", "8000");
+        ui.fill("heap", "8500");
+        ui.sees("expected at most 'mem'");
+        ui.fill("heap", "512");
         ui.click("Review");
         ui.click("Update");
-        ui.sees("Keep cpus");
+        ui.sees("/kafka is being deployed");
+        assertThat(app("/kafka").path("mem").asInt()).isEqualTo(8000);
     }
 
     @Test
