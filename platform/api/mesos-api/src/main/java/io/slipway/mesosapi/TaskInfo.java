@@ -158,6 +158,27 @@ public record TaskInfo(
         return copy(resources, command, role, container, group, other);
     }
 
+    /** A copy with other labels. */
+    public TaskInfo withLabels(Map<String, String> others) {
+        return new TaskInfo(
+                name,
+                taskId,
+                agentId,
+                resources,
+                command,
+                volumes,
+                healthCheck,
+                killPolicy,
+                discovery,
+                others,
+                role,
+                container,
+                group,
+                options,
+                executor,
+                data);
+    }
+
     /** A copy that an executor gets. */
     public TaskInfo by(ExecutorInfo other, Bytes given) {
         return new TaskInfo(
