@@ -2,6 +2,8 @@ package io.slipway.marathonapi;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 
 /** Measures the text in a definition. Numbers do not count, so an app at the limit can still be scaled. */
@@ -9,7 +11,32 @@ public final class AppSize {
     /** The maximum number of characters. */
     public static final long MAX = 2 * 1024 * 1024;
 
+    /** What each stored thing counts for a team's budget in addition to its text, so that their number is limited. */
+    public static final long OVERHEAD = 4096;
+
     private AppSize() {}
+
+    /**
+     * Why a definition is too large. One that is above the limit already can still be changed if it does not grow.
+     *
+     * @param what its kind and id
+     * @param before its size so far; 0 for a new one
+     */
+    public static Optional<String> problem(String what, LongSupplier before, long size) {
+        return size > MAX && size > before.getAsLong()
+                ? Optional.of(what + " has " + size
+                        + " characters of text in its environment, labels and other fields; the limit is " + MAX
+                        + ". Move large values to a file that the task fetches.")
+                : Optional.empty();
+    }
+
+    /** The number of characters of a group itself, without its contents. */
+    public static long of(Group group) {
+        return group.id().toString().length()
+                + group.dependencies().stream()
+                        .mapToLong(id -> id.toString().length())
+                        .sum();
+    }
 
     /** The total number of characters of its names and values. */
     public static long of(AppDefinition app) {
@@ -39,13 +66,14 @@ public final class AppSize {
         return size;
     }
 
-    static long of(JsonNode json) {
+    /** The total number of characters of the names and texts in a definition of any kind. */
+    public static long of(JsonNode json) {
         long size = json.isTextual() ? json.textValue().length() : 0;
         for (Map.Entry<String, JsonNode> field : json.properties()) {
             size += field.getKey().length() + of(field.getValue());
         }
         for (JsonNode element : json.isArray() ? json : java.util.List.<JsonNode>of()) {
-            size += of(element);
+            size += Math.max(1, of(element));
         }
         return size;
     }

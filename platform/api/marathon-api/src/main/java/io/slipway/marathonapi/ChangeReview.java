@@ -1,6 +1,7 @@
 package io.slipway.marathonapi;
 
 import java.util.Set;
+import java.util.function.LongSupplier;
 
 /**
  * Decides whether a change of apps and groups is allowed, by comparing the trees before and after. So the result does
@@ -27,6 +28,15 @@ public interface ChangeReview {
      * @throws ApiError if it is not allowed; then nothing is changed
      */
     default void checkEnding(Set<PathId> apps) {}
+
+    /**
+     * Returns normally if the team of {@code id} may store more. Not called for changes that add nothing.
+     *
+     * @param what the kind of stored things, such as {@code jobs}
+     * @param size of all of this kind below the top-level path of {@code id}, after the change; see {@link AppSize}
+     * @throws ApiError if that is above the team's budget
+     */
+    default void checkGrowth(PathId id, String what, LongSupplier size) {}
 
     /**
      * Returns normally if a command may be run in a task that has these secrets.

@@ -13,6 +13,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Applies updates of groups, and checks the rules for trees of groups. Has no side effects.
@@ -180,14 +181,37 @@ public final class GroupSpecs {
 
     /** A definition above the limit can still be changed if it does not grow. */
     private static void checkSize(GroupChanges.OfApp app, List<Violation> violations) {
-        long size = app.after() == null ? 0 : app.after().size();
-        if (size > AppSize.MAX && (app.before() == null || size > app.before().size())) {
-            violations.add(new Violation(
-                    "/",
-                    (app.after() instanceof PodDefinition ? "pod " : "app ") + app.id() + " has " + size
-                            + " characters of text in its environment, labels and other fields; the limit is "
-                            + AppSize.MAX + ". Move large values to a file that the task fetches."));
+        RunSpec before = app.before();
+        RunSpec after = app.after();
+        if (after == null) {
+            return;
         }
+        AppSize.problem(
+                        (after instanceof PodDefinition ? "pod " : "app ") + app.id(),
+                        () -> before == null ? 0 : before.size(),
+                        after.size())
+                .ifPresent(problem -> violations.add(new Violation("/", problem)));
+        if (scalesTo(after) > Math.max(ResourceRules.INSTANCES_MAX, scalesTo(before))) {
+            violations.add(new Violation(
+                    "/autoscale/max",
+                    "got " + scalesTo(after) + " for " + app.id() + ", expected at most " + ResourceRules.INSTANCES_MAX
+                            + ", the limit of instances"));
+        }
+    }
+
+    private static void checkSize(GroupChanges.OfGroup group, List<Violation> violations) {
+        Group before = group.before();
+        Group after = group.after();
+        AppSize.problem(
+                        "group " + group.id(),
+                        () -> before == null ? 0 : AppSize.of(before),
+                        after == null ? 0 : AppSize.of(after))
+                .ifPresent(problem -> violations.add(new Violation("/dependencies", problem)));
+    }
+
+    private static int scalesTo(@Nullable RunSpec spec) {
+        Autoscale policy = spec instanceof AppDefinition app ? app.autoscale() : null;
+        return policy == null ? 0 : policy.max();
     }
 
     private static void childOf(PathId group, PathId child) {
@@ -231,6 +255,7 @@ public final class GroupSpecs {
         List<Violation> violations = new ArrayList<>();
         Set<PathId> clashes = new TreeSet<>();
         for (GroupChanges.OfGroup group : changes.groups()) {
+            checkSize(group, violations);
             if (group.before() == null) {
                 PathRules.check("/id", group.id(), violations);
                 if (root.runSpec(group.id()).isPresent()) {

@@ -7,6 +7,7 @@ import io.slipway.jobs.decision.Launches;
 import io.slipway.jobs.decision.Reports;
 import io.slipway.jobs.decision.Timekeeping;
 import io.slipway.jobs.state.Attempt;
+import io.slipway.jobs.state.HistoryBudget;
 import io.slipway.jobs.state.JobsCore;
 import io.slipway.jobs.state.JobsRecord;
 import io.slipway.jobs.state.Run;
@@ -209,7 +210,18 @@ final class Engine implements Shell.LeadershipListener<JobsCore>, MasterConnecti
         adjust();
     }
 
+    private void limitHistory() {
+        if (leading && shell.formatLevel() >= 2) {
+            List<JobsRecord> cuts = HistoryBudget.cuts(core.state(), HistoryBudget.BYTES);
+            if (!cuts.isEmpty()) {
+                LOG.info("jobs: the history is above its budget, dropping the oldest runs of {} jobs", cuts.size());
+                decide(changes -> cuts.forEach(changes::record));
+            }
+        }
+    }
+
     private void repeat() {
+        limitHistory();
         if (!leading || !master.isSubscribed()) {
             return;
         }

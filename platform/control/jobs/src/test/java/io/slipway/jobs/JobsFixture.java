@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
+import io.slipway.jobs.definition.Job;
 import io.slipway.jobs.http.JobsApi;
 import io.slipway.json.Json;
 import io.slipway.marathonapi.EnvValue;
@@ -36,6 +37,7 @@ public final class JobsFixture {
     private MemoryLog log;
     private SimulatedLoop loop;
     private JobsApi api;
+    private Jobs jobs;
 
     /** Starts the component. */
     public JobsFixture() {
@@ -46,7 +48,7 @@ public final class JobsFixture {
 
     private JobsApi start() {
         Metrics metrics = new Metrics();
-        Jobs jobs = Jobs.start(
+        jobs = Jobs.start(
                 new JobsConfig(
                         "node-1",
                         () -> "http://127.0.0.1:7070",
@@ -123,5 +125,12 @@ public final class JobsFixture {
     /** Reads with GET. */
     public JsonNode get(String path) {
         return send(200, "GET", path, "");
+    }
+
+    /** Stores a job without the checks of the API, as an earlier version may have. */
+    public void store(Job job) {
+        var stored = jobs.change(operations -> operations.create(job, List.of()));
+        time.settle();
+        assertThat(stored).isCompleted();
     }
 }

@@ -45,6 +45,10 @@ final class JobShow extends ApiCommand {
                 .get("dependencies")
                 .items()
                 .forEach(parent -> terminal().line("  after " + parent.get("id").text("")));
+        job.json()
+                .get("missingDependencies")
+                .items()
+                .forEach(parent -> terminal().line("  waits for " + parent.text("") + ", which was removed"));
         JobReport.nextRuns(context(), job);
         List<JobRun> runs = new ArrayList<>(job.activeRuns());
         runs.addAll(job.endedRuns());

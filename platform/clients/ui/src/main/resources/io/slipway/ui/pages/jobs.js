@@ -104,6 +104,7 @@ function Details({ job }) {
           ['Resources', `${count(job.run.cpus, 'CPU')}, ${mebibytes(job.run.mem)}`],
           ['Schedules', job.schedules?.length ? job.schedules.map(schedule) : 'None'],
           ['Runs after', job.dependencies?.map(one => one.id).join(', ')],
+          ['Waits for removed jobs', job.missingDependencies?.join(', ')],
         ]} />
       <//>
     </div>`;

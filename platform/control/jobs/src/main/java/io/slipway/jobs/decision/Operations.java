@@ -6,12 +6,16 @@ import io.slipway.jobs.schedule.Schedule;
 import io.slipway.jobs.schedule.ScheduleException;
 import io.slipway.jobs.state.JobEntry;
 import io.slipway.jobs.state.JobsRecord;
+import io.slipway.jobs.state.JobsState;
 import io.slipway.jobs.state.Run;
 import io.slipway.jobs.state.Timetable;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.ValidationFailure;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * The changes that users request. What is refused changes nothing.
@@ -29,6 +33,11 @@ public final class Operations {
     /** The job with this id. @throws ApiError 404 if there is none */
     public JobEntry job(String id) {
         return changes.job(id).orElseThrow(() -> new ApiError(404, "Job '" + id + "' does not exist"));
+    }
+
+    /** All jobs, with the changes so far. */
+    public JobsState state() {
+        return changes.state();
     }
 
     /** Creates a job. */
@@ -59,10 +68,12 @@ public final class Operations {
     }
 
     private JobEntry put(Job job, List<Schedule> schedules, boolean mayDepend) {
-        Dependencies.problem(job.id(), job.dependencies(), changes.state().dependencies())
-                .ifPresent(problem -> {
-                    throw ValidationFailure.notValid("/dependencies", problem);
-                });
+        Map<String, List<String>> known = new HashMap<>(changes.state().dependencies());
+        // It may keep a dependency that another team has removed.
+        known.getOrDefault(job.id(), List.of()).forEach(parent -> known.putIfAbsent(parent, List.of()));
+        Dependencies.problem(job.id(), job.dependencies(), known).ifPresent(problem -> {
+            throw ValidationFailure.notValid("/dependencies", problem);
+        });
         if (!job.dependencies().isEmpty() && !(mayDepend && schedules.isEmpty())) {
             throw ValidationFailure.notValid(
                     "/dependencies",
@@ -75,8 +86,12 @@ public final class Operations {
         return job(job.id());
     }
 
-    /** Removes a job with its schedules and history. */
-    public JobEntry remove(String id, boolean stopRuns) {
+    /**
+     * Removes a job with its schedules and history.
+     *
+     * @param binding whether a job that depends on it prevents that; the others wait until it exists again
+     */
+    public JobEntry remove(String id, boolean stopRuns, Predicate<Job> binding) {
         JobEntry entry = job(id);
         if (!entry.runs().isEmpty() && !stopRuns) {
             throw new ApiError(
@@ -85,7 +100,9 @@ public final class Operations {
                             + String.join(", ", entry.runs().keySet()));
         }
         List<String> dependents = changes.state().dependents(id).stream()
-                .map(child -> child.job().id())
+                .map(JobEntry::job)
+                .filter(binding)
+                .map(Job::id)
                 .toList();
         if (!dependents.isEmpty()) {
             throw new ApiError(

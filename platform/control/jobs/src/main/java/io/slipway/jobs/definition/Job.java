@@ -31,6 +31,12 @@ public record Job(
         dependencies = List.copyOf(dependencies);
     }
 
+    /** The first part of the id: the team whose budgets it counts for. */
+    public String team() {
+        int dot = id.indexOf('.');
+        return dot < 0 ? id : id.substring(0, dot);
+    }
+
     /** The id as the path of an app: {@code /reports/daily}. */
     public PathId path() {
         return new PathId(Arrays.asList(id.split("\\.")), true);

@@ -45,15 +45,14 @@ public final class JobJson {
     /**
      * Reads a job with its schedules.
      *
-     * @param id the id in the path of the request, which overrides the one in the body; null for none
+     * @param id the id in the path of the request, which the body may leave out; null for none
      * @throws ValidationFailure with all problems
      */
     public static Read job(JsonNode json, @Nullable String id) {
         Fields.Findings findings = new Fields.Findings();
         Fields fields = new Fields(json, "", findings);
-        fields.ignore("activeRuns", "history", "historySummary");
-        String given = id == null ? fields.required("id", "reports.daily") : id;
-        fields.ignore("id");
+        fields.ignore("activeRuns", "history", "historySummary", "missingDependencies");
+        String given = id(fields, id, "reports.daily");
         if (!given.isEmpty() && (!Job.ID.matcher(given).matches() || given.length() > Job.ID_LENGTH_MAX)) {
             fields.wrong(
                     "id",
@@ -83,6 +82,20 @@ public final class JobJson {
         return new Read(job, schedules, findings.remarks());
     }
 
+    private static String id(Fields fields, @Nullable String inPath, String example) {
+        if (inPath == null) {
+            return fields.required("id", example);
+        }
+        String sent = fields.text("id", "");
+        if (!sent.isEmpty() && !sent.equals(inPath)) {
+            fields.wrong(
+                    "id",
+                    "'" + inPath + "' does not match definition's id ('" + sent
+                            + "'); send the definition to its own id, or leave the id out");
+        }
+        return inPath;
+    }
+
     private static void check(List<Violation> violations) {
         if (!violations.isEmpty()) {
             throw ValidationFailure.notValid(violations);
@@ -109,7 +122,7 @@ public final class JobJson {
     /**
      * Reads a schedule.
      *
-     * @param id the id in the path of the request, which overrides the one in the body; null for none
+     * @param id the id in the path of the request, which the body may leave out; null for none
      * @throws ValidationFailure with all problems
      */
     public static ReadSchedule schedule(JsonNode json, @Nullable String id) {
@@ -130,7 +143,7 @@ public final class JobJson {
                 "startingDeadlineSeconds", (int) Schedule.STARTING_DEADLINE.toSeconds(), Integer.MIN_VALUE);
         int jitter = fields.whole("jitterSeconds", 0, 0);
         boolean enabled = fields.flag("enabled", true);
-        String given = id == null ? fields.required("id", "nightly") : id;
+        String given = id(fields, id, "nightly");
         String cron = fields.required("cron", "30 2 * * *");
         String zone = fields.text("timezone", fields.text("timeZone", "UTC")); // the second is sent by the dcos CLI
         fields.ignore("id", "nextRunAt", "nextRuns");

@@ -3,11 +3,17 @@ package io.slipway.jobs.http;
 import io.slipway.http.HttpRequest;
 import io.slipway.jobs.definition.Job;
 import io.slipway.jobs.definition.JobApp;
+import io.slipway.jobs.state.JobEntry;
+import io.slipway.jobs.state.JobsState;
+import io.slipway.marathonapi.ApiError;
+import io.slipway.marathonapi.AppSize;
 import io.slipway.marathonapi.ChangeReview;
 import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.ValidationFailure;
 import java.time.Instant;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +42,59 @@ record JobReview(ChangeReview review) {
      */
     void checkUse(Job job) {
         review.checkEnding(Set.of(job.path()));
+    }
+
+    /** Whether the caller could remove the job. */
+    boolean mayUse(Job job) {
+        try {
+            checkUse(job);
+            return true;
+        } catch (ApiError refused) {
+            return false;
+        }
+    }
+
+    /**
+     * Returns normally if the jobs that have grown are within the limit of a definition and their team's budget.
+     *
+     * @throws ApiError if not
+     */
+    void checkSizes(JobsState before, JobsState after) {
+        before.jobs().changesTo(after.jobs(), (id, was, is) -> {
+            if (is == null) {
+                return;
+            }
+            long earlier = was == null ? 0 : was.size();
+            long size = is.size();
+            AppSize.problem("job " + id, () -> earlier, size).ifPresent(problem -> {
+                throw ValidationFailure.notValid("/", problem);
+            });
+            if (size > earlier) {
+                checkGrowth(
+                        is.job(),
+                        "jobs",
+                        after,
+                        one -> one.size()
+                                + AppSize.OVERHEAD * Math.max(1, one.schedules().size()));
+            }
+            if (was != null && is.runs().size() > was.runs().size()) {
+                checkGrowth(
+                        is.job(),
+                        "active runs",
+                        after,
+                        one -> AppSize.OVERHEAD * one.runs().size());
+            }
+        });
+    }
+
+    private void checkGrowth(Job job, String what, JobsState state, ToLongFunction<JobEntry> size) {
+        review.checkGrowth(
+                job.path(),
+                what,
+                () -> state.jobs().values().stream()
+                        .filter(one -> one.job().team().equals(job.team()))
+                        .mapToLong(size)
+                        .sum());
     }
 
     private static Group tree(@Nullable Job job) {

@@ -16,6 +16,7 @@ import io.slipway.jobs.Jobs;
 import io.slipway.jobs.decision.Operations;
 import io.slipway.jobs.definition.JobJson;
 import io.slipway.jobs.state.JobEntry;
+import io.slipway.jobs.state.JobsState;
 import io.slipway.jobs.state.Run;
 import io.slipway.jobs.state.Timetable;
 import io.slipway.json.Json;
@@ -94,21 +95,26 @@ public final class JobsApi implements HttpHandler {
     private void jobRoutes() {
         router.on("GET", JOBS, (request, path) -> {
             Set<String> embeds = embeds(request);
-            return jobs.read()
-                    .thenApply(state ->
-                            json(200, Json.array(state.jobs().values(), entry -> views.listed(entry, embeds))));
+            Page page = Page.of(request, "offset", "limit");
+            Page runs = Page.ofHistory(request);
+            return jobs.read().thenApply(state -> HttpResponse.json(200, views.list(state, page, embeds, runs)));
         });
         router.on("POST", JOBS, (request, path) -> create(request, false));
         router.on("GET", JOBS + "/{id}", (request, path) -> {
             Set<String> embeds = embeds(request);
-            return read(path, entry -> views.job(entry, embeds));
+            Page runs = Page.ofHistory(request);
+            return change(
+                    200, operations -> views.job(operations.state(), operations.job(path.get("id")), embeds, runs));
         });
         router.on("PUT", JOBS + "/{id}", (request, path) -> update(request, path.get("id"), false));
         router.on("DELETE", JOBS + "/{id}", (request, path) -> {
             boolean stop = request.query().flag("stopCurrentJobRuns", false);
             return change(
                     200,
-                    operations -> views.job(usable(request, operations, path).remove(path.get("id"), stop), Set.of()));
+                    operations -> views.job(
+                            usable(request, operations, path)
+                                    .remove(path.get("id"), stop, JobReview.of(request)::mayUse),
+                            Set.of()));
         });
         router.on("POST", SCHEDULED, (request, path) -> create(request, true));
         router.on("PUT", SCHEDULED + "/{id}", (request, path) -> update(request, path.get("id"), true));
@@ -193,8 +199,10 @@ public final class JobsApi implements HttpHandler {
                 runs,
                 (request, path) -> change(
                         201,
-                        operations ->
-                                views.run(usable(request, operations, path).start(path.get("id")))));
+                        limited(
+                                request,
+                                operations -> views.run(
+                                        usable(request, operations, path).start(path.get("id"))))));
         router.on(
                 "GET",
                 runs + "/{run}",
@@ -266,14 +274,25 @@ public final class JobsApi implements HttpHandler {
     private CompletionStage<HttpResponse> write(
             int status, HttpRequest request, BiFunction<Operations, JobRequest, JsonNode> operation) {
         JobRequest sent = new JobRequest(request);
-        return jobs.change(operations -> operation.apply(operations, sent)).thenApply(body -> {
-            HttpResponse.Full response = json(status, body);
-            Headers headers = response.headers();
-            for (String remark : sent.remarks()) {
-                headers = headers.with("X-Slipway-Warning", remark.replaceAll("[^ -~]", "?"));
-            }
-            return response.withHeaders(headers);
-        });
+        return jobs.change(limited(request, operations -> operation.apply(operations, sent)))
+                .thenApply(body -> {
+                    HttpResponse.Full response = json(status, body);
+                    Headers headers = response.headers();
+                    for (String remark : sent.remarks()) {
+                        headers = headers.with("X-Slipway-Warning", remark.replaceAll("[^ -~]", "?"));
+                    }
+                    return response.withHeaders(headers);
+                });
+    }
+
+    private static Function<Operations, JsonNode> limited(
+            HttpRequest request, Function<Operations, JsonNode> operation) {
+        return operations -> {
+            JobsState before = operations.state();
+            JsonNode answer = operation.apply(operations);
+            JobReview.of(request).checkSizes(before, operations.state());
+            return answer;
+        };
     }
 
     private static HttpResponse.Full json(int status, JsonNode body) {

@@ -1,5 +1,6 @@
 package io.slipway.jobs.http;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.jobs.Jobs;
@@ -7,9 +8,13 @@ import io.slipway.jobs.definition.JobJson;
 import io.slipway.jobs.state.Attempt;
 import io.slipway.jobs.state.History;
 import io.slipway.jobs.state.JobEntry;
+import io.slipway.jobs.state.JobsState;
 import io.slipway.jobs.state.Run;
 import io.slipway.jobs.state.Timetable;
 import io.slipway.json.Json;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -36,7 +41,7 @@ final class Views {
         this.jobs = jobs;
     }
 
-    /** @param embeds what to add: {@code activeRuns}, {@code schedules}, {@code history}, {@code historySummary} */
+    /** @param embeds what to add: {@code activeRuns}, {@code schedules},  {@code historySummary} */
     ObjectNode job(JobEntry entry, Set<String> embeds) {
         ObjectNode json = JobJson.write(entry.job());
         if (embeds.contains("activeRuns")) {
@@ -52,26 +57,48 @@ final class Views {
         if (embeds.contains("historySummary")) {
             json.set("historySummary", summary(entry.history()));
         }
+        return json;
+    }
+
+    /** The same with its dependencies that were removed, and a page of {@code history} if that is embedded. */
+    ObjectNode job(JobsState state, JobEntry entry, Set<String> embeds, Page runs) {
+        ObjectNode json = job(entry, embeds);
+        List<String> missing = entry.job().dependencies().stream()
+                .filter(parent -> !state.jobs().containsKey(parent))
+                .toList();
+        if (!missing.isEmpty()) {
+            json.set("missingDependencies", Json.texts(missing));
+        }
         if (embeds.contains("history")) {
             ObjectNode history = summary(entry.history());
-            history.set("successfulFinishedRuns", finished(entry.history().successful()));
-            history.set("failedFinishedRuns", finished(entry.history().failed()));
-            history.set("skippedFinishedRuns", finished(entry.history().skipped()));
+            history.set("successfulFinishedRuns", finished(runs, entry.history().successful()));
+            history.set("failedFinishedRuns", finished(runs, entry.history().failed()));
+            history.set("skippedFinishedRuns", finished(runs, entry.history().skipped()));
             json.set("history", history);
         }
         return json;
     }
 
     /**
-     * A job in the list of all. As in Metronome, it only has {@code activeRuns} if there are some; the command line of
-     * DC/OS shows any other job as running.
+     * The list of jobs, written one by one because their histories are large. As in Metronome, a job only has {@code
+     * activeRuns} if there are some; the command line of DC/OS shows any other job as running.
      */
-    ObjectNode listed(JobEntry entry, Set<String> embeds) {
-        ObjectNode json = job(entry, embeds);
-        if (entry.runs().isEmpty()) {
-            json.remove("activeRuns");
+    byte[] list(JobsState state, Page page, Set<String> embeds, Page runs) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (JsonGenerator out = Json.generator(bytes)) {
+            out.writeStartArray();
+            for (JobEntry entry : page.from(state.jobs().values())) {
+                ObjectNode json = job(state, entry, embeds, runs);
+                if (entry.runs().isEmpty()) {
+                    json.remove("activeRuns");
+                }
+                out.writeTree(json);
+            }
+            out.writeEndArray();
+        } catch (IOException e) {
+            throw new UncheckedIOException("writing to memory", e);
         }
-        return json;
+        return bytes.toByteArray();
     }
 
     private static ObjectNode summary(History history) {
@@ -83,10 +110,10 @@ final class Views {
     }
 
     /** The newest run first. */
-    private static ArrayNode finished(List<Run> runs) {
+    private static ArrayNode finished(Page page, List<Run> runs) {
         List<Run> newest = new ArrayList<>(runs);
         Collections.reverse(newest);
-        return Json.array(newest, run -> {
+        return Json.array(page.from(newest), run -> {
             ObjectNode json = Json.object().put("id", run.id());
             put(json, "createdAt", run.createdAt());
             Run.End end = run.end();

@@ -77,6 +77,21 @@ public record History(
         return all;
     }
 
+    History after(JobsRecord.HistoryCut cut) {
+        return new History(
+                successCount,
+                failureCount,
+                lastSuccessAt,
+                lastFailureAt,
+                latest(successful, cut.successful()),
+                latest(failed, cut.failed()),
+                latest(skipped, cut.skipped()));
+    }
+
+    private static List<Run> latest(List<Run> runs, int count) {
+        return runs.subList(Math.max(0, runs.size() - count), runs.size());
+    }
+
     /** All listed runs. */
     public List<Run> all() {
         List<Run> all = new ArrayList<>(successful);

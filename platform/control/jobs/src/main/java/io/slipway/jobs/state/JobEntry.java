@@ -1,7 +1,9 @@
 package io.slipway.jobs.state;
 
 import io.slipway.jobs.definition.Job;
+import io.slipway.jobs.definition.JobJson;
 import io.slipway.jobs.schedule.Schedule;
+import io.slipway.marathonapi.AppSize;
 import io.slipway.runtime.collections.PersistentMap;
 import java.time.Instant;
 import java.util.HashSet;
@@ -47,6 +49,10 @@ public record JobEntry(
                 succeeded);
     }
 
+    JobEntry with(History shorter) {
+        return new JobEntry(job, schedules, runs, shorter, succeeded);
+    }
+
     JobEntry withoutSchedule(String id) {
         return new JobEntry(job, schedules.without(id), runs, history, succeeded);
     }
@@ -74,5 +80,13 @@ public record JobEntry(
         return active != null
                 ? Optional.of(active)
                 : history.all().stream().filter(run -> run.id().equals(id)).findFirst();
+    }
+
+    /** The number of characters of its definition and schedules. */
+    public long size() {
+        return AppSize.of(JobJson.write(job))
+                + schedules.values().stream()
+                        .mapToLong(one -> AppSize.of(JobJson.write(one.schedule())))
+                        .sum();
     }
 }

@@ -48,6 +48,7 @@ final class JobsCodec {
             .with("job-removed", JobsRecord.JobRemoved.class)
             .with("schedule-put", JobsRecord.SchedulePut.class)
             .with("schedule-removed", JobsRecord.ScheduleRemoved.class)
+            .with("history-cut", JobsRecord.HistoryCut.class)
             .with("framework", JobsRecord.FrameworkIdChanged.class)
             .with("", Head.class);
 

@@ -36,6 +36,9 @@ public record JobsState(@Nullable FrameworkId frameworkId, PersistentMap<String,
             return entry == null ? this : with(entry.withoutSchedule(removed.schedule()));
         } else if (record instanceof JobsRecord.RunPut put) {
             return withRun(put.run());
+        } else if (record instanceof JobsRecord.HistoryCut cut) {
+            JobEntry entry = jobs.get(cut.job());
+            return entry == null ? this : with(entry.with(entry.history().after(cut)));
         }
         throw new IllegalStateException("a record of an unknown type: " + record);
     }

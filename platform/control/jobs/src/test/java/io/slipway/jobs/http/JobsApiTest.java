@@ -6,7 +6,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.jobs.JobsFixture;
+import io.slipway.jobs.definition.JobJson;
+import io.slipway.json.Json;
 import io.slipway.marathonapi.ApiError;
+import io.slipway.marathonapi.AppSize;
 import io.slipway.marathonapi.ChangeReview;
 import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.PathId;
@@ -15,6 +18,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Requests and responses of Metronome v1. */
@@ -123,6 +128,12 @@ class JobsApiTest {
         assertThat(latest.path("createdAt").asText()).isEqualTo("2026-01-01T00:00:10.000+0000");
         assertThat(history.path("failedFinishedRuns").get(0).path("reason").asText())
                 .isEqualTo("exit 3");
+        JsonNode second = jobs.get("/v1/jobs?embed=history&historyOffset=1&historyLimit=1")
+                .at("/0/history");
+        assertThat(second.path("successfulFinishedRuns")).containsExactly(history.at("/successfulFinishedRuns/1"));
+        assertThat(jobs.get("/v1/jobs/reports.daily?embed=history&historyLimit=1")
+                        .at("/history/successfulFinishedRuns"))
+                .containsExactly(latest);
     }
 
     private int status(String method, String path, String body, ChangeReview review) {
@@ -156,8 +167,8 @@ class JobsApiTest {
         for (String[] request : new String[][] {
             {"POST", "/v1/jobs", JOB},
             {"POST", "/v0/scheduled-jobs", JOB},
-            {"PUT", "/v1/jobs/a", JOB},
-            {"PUT", "/v0/scheduled-jobs/a", JOB},
+            {"PUT", "/v1/jobs/a", "{" + RUN + "}"},
+            {"PUT", "/v0/scheduled-jobs/a", "{" + RUN + "}"},
             {"POST", "/v1/jobs/a/schedules", NIGHTLY.replace("nightly", "other")},
             {"PUT", "/v1/jobs/a/schedules/nightly", NIGHTLY},
             {"DELETE", "/v1/jobs/a/schedules/nightly", ""},
@@ -230,5 +241,100 @@ class JobsApiTest {
         jobs.pass(Duration.ofMinutes(61));
         assertThat(jobs.get("/v1/jobs/big/runs/" + run).path("reason").asText())
                 .startsWith("it was not launched within its maxLaunchDelay of 3600 s: agent node-1 has 4 CPUs free");
+    }
+
+    private static String job(String id, String more) {
+        return "{\"id\":\"" + id + "\"," + RUN + more.replace('\'', '"') + "}";
+    }
+
+    @Test
+    void listsJobsInPages() {
+        List.of("c", "a", "b").forEach(id -> jobs.send(201, "POST", "/v1/jobs", job(id, "")));
+        assertThat(jobs.get("/v1/jobs?offset=1&limit=1").findValuesAsText("id")).containsExactly("b");
+        assertThat(jobs.get("/v1/jobs?offset=3")).isEmpty();
+        jobs.send(400, "GET", "/v1/jobs?limit=-1", "");
+    }
+
+    @Test
+    void refusesTheDefinitionOfAnotherJobOrSchedule() {
+        jobs.send(201, "POST", "/v1/jobs", job("a", ""));
+        jobs.send(201, "POST", "/v1/jobs/a/schedules", NIGHTLY);
+        assertThat(jobs.send(422, "PUT", "/v1/jobs/a", JOB).toString())
+                .contains("'a' does not match definition's id ('reports.daily')");
+        jobs.send(422, "PUT", "/v0/scheduled-jobs/a", JOB);
+        jobs.send(422, "PUT", "/v1/jobs/a/schedules/nightly", NIGHTLY.replace("nightly", "weekly"));
+    }
+
+    @Test
+    void aDependencyOfAnotherTeamDoesNotBindTheOwner() {
+        String after = ",'dependencies':[{'id':'bank.old'}]";
+        jobs.send(201, "POST", "/v1/jobs", job("bank.old", ""));
+        jobs.send(201, "POST", "/v1/jobs", job("bank.next", after));
+        jobs.send(201, "POST", "/v1/jobs", job("shop.dep", after));
+        ChangeReview bank = new ChangeReview() {
+            @Override
+            public void check(Group earlier, Group later) {}
+
+            @Override
+            public void checkEnding(Set<PathId> apps) {
+                if (apps.contains(PathId.parse("/shop/dep"))) {
+                    throw new ApiError(403, "no");
+                }
+            }
+        };
+        assertThat(status("DELETE", "/v1/jobs/bank.old", "", bank)).isEqualTo(409);
+        assertThat(status("DELETE", "/v1/jobs/bank.next", "", bank)).isEqualTo(200);
+        assertThat(status("DELETE", "/v1/jobs/bank.old", "", bank)).isEqualTo(200);
+
+        JsonNode left = jobs.get("/v1/jobs/shop.dep");
+        assertThat(left.at("/missingDependencies/0").asText()).isEqualTo("bank.old");
+        jobs.send(200, "PUT", "/v1/jobs/shop.dep", left.toString());
+        jobs.send(201, "POST", "/v1/jobs", job("bank.old", ""));
+        jobs.send(201, "POST", "/v1/jobs/bank.old/runs", "");
+        jobs.master().end(jobs.master().running().get(0).taskId(), TaskState.TASK_FINISHED, "");
+        assertThat(jobs.get("/v1/jobs/shop.dep/runs")).hasSize(1);
+    }
+
+    @Test
+    void jobsHaveTheSizeLimitOfApps() {
+        String large = "x".repeat(3_000_000);
+        for (String field : List.of(",'description':'" + large + "'", ",'labels':{'a':'" + large + "'}")) {
+            assertThat(jobs.send(422, "POST", "/v1/jobs", job("a", field)).toString())
+                    .contains("the limit is 2097152");
+        }
+        assertThat(jobs.get("/v1/jobs")).isEmpty();
+    }
+
+    @Test
+    void aStoredJobAboveTheLimitRunsAndShrinksButDoesNotGrow() {
+        String large = job("a", ",'description':'more" + "x".repeat(3_000_000) + "'");
+        jobs.store(JobJson.job(Json.parse(large), null).job());
+        jobs.failOver(Duration.ZERO);
+        jobs.send(201, "POST", "/v1/jobs/a/runs", "");
+        jobs.send(200, "PUT", "/v1/jobs/a", large.replace("more", ""));
+        jobs.send(422, "PUT", "/v1/jobs/a", large);
+        jobs.send(422, "POST", "/v1/jobs/a/schedules", NIGHTLY);
+        jobs.send(200, "DELETE", "/v1/jobs/a?stopCurrentJobRuns=true", "");
+    }
+
+    @Test
+    void jobsAndActiveRunsCountForTheBudgetOfTheirTeam() {
+        ChangeReview roomForOne = new ChangeReview() {
+            @Override
+            public void check(Group earlier, Group later) {}
+
+            @Override
+            public void checkGrowth(PathId id, String what, LongSupplier size) {
+                if (size.getAsLong() >= 2 * AppSize.OVERHEAD) {
+                    throw new ApiError(403, "full");
+                }
+            }
+        };
+        assertThat(Stream.of("shop.a", "bank.a", "shop.b")
+                        .map(id -> status("POST", "/v1/jobs", job(id, ""), roomForOne)))
+                .containsExactly(201, 201, 403);
+        assertThat(Stream.of("shop.a", "bank.a", "shop.a")
+                        .map(id -> status("POST", "/v1/jobs/" + id + "/runs", "", roomForOne)))
+                .containsExactly(201, 201, 403);
     }
 }

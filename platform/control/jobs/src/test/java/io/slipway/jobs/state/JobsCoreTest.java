@@ -16,7 +16,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class JobsCoreTest {
@@ -132,5 +134,28 @@ class JobsCoreTest {
         Instant later = NOON.plus(Duration.ofDays(400));
         history = history.with(run("late", later).ended(Run.Outcome.FAILED, later, ""));
         assertThat(history.failed()).hasSize(1);
+    }
+
+    @Test
+    void theLongestHistoriesOfTheLargestTeamMakeRoom() {
+        JobsCore core = new JobsCore();
+        Map.of("shop.often", 900, "shop.also", 500, "shop.rare", 10, "bank.daily", 400)
+                .forEach((id, runs) -> {
+                    core.apply(new JobsRecord.JobPut(job(id, "")));
+                    for (int i = 0; i < runs; i++) {
+                        core.apply(new JobsRecord.RunPut(
+                                Run.created(id, "r" + i, null, NOON, NOON).ended(Run.Outcome.FAILED, NOON, "")));
+                    }
+                });
+        long thousandRuns = 450_000;
+
+        HistoryBudget.cuts(core.state(), thousandRuns).forEach(cut -> core.apply(core.decode(core.encode(cut))));
+
+        assertThat(Stream.of("shop.often", "shop.also", "shop.rare", "bank.daily")
+                        .map(id -> entry(core, id).history().failed().size()))
+                .containsExactly(245, 245, 10, 400);
+        assertThat(entry(core, "shop.often").history().failed().get(244).id()).isEqualTo("r899");
+        assertThat(entry(core, "shop.often").history().failureCount()).isEqualTo(900);
+        assertThat(HistoryBudget.cuts(core.state(), thousandRuns)).isEmpty();
     }
 }
