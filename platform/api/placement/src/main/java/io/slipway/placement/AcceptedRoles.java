@@ -3,6 +3,7 @@ package io.slipway.placement;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.resources.Resource;
 import io.slipway.resources.Resources;
+import io.slipway.resources.Revocable;
 import io.slipway.resources.Traits;
 import io.slipway.resources.Value;
 import java.util.Collections;
@@ -21,15 +22,21 @@ import java.util.TreeSet;
  *
  * @param role the app's role
  * @param resources the roles whose resources it accepts
+ * @param borrows whether it takes revocable CPUs and memory instead of ordinary ones
  * @see <a href="https://mesos.apache.org/documentation/latest/roles/">Mesos: roles</a>
  */
-public record AcceptedRoles(String role, Set<String> resources) {
+public record AcceptedRoles(String role, Set<String> resources, boolean borrows) {
     /** The role for which the resources of public agents are reserved. */
     public static final String PUBLIC = "slave_public";
 
     /** Copies the set. */
     public AcceptedRoles {
         resources = Collections.unmodifiableSortedSet(new TreeSet<>(resources));
+    }
+
+    /** Of an app that does not borrow. */
+    public AcceptedRoles(String role, Set<String> resources) {
+        this(role, resources, false);
     }
 
     /**
@@ -59,7 +66,7 @@ public record AcceptedRoles(String role, Set<String> resources) {
 
     /** The part of {@code free} that any task of the app can use, from an offer to the role {@code offeredTo}. */
     Resources usable(String offeredTo, Resources free) {
-        Resources accepted = accepted(offeredTo, free);
+        Resources accepted = accepted(offeredTo, borrows ? Revocable.forBorrower(free) : free);
         for (Resource resource : accepted.entries()) {
             if (isSpecial(resource)) {
                 return accepted.filter(any -> !isSpecial(any));

@@ -8,6 +8,7 @@ import io.slipway.marathonapi.ServiceLabels;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.resources.Resource;
 import io.slipway.resources.Resources;
+import io.slipway.resources.Revocable;
 import io.slipway.resources.Traits;
 import io.slipway.resources.Value;
 import java.util.ArrayList;
@@ -96,7 +97,15 @@ final class Matcher {
     /** Returns the resources to use, or all violated rules. */
     Match match() {
         List<Integer> ports = check();
-        return first == null ? new Match.Fit(take(ports), ports, disks.chosen()) : new Match.NoFit(rejections);
+        if (first != null) {
+            return new Match.NoFit(rejections);
+        }
+        Resources taken = take(ports);
+        return new Match.Fit(borrows() ? Revocable.of(taken) : taken, ports, disks.chosen());
+    }
+
+    private boolean borrows() {
+        return requirements.roles().borrows() && !requirements.keepsData();
     }
 
     /** The first violated rule, without a description; null if the instance fits. */
@@ -125,6 +134,15 @@ final class Matcher {
         reject(RejectReason.UnfulfilledRole, () -> {
             String wanted = String.join(", ", requirements.roles().resources());
             String offered = String.join(", ", free.filter(Matcher::isForTasks).roles());
+            if (borrows() && requirements.roles().resources().contains(Resources.UNRESERVED)) {
+                return rejection(
+                        RejectReason.UnfulfilledRole,
+                        "role",
+                        wanted,
+                        offered,
+                        0,
+                        "has nothing to lend to this role, and a revocable task runs only on lent CPUs and memory");
+            }
             String words = offered.isEmpty()
                     ? "has no free CPUs or memory"
                     : "has no free resources for role " + wanted + ", only for " + offered
@@ -262,14 +280,15 @@ final class Matcher {
                 String want = new Value.Scalar(wanted).toString();
                 String have = new Value.Scalar(offered).toString();
                 String missing = new Value.Scalar(wanted - offered).toString();
+                String name = borrows() ? Revocable.name(scalar.name) : scalar.name;
                 return rejection(
                         scalar.rule,
-                        scalar.name,
+                        name,
                         want,
                         have,
                         (wanted - offered) / 1000.0,
-                        "has " + have + scalar.unit + " free, " + missing + " less than the " + want
-                                + " the app needs");
+                        "has " + have + scalar.unit + (Revocable.is(name) ? " to lend, " : " free, ") + missing
+                                + " less than the " + want + " the app needs");
             });
         }
     }

@@ -5,6 +5,7 @@ import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Headroom;
 import io.slipway.mesosapi.Offer;
 import io.slipway.resources.Resources;
+import io.slipway.resources.Revocable;
 import io.slipway.resources.Value;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -56,7 +57,7 @@ public record Rejection(
                 .getOrDefault(agentId, Resources.EMPTY)
                 .filter(one -> one.traits().claim() == null)
                 .milli(subject);
-        if (needed <= allowed || free <= allowed) {
+        if (needed <= allowed || (free <= allowed && !Revocable.is(subject))) {
             return this;
         }
         String cause = offer.role().equals(Resources.UNRESERVED)
@@ -72,7 +73,7 @@ public record Rejection(
                 wanted,
                 left,
                 (needed - allowed) / 1000.0,
-                cause + left + UNITS.get(rule) + " more, but a task needs " + new Value.Scalar(needed)
-                        + "; see 'slipway quota list'");
+                cause + left + UNITS.get(rule) + (Revocable.is(subject) ? " more to be borrowed" : " more")
+                        + ", but a task needs " + new Value.Scalar(needed) + "; see 'slipway quota list'");
     }
 }

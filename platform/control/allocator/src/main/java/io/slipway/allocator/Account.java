@@ -1,6 +1,7 @@
 package io.slipway.allocator;
 
 import io.slipway.resources.Resources;
+import io.slipway.resources.Revocable;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeSet;
@@ -129,7 +130,10 @@ abstract sealed class Account {
 
         /** Whether it has declined an offer with at least as many CPUs and as much memory. */
         boolean hasDeclined(Resources offered) {
-            return hasDeclined(offered, Resources.CPUS) && hasDeclined(offered, Resources.MEM);
+            return hasDeclined(offered, Resources.CPUS)
+                    && hasDeclined(offered, Resources.MEM)
+                    && hasDeclined(offered, Revocable.CPUS)
+                    && hasDeclined(offered, Revocable.MEM);
         }
 
         private boolean hasDeclined(Resources offered, String name) {

@@ -2,10 +2,12 @@ package io.slipway.allocator;
 
 import io.slipway.resources.Resource;
 import io.slipway.resources.Resources;
+import io.slipway.resources.Revocable;
 import io.slipway.resources.Roles;
 import io.slipway.resources.Traits;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 
 /** An agent with its total, allocated and free resources. */
@@ -22,6 +24,12 @@ final class AgentEntry {
     private Resources total;
     private Resources free;
     private boolean overcommitted;
+
+    /** The revocable resources: all, and those that are allocated. They are no part of the total and the free ones. */
+    private Resources lendable = Resources.EMPTY;
+
+    private Resources lent = Resources.EMPTY;
+    private Resources unlent = Resources.EMPTY;
 
     AgentEntry(String id, Resources total) {
         this.id = id;
@@ -116,8 +124,38 @@ final class AgentEntry {
         recount();
     }
 
-    void take(Holder holder, Resources resources) {
-        held.merge(holder, resources, Resources::plus);
+    Resources lendable() {
+        return lendable;
+    }
+
+    /** The revocable resources that are not allocated. */
+    Resources unlent() {
+        return unlent;
+    }
+
+    /** Whether more revocable resources are allocated than it lends now. */
+    boolean isOverdrawn() {
+        return !lendable.contains(lent);
+    }
+
+    void lend(Resources all) {
+        lendable = all;
+        unlent = all.without(lent);
+    }
+
+    /** Counts the revocable ones among these resources, and returns the others. */
+    private Resources countLent(Resources all, BinaryOperator<Resources> change) {
+        if (!Revocable.isIn(all)) {
+            return all;
+        }
+        lent = change.apply(lent, Revocable.lent(all));
+        unlent = lendable.without(lent);
+        return Revocable.ordinary(all);
+    }
+
+    void take(Holder holder, Resources all) {
+        held.merge(holder, all, Resources::plus);
+        Resources resources = countLent(all, Resources::plus);
         if (!overcommitted && free.contains(resources)) {
             free = resources.equals(free) ? Resources.EMPTY : free.minus(resources);
         } else {
@@ -134,10 +172,11 @@ final class AgentEntry {
         } else {
             held.put(holder, rest);
         }
+        Resources ordinary = countLent(resources, Resources::minus);
         if (overcommitted) {
             recount();
         } else {
-            free = free.plus(resources);
+            free = free.plus(ordinary);
         }
     }
 
@@ -146,7 +185,7 @@ final class AgentEntry {
         Resources rest = total;
         overcommitted = false;
         for (Resources taken : held.values()) {
-            overcommitted |= !rest.contains(taken);
+            overcommitted |= !rest.contains(Revocable.ordinary(taken));
             rest = rest.without(taken);
         }
         free = rest;

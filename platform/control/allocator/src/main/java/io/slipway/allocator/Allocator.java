@@ -1,6 +1,7 @@
 package io.slipway.allocator;
 
 import io.slipway.resources.Resources;
+import io.slipway.resources.Revocable;
 import io.slipway.resources.Value;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -44,6 +45,7 @@ public final class Allocator {
     private final AllocationCandidates candidates = new AllocationCandidates();
     private final DrfSorter sorter;
     private final Quotas quotas;
+    private final Loans loans;
     private final KeptAgents kept = new KeptAgents();
     /** With quotas, each cycle starts after the agent with the latest grant, so that all agents get their turn. */
     private String last = "";
@@ -54,6 +56,7 @@ public final class Allocator {
         this.config = config;
         this.sorter = new DrfSorter(config);
         this.quotas = new Quotas(config);
+        this.loans = new Loans(config, quotas);
     }
 
     /** Replaces all quotas. A role that is not in {@code all} has none. */
@@ -127,6 +130,32 @@ public final class Allocator {
         freeChanged(agent(id));
         offerFilters.removeAgent(id);
         candidates.agent(id);
+    }
+
+    /** Sets all revocable resources of an agent, allocated or not. */
+    public void lend(String id, Resources lendable) {
+        AgentEntry agent = agent(id);
+        agent.lend(Revocable.lent(lendable));
+        if (loans.arePossible(agent)) {
+            candidates.agent(id);
+        }
+    }
+
+    /** Whether more revocable resources of an agent are in use or offered than it lends now. */
+    public boolean isOverdrawn(String id) {
+        return agent(id).isOverdrawn();
+    }
+
+    /** Sets whether a framework is offered revocable resources. New frameworks are not. */
+    public void setBorrowing(String id, boolean borrows) {
+        FrameworkEntry framework = framework(id);
+        framework.borrows = borrows;
+        updateWaiting(framework, framework.roles);
+    }
+
+    /** Why quotas let a holder that wants to borrow have no more, as messages; empty if they do. */
+    public List<String> loanReasons(Holder holder) {
+        return loans.isWaiting(holder) ? quotas.whyNoLoans(holder.role()) : List.of();
     }
 
     /** Sets whether the agent can run tasks. New agents are inactive. */
@@ -315,6 +344,7 @@ public final class Allocator {
             }
         } else if (more
                 && again
+                && !account.quantities.isMostlyBorrowed()
                 && !quotas.isExhaustedBy(holder.role(), resources)
                 && entry.isMostlyUsed()
                 && kept.canKeep(account, agents.size(), nowNanos)) {
@@ -355,7 +385,11 @@ public final class Allocator {
             for (Account.OfHolder account : role.waiting) {
                 if (!account.holder.framework().equals(by.framework())
                         && canGet(
-                                account, entry, offered, offerFilters.on(agent).get(account.holder), nowNanos)) {
+                                account,
+                                entry,
+                                loans.isWaiting(account.holder) ? offered : Revocable.ordinary(offered),
+                                offerFilters.on(agent).get(account.holder),
+                                nowNanos)) {
                     return true;
                 }
             }
@@ -459,7 +493,7 @@ public final class Allocator {
 
     private void allocate(AgentEntry agent, long nowNanos, List<Grant> grants) {
         Map<Holder, Resources> granted = new LinkedHashMap<>();
-        while (config.isUseful(agent.free())) {
+        while (config.isUseful(agent.free()) || loans.arePossible(agent)) {
             Account.OfHolder next = next(agent, nowNanos);
             if (next == null) {
                 break;
@@ -479,7 +513,7 @@ public final class Allocator {
         if (parts == 1 || !isWantedByOthers(next.holder, agent.id, all, nowNanos)) {
             return all;
         }
-        Resources part = OfferSplitter.part(all, agent.total(), parts);
+        Resources part = OfferSplitter.part(all, agent.total().plus(agent.lendable()), parts);
         boolean may = canGet(next, agent, part, offerFilters.on(agent.id).get(next.holder), nowNanos);
         return may && !next.hasDeclined(part) ? part : all;
     }
@@ -495,6 +529,7 @@ public final class Allocator {
     /** If the unreserved resources are too small to offer, only roles with reservations on the agent are checked. */
     private Account.@Nullable OfHolder firstOfAll(AgentEntry agent, long nowNanos) {
         boolean open = config.isUseful(agent.free().ofRole(Resources.UNRESERVED))
+                || loans.arePossible(agent)
                 || agent.free().entries().stream()
                         .anyMatch(resource -> resource.traits().claim() != null);
         Map<Holder, List<OfferFilters.Filter>> filters = offerFilters.on(agent.id);
@@ -502,7 +537,8 @@ public final class Allocator {
                 open ? sorter.sorted() : sorter.sorted(agent.free().roles())) {
             Resources offered = offerable(agent, role.name());
             for (Account.OfHolder account : role.waiting) {
-                if (canGet(account, agent, offered, filters.get(account.holder), nowNanos)) {
+                Resources all = loans.addTo(offered, agent, account.holder);
+                if (canGet(account, agent, all, filters.get(account.holder), nowNanos)) {
                     return account;
                 }
             }
@@ -519,7 +555,7 @@ public final class Allocator {
                     && canGet(
                             account,
                             agent,
-                            offerable(agent, holder.role()),
+                            loans.addTo(offerable(agent, holder.role()), agent, holder),
                             offerFilters.on(agent.id).get(holder),
                             nowNanos)) {
                 first = account;
@@ -536,7 +572,7 @@ public final class Allocator {
             long nowNanos) {
         Resources open = keep(agent, account, offered);
         return !(agent.hasGpus() && !account.gpuAware)
-                && config.isUseful(open)
+                && (config.isUseful(open) || loans.areIn(open, account.holder))
                 && OfferFilters.blocking(filters, open, nowNanos) == null;
     }
 
@@ -546,6 +582,7 @@ public final class Allocator {
             Holder holder = new Holder(framework.id, role);
             boolean waits = framework.active && framework.roles.contains(role) && !framework.suppressed.contains(role);
             sorter.setWaiting(holder, waits, framework.gpuAware);
+            loans.setWaiting(holder, waits && framework.borrows);
             if (waits) {
                 candidates.holder(holder);
             }
@@ -553,7 +590,7 @@ public final class Allocator {
     }
 
     private Resources offerable(AgentEntry agent, Account.OfHolder account) {
-        return keep(agent, account, offerable(agent, account.holder.role()));
+        return keep(agent, account, loans.addTo(offerable(agent, account.holder.role()), agent, account.holder));
     }
 
     /** Without the claims of others. If the agent is kept for another holder, only reserved resources are left. */

@@ -9,6 +9,7 @@ final class FrameworkEntry {
     final Set<String> roles = new TreeSet<>();
     final Set<String> suppressed = new TreeSet<>();
     boolean gpuAware;
+    boolean borrows;
     boolean active;
 
     FrameworkEntry(String id) {

@@ -1,10 +1,12 @@
 package io.slipway.allocator;
 
+import io.slipway.resources.Revocable;
 import io.slipway.resources.Value;
 import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The guarantee and the limit of a role. Both include the roles below it: resources of {@code web/shop} count for
@@ -34,6 +36,12 @@ public record Quota(Map<String, Value.Scalar> guarantees, Map<String, Value.Scal
     /** Whether there is neither a guarantee nor a limit. */
     public boolean isNone() {
         return guarantees.isEmpty() && limits.isEmpty();
+    }
+
+    /** The limit for a resource; null for none. Without a limit of its own, a revocable one has that of its kind. */
+    public Value.@Nullable Scalar limit(String name) {
+        Value.Scalar own = limits.get(name);
+        return own == null && Revocable.is(name) ? limits.get(Revocable.plainName(name)) : own;
     }
 
     /** The role whose quota applies to {@code role}: the first part of its path. */

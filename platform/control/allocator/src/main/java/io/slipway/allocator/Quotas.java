@@ -2,6 +2,7 @@ package io.slipway.allocator;
 
 import io.slipway.resources.Resource;
 import io.slipway.resources.Resources;
+import io.slipway.resources.Revocable;
 import io.slipway.resources.Traits;
 import io.slipway.resources.Value;
 import java.util.ArrayList;
@@ -49,8 +50,15 @@ final class Quotas {
             return guarantee == null ? 0 : Math.max(0, guarantee.milli() - covered.getOrDefault(name, 0L));
         }
 
+        /** The resources with a limit; revocable ones only if it is their own, or the role has been offered some. */
+        Set<String> limited() {
+            Set<String> names = new HashSet<>(quota.limits().keySet());
+            used.keySet().stream().filter(name -> quota.limit(name) != null).forEach(names::add);
+            return names;
+        }
+
         long left(String name) {
-            Value.Scalar limit = quota.limits().get(name);
+            Value.Scalar limit = quota.limit(name);
             return limit == null ? Long.MAX_VALUE : limit.milli() - used.getOrDefault(name, 0L);
         }
     }
@@ -193,6 +201,36 @@ final class Quotas {
         return Resources.of(some);
     }
 
+    /** The part of these open resources that the role can be offered, however many CPUs and memory it has booked. */
+    Resources cutForBorrowing(String role, Resources open) {
+        Entry own = byRole.get(Quota.owner(role));
+        if (own == null && kept.isEmpty()) {
+            return open;
+        }
+        List<Resource> some = new ArrayList<>();
+        for (Resource resource : open) {
+            if (!addPart(own, resource, some)) {
+                restricted.add(role);
+            }
+        }
+        return Resources.of(some);
+    }
+
+    /** What a role may borrow and has borrowed, as messages, for the limits that leave too little for any task. */
+    List<String> whyNoLoans(String role) {
+        Entry own = byRole.get(Quota.owner(role));
+        List<String> reasons = new ArrayList<>();
+        for (String name : List.of(Revocable.CPUS, Revocable.MEM)) {
+            long least = name.equals(Revocable.CPUS) ? config.minCpusMilli() : config.minMemMilli();
+            if (own != null && own.left(name) < least) {
+                reasons.add(
+                        "role " + own.role + " may borrow " + Revocable.plainName(name) + ":" + own.quota.limit(name)
+                                + " and has borrowed " + new Value.Scalar(own.used.getOrDefault(name, 0L)));
+            }
+        }
+        return reasons;
+    }
+
     /** Adds to {@code some} as much of a resource as the role can get in addition. Returns whether that is all. */
     private boolean addPart(@Nullable Entry own, Resource resource, List<Resource> some) {
         String name = resource.name();
@@ -241,12 +279,12 @@ final class Quotas {
 
     /** What is left of the role's own limit. */
     private long limit(@Nullable Entry own, String name) {
-        if (own == null || !own.quota.limits().containsKey(name)) {
+        if (own == null || own.quota.limit(name) == null) {
             return Long.MAX_VALUE;
         }
         long unknown = 0;
         for (String role : List.of(Resources.UNRESERVED, own.role)) {
-            unknown += expectedSum.getOrDefault(role, Map.of()).getOrDefault(name, 0L);
+            unknown += expectedSum.getOrDefault(role, Map.of()).getOrDefault(Revocable.plainName(name), 0L);
         }
         return Math.max(0, own.left(name) - unknown);
     }
@@ -272,7 +310,7 @@ final class Quotas {
             allowed.put(name, open(own, name) + back);
         }
         if (own != null) {
-            for (String name : own.quota.limits().keySet()) {
+            for (String name : own.limited()) {
                 long back = offered.entrySet().stream()
                         .filter(some -> Quota.owner(some.getKey()).equals(own.role))
                         .mapToLong(some -> some.getValue().milli(name))
@@ -286,7 +324,7 @@ final class Quotas {
     /** Whether a role has more than its limit, offers included. */
     boolean isOver(String role) {
         Entry entry = byRole.get(role);
-        return entry != null && entry.quota.limits().keySet().stream().anyMatch(name -> entry.left(name) < 0);
+        return entry != null && entry.limited().stream().anyMatch(name -> entry.left(name) < 0);
     }
 
     Map<String, Value.Scalar> charged(String role) {

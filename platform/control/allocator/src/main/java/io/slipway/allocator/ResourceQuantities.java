@@ -2,6 +2,7 @@ package io.slipway.allocator;
 
 import io.slipway.resources.Resource;
 import io.slipway.resources.Resources;
+import io.slipway.resources.Revocable;
 import io.slipway.resources.Value;
 import java.util.Arrays;
 import java.util.List;
@@ -10,8 +11,17 @@ import java.util.TreeMap;
 
 /** Sums of the resources that count for fairness, reserved or not: cpus, mem, disk, gpus, and the number of ports. */
 final class ResourceQuantities {
-    private static final List<String> NAMES =
-            List.of(Resources.CPUS, Resources.MEM, Resources.DISK, Resources.GPUS, Resources.PORTS);
+    private static final List<String> NAMES = List.of(
+            Resources.CPUS,
+            Resources.MEM,
+            Resources.DISK,
+            Resources.GPUS,
+            Resources.PORTS,
+            Revocable.CPUS,
+            Revocable.MEM);
+
+    /** Borrowed CPUs and memory start here. They are shares of the ordinary totals, which estimates do not change. */
+    private static final int BORROWED = NAMES.indexOf(Revocable.CPUS);
 
     private final long[] sums = new long[NAMES.size()];
 
@@ -30,9 +40,10 @@ final class ResourceQuantities {
     /** The dominant share, from 0 to 1: the largest of the shares in {@code total}. */
     double dominantShareOf(ResourceQuantities total) {
         double share = 0;
-        for (int i = 0; i < sums.length; i++) {
+        for (int i = 0; i < BORROWED; i++) {
             if (total.sums[i] > 0) {
-                share = Math.max(share, (double) sums[i] / total.sums[i]);
+                long most = BORROWED + i < sums.length ? Math.max(sums[i], sums[BORROWED + i]) : sums[i];
+                share = Math.max(share, (double) most / total.sums[i]);
             }
         }
         return share;
@@ -47,6 +58,11 @@ final class ResourceQuantities {
             }
         }
         return scalars;
+    }
+
+    /** Whether more of the CPUs are borrowed than booked. */
+    boolean isMostlyBorrowed() {
+        return sums[BORROWED] > sums[0];
     }
 
     boolean isZero() {

@@ -13,6 +13,7 @@ import io.slipway.mesosapi.TaskStatus.Reason;
 import io.slipway.mesosapi.agent.AgentInfo;
 import io.slipway.mesosapi.agent.FromAgent;
 import io.slipway.mesosapi.agent.ToAgent;
+import io.slipway.resources.Resources;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -68,6 +69,9 @@ final class AgentRegistration {
                     conditions.pressures());
             agent.pressures(conditions.pressures());
             offering.review(agent);
+        } else if (message instanceof FromAgent.Usage usage) {
+            agent.usage(usage);
+            state.allocator.lend(agent.id().value(), usage.lendable());
         } else if (message instanceof FromAgent.AskSecrets ask) {
             taskFlow.sendSecrets(agent, ask);
         } else if (message instanceof FromAgent.Message sent) {
@@ -200,6 +204,7 @@ final class AgentRegistration {
         state.agents.connect(agent, connection, info, moment.nanos());
         offering.reservations().adopt(id, register.tasks());
         state.allocator.putAgent(id.value(), state.total(info));
+        state.allocator.lend(id.value(), Resources.EMPTY); // it may be back with a release that cannot evict
         LOG.info(
                 "agent {} {} with {} tasks",
                 agent,

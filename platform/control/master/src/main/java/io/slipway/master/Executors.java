@@ -15,6 +15,7 @@ import io.slipway.mesosapi.TaskStatus;
 import io.slipway.mesosapi.agent.FromAgent;
 import io.slipway.mesosapi.agent.ToAgent;
 import io.slipway.resources.Resources;
+import io.slipway.resources.Revocable;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +51,7 @@ final class Executors {
             return null;
         }
         double memory =
-                executor.resources().amount(Resources.MEM) + task.resources().amount(Resources.MEM);
+                Revocable.plain(executor.resources().plus(task.resources())).amount(Resources.MEM);
         return executor.asTask(task.agentId(), task.role())
                 .with(new TaskOptions(null, null, null, memory, false, LinuxInfo.NONE));
     }

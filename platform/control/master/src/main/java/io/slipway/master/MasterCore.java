@@ -162,6 +162,7 @@ final class MasterCore {
         maintenance.tick(moment);
         offering.reservations().tick();
         offering.expire(moment);
+        offering.recallLoans(moment);
     }
 
     /** Completes a decision: offers free resources, and returns all records and effects. */

@@ -19,6 +19,7 @@ import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.mesosapi.agent.FromAgent.Pressure;
 import io.slipway.resources.Resources;
+import io.slipway.resources.Revocable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -44,6 +45,9 @@ final class Offering {
      * not shorter.
      */
     static final Duration FIRST_ANSWER = Duration.ofSeconds(10);
+
+    /** A younger offer is probably being accepted, perhaps for ordinary tasks, which an estimate must not drop. */
+    private static final Duration ANSWER_UNDER_WAY = Duration.ofSeconds(3);
 
     private static final Logger LOG = LoggerFactory.getLogger(Offering.class);
     private static final Duration REFUSE_MAX = Duration.ofDays(365);
@@ -256,6 +260,17 @@ final class Offering {
                 state.metrics.count("master.offers.timed.out");
                 rescind(offer);
                 refuse(open.holder(), offer.agentId(), offer.resources(), Filters.DEFAULT.refuse(), moment);
+            }
+        }
+    }
+
+    /** Rescinds offers of what an agent no longer lends. */
+    void recallLoans(Moment moment) {
+        for (OpenOffer open : state.offers.madeUntil(moment.nanos() - ANSWER_UNDER_WAY.toNanos())) {
+            Offer offer = open.offer();
+            if (Revocable.isIn(offer.resources())
+                    && state.allocator.isOverdrawn(offer.agentId().value())) {
+                rescind(offer);
             }
         }
     }

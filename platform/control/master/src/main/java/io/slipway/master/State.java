@@ -117,6 +117,8 @@ final class State {
         FrameworkInfo info = framework.info();
         boolean gpuAware = info.capabilities().contains(FrameworkInfo.Capability.GPU_RESOURCES);
         allocator.putFramework(framework.id().value(), Set.copyOf(info.roles()), framework.suppressed(), gpuAware);
+        allocator.setBorrowing(
+                framework.id().value(), info.capabilities().contains(FrameworkInfo.Capability.REVOCABLE_RESOURCES));
         allocator.setFrameworkActive(framework.id().value(), framework.isConnected());
     }
 

@@ -22,6 +22,7 @@ import io.slipway.mesosapi.TaskStatus.Reason;
 import io.slipway.mesosapi.agent.FromAgent;
 import io.slipway.mesosapi.agent.ToAgent;
 import io.slipway.resources.Resources;
+import io.slipway.resources.Revocable;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -85,6 +86,11 @@ final class TaskFlow {
             String problem = ids.add(task.taskId())
                     ? problem(framework, agent, task, rest)
                     : "Task id " + task.taskId() + " is used twice in the group";
+            if (problem == null
+                    && Revocable.isIn(task.resources())
+                            != Revocable.isIn(tasks.get(0).resources())) {
+                problem = "The tasks of a group end together, so all or none must use revocable resources";
+            }
             if (problem != null) {
                 String message = "Task group is invalid: " + task.taskId() + ": " + problem;
                 tasks.forEach(one -> refuse(framework, agent, one, Reason.REASON_TASK_GROUP_INVALID, message, moment));

@@ -107,7 +107,8 @@ final class Views {
                 drainWaits,
                 total(used.get(agent.id())),
                 total(offered.get(agent.id())),
-                state.allocator.free(agent.id().value()));
+                state.allocator.free(agent.id().value()),
+                agent.usage());
     }
 
     private static Resources total(@Nullable ResourceSum sum) {

@@ -77,6 +77,8 @@ final class WaitReasons {
         for (String role : framework.info().roles()) {
             if (!framework.suppressed().contains(role)) {
                 List<String> texts = new ArrayList<>(state.allocator.quotaReasons(role));
+                texts.addAll(
+                        state.allocator.loanReasons(new Holder(framework.id().value(), role)));
                 texts.addAll(heldByOthers(framework.id(), role));
                 state.allocator
                         .keptFrom(new Holder(framework.id().value(), role))

@@ -8,6 +8,7 @@ import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.TaskStatus;
+import io.slipway.resources.Resources;
 import java.util.List;
 
 /** A message from an agent to the master. */
@@ -79,4 +80,17 @@ public sealed interface FromAgent {
 
     /** Data from an executor for its framework. */
     record Message(FrameworkId frameworkId, ExecutorId executorId, Bytes data) implements FromAgent {}
+
+    /**
+     * What the agent's tasks really use. Sent after a registration and when it has changed; never stored.
+     *
+     * @param lendable the revocable resources of the agent, including those that are borrowed already
+     * @param tasks those that have been measured
+     */
+    record Usage(Resources lendable, List<TaskUsage> tasks) implements FromAgent {
+        /** Copies the list. */
+        public Usage {
+            tasks = List.copyOf(tasks);
+        }
+    }
 }

@@ -75,6 +75,8 @@ final class AgentJson {
             body.set("task_id", CommonJson.id(ask.taskId()));
         } else if (message instanceof FromAgent.Message sent) {
             writeMessage(object, sent.frameworkId(), sent.executorId(), sent.data());
+        } else if (message instanceof FromAgent.Usage usage) {
+            UsageJson.write(usage, CallJson.open(object, "USAGE", "usage"));
         } else if (message instanceof FromAgent.Unregister) {
             object.put("type", "UNREGISTER");
         } else {
@@ -112,6 +114,8 @@ final class AgentJson {
             case "MESSAGE":
                 JsonPart sent = part.get("message");
                 return new FromAgent.Message(frameworkId(sent), ExecutorJson.id(sent), CommonJson.data(sent));
+            case "USAGE":
+                return UsageJson.read(part.get("usage"));
             case "UNREGISTER":
                 return new FromAgent.Unregister();
             default:

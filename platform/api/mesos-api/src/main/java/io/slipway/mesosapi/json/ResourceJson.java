@@ -11,6 +11,7 @@ import io.slipway.resources.Attributes;
 import io.slipway.resources.PortRange;
 import io.slipway.resources.Resource;
 import io.slipway.resources.Resources;
+import io.slipway.resources.Revocable;
 import io.slipway.resources.Traits;
 import io.slipway.resources.Value;
 import java.util.ArrayList;
@@ -111,10 +112,13 @@ final class ResourceJson {
     }
 
     private static ObjectNode write(Resource resource, @Nullable String allocationRole) {
-        ObjectNode object = CommonJson.object().put("name", resource.name());
+        ObjectNode object = CommonJson.object().put("name", Revocable.plainName(resource.name()));
         writeValue(object, resource.value());
         object.put("role", resource.role());
         TraitsJson.write(resource.traits(), object);
+        if (Revocable.is(resource.name())) {
+            object.putObject("revocable");
+        }
         if (allocationRole != null) {
             object.putObject("allocation_info").put("role", allocationRole);
         }
@@ -126,11 +130,22 @@ final class ResourceJson {
     }
 
     private static Resource readOne(JsonPart part, boolean inTask) {
-        String name = part.get("name").text();
+        String name = readName(part);
         String role = TraitsJson.readRole(part);
         Traits traits = TraitsJson.read(part, inTask);
         Value value = readValue(part);
         return part.checked(() -> new Resource(name, role, value, traits));
+    }
+
+    private static String readName(JsonPart part) {
+        String name = part.get("name").text();
+        if (part.find("revocable") == null) {
+            return name;
+        }
+        if (!Revocable.is(Revocable.name(name))) {
+            throw part.wrong("'" + name + "' cannot be revocable; agents lend only cpus and mem");
+        }
+        return Revocable.name(name);
     }
 
     private static void writeValue(ObjectNode object, Value value) {

@@ -2,6 +2,7 @@ package io.slipway.master.agents;
 
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.agent.AgentInfo;
+import io.slipway.mesosapi.agent.FromAgent;
 import io.slipway.mesosapi.agent.FromAgent.Pressure;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,6 +27,7 @@ public final class Agent {
     private long pingedNanos;
     private Duration spread = Duration.ZERO;
     private List<Pressure> pressures = List.of();
+    private FromAgent.@Nullable Usage usage;
 
     /** @param info with its id */
     public Agent(AgentId id, AgentInfo info, Instant registeredAt) {
@@ -41,6 +43,7 @@ public final class Agent {
         lastMessageNanos = nowNanos;
         pingedNanos = nowNanos;
         pressures = List.of(); // the agent reports them again
+        usage = null;
     }
 
     /** The agent reregistered. */
@@ -71,6 +74,16 @@ public final class Agent {
     /** The resources of its machine that are low. */
     public List<Pressure> pressures() {
         return pressures;
+    }
+
+    /** The agent reported what its tasks use. */
+    public void usage(FromAgent.Usage reported) {
+        usage = reported;
+    }
+
+    /** What it last reported in this session; null if nothing. */
+    public FromAgent.@Nullable Usage usage() {
+        return usage;
     }
 
     /** The agent was sent the time over which to spread its reconnection. */

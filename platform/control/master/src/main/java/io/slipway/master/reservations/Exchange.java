@@ -4,6 +4,7 @@ import io.slipway.master.frameworks.RoleName;
 import io.slipway.mesosapi.Conversion;
 import io.slipway.resources.Resource;
 import io.slipway.resources.Resources;
+import io.slipway.resources.Revocable;
 import io.slipway.resources.Traits;
 import io.slipway.resources.Value;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ public record Exchange(Resources from, Resources to) {
     public static Exchange of(Conversion conversion, Resources total, String folder) {
         Resources given = conversion.resources();
         require(!given.isEmpty(), "it names no resources");
+        require(!Revocable.isIn(given), "revocable resources cannot be reserved");
         return switch (conversion.type()) {
             case RESERVE -> new Exchange(given.map(Exchange::unreserved), given);
             case UNRESERVE -> new Exchange(given, given.map(Exchange::unreserved));

@@ -7,6 +7,7 @@ import io.slipway.mesosapi.ExecutorInfo;
 import io.slipway.mesosapi.PersistentVolume;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.resources.Resources;
+import io.slipway.resources.Revocable;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -50,6 +51,10 @@ public final class TaskCheck {
         if (!left.contains(task.resources())) {
             return "Task uses more resources [" + task.resources() + "] than available [" + left + "]";
         }
+        String borrowing = borrowingProblem(task);
+        if (borrowing != null) {
+            return borrowing;
+        }
         String volumes = TaskVolumes.problem(task, left);
         if (volumes != null) {
             return volumes;
@@ -59,6 +64,22 @@ public final class TaskCheck {
         }
         String command = hasImage(task.container()) ? null : commandProblem(task.command());
         return command != null ? command : volumesProblem(task, present);
+    }
+
+    private static @Nullable String borrowingProblem(TaskInfo task) {
+        boolean borrows = Revocable.isIn(task.resources());
+        if (task.executor() != null && Revocable.isIn(task.executor().resources()) != borrows) {
+            return "A task and its executor share a container, so both or neither must use revocable resources";
+        }
+        if (!borrows) {
+            return null;
+        }
+        for (String name : List.of(Resources.CPUS, Resources.MEM)) {
+            if (task.resources().milli(name) > 0 && task.resources().milli(Revocable.name(name)) > 0) {
+                return "Cannot use both revocable and non-revocable '" + name + "' at the same time";
+            }
+        }
+        return task.volumes().isEmpty() ? null : "A task with persistent volumes cannot use revocable resources";
     }
 
     private static boolean isValid(String id) {

@@ -3,6 +3,7 @@ package io.slipway.master.view;
 import io.slipway.master.journal.Deactivation;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.agent.AgentInfo;
+import io.slipway.mesosapi.agent.FromAgent;
 import io.slipway.resources.Resources;
 import java.time.Instant;
 import java.util.List;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param used the resources of its tasks that have not ended
  * @param offered the resources that are offered to frameworks
  * @param free the unused resources; never negative, even if the agent has fewer resources than its tasks use
+ * @param usage what its tasks really use; null before its first report, and for releases that send none
  */
 public record AgentView(
         AgentId id,
@@ -32,7 +34,8 @@ public record AgentView(
         List<String> drainWaits,
         Resources used,
         Resources offered,
-        Resources free) {
+        Resources free,
+        FromAgent.@Nullable Usage usage) {
     /** Copies the list. */
     public AgentView {
         drainWaits = List.copyOf(drainWaits);
@@ -41,5 +44,10 @@ public record AgentView(
     /** Whether it has a session, and no operator deactivated or drains it. */
     public boolean active() {
         return connected && deactivation == null;
+    }
+
+    /** Its revocable resources, borrowed or not. */
+    public Resources lendable() {
+        return usage == null ? Resources.EMPTY : usage.lendable();
     }
 }

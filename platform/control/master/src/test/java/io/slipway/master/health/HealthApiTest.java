@@ -201,7 +201,8 @@ class HealthApiTest {
                 List.of(),
                 Resources.EMPTY,
                 Resources.EMPTY,
-                Resources.EMPTY);
+                Resources.EMPTY,
+                null);
     }
 
     private static AgentInfo info(String id, String host, String resources) {
