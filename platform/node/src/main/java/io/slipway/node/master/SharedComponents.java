@@ -3,6 +3,7 @@ package io.slipway.node.master;
 import io.slipway.access.Auth;
 import io.slipway.access.AuthConfig;
 import io.slipway.access.secrets.Secrets;
+import io.slipway.access.teams.Teams;
 import io.slipway.admission.Admission;
 import io.slipway.events.EventFile;
 import io.slipway.http.HttpTransport;
@@ -42,6 +43,7 @@ import java.util.concurrent.CompletableFuture;
 record SharedComponents(
         Admission admission,
         Secrets secrets,
+        Teams teams,
         Master master,
         Scheduler scheduler,
         MarathonApi marathon,
@@ -57,6 +59,7 @@ record SharedComponents(
         ReplicatedLog log = base.log();
         Admission admission = Admission.start(base.shared(), log);
         Secrets secrets = Secrets.start(base.shared(), log);
+        Teams teams = Teams.start(base.shared(), log);
         Master master = Master.start(config.master(), base.component("master"), log, secrets::find);
         EventHub hub = eventHub(process);
         Scheduler scheduler = Scheduler.start(
@@ -81,6 +84,7 @@ record SharedComponents(
         return new SharedComponents(
                 admission,
                 secrets,
+                teams,
                 master,
                 scheduler,
                 marathon,

@@ -1,16 +1,15 @@
 package io.slipway.dns.names;
 
+import io.slipway.runtime.text.DnsLabels;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The rules by which Mesos-DNS turns names and ids into parts of DNS names. */
 public final class Labels {
-    static final int MAX = 63;
+    static final int MAX = DnsLabels.MAX;
 
     private static final String ZBASE32 = "ybndrfg8ejkmcpqxot1uwisza345h769";
     private static final int HASH_CHARACTERS = 5;
@@ -22,33 +21,12 @@ public final class Labels {
 
     /** One label by RFC 1123; empty if the text has no letter or digit. */
     static String label(String text) {
-        return label(text, MAX);
-    }
-
-    static String label(String text, int max) {
-        StringBuilder label = new StringBuilder();
-        for (int i = 0; i < text.length() && label.length() < max; i++) {
-            char c = text.charAt(i);
-            if ((c >= 'a' && c <= 'z') || (c >= '0' && c <= '9')) {
-                label.append(c);
-            } else if (c >= 'A' && c <= 'Z') {
-                label.append(Character.toLowerCase(c));
-            } else if ((c == '.' || c == '_' || c == '-') && !label.isEmpty()) {
-                label.append('-');
-            }
-        }
-        while (!label.isEmpty() && label.charAt(label.length() - 1) == '-') {
-            label.setLength(label.length() - 1);
-        }
-        return label.toString();
+        return DnsLabels.label(text, MAX);
     }
 
     /** The name of a framework, which keeps its dots. */
     public static String framework(String name) {
-        return Stream.of(name.split("\\.", -1))
-                .map(Labels::label)
-                .filter(label -> !label.isEmpty())
-                .collect(Collectors.joining("."));
+        return DnsLabels.dotted(name);
     }
 
     /** Whether a name can be used without changes. */
@@ -63,7 +41,7 @@ public final class Labels {
         for (int i = 1; i <= HASH_CHARACTERS; i++) {
             unique.append(ZBASE32.charAt((bits >>> (Integer.SIZE - i * HASH_BITS)) % ZBASE32.length()));
         }
-        String agent = label(agentId.substring(agentId.lastIndexOf('-') + 1), AGENT_MAX)
+        String agent = DnsLabels.label(agentId.substring(agentId.lastIndexOf('-') + 1), AGENT_MAX)
                 .replace("-", "");
         return unique.append('-').append(agent.isEmpty() ? "0" : agent).toString();
     }

@@ -1,5 +1,6 @@
 package io.slipway.dns.names;
 
+import io.slipway.runtime.text.DnsLabels;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -14,7 +15,7 @@ final class TaskNames {
     static final List<String> PROTOCOLS = List.of("tcp", "udp");
 
     /** What a label has room for before {@link Entry.Task#unique}. */
-    private static final int SHORT = 40;
+    private static final int SHORT = DnsLabels.SHORT;
 
     /** What a name has room for, beside a port, a protocol and the zone. */
     private static final int LONGEST = 160;
@@ -30,7 +31,7 @@ final class TaskNames {
             stems.add(raw);
         }
         if (stems.stream().anyMatch(stem -> !fits(stem, task))) {
-            stems.add(Labels.label(raw, SHORT));
+            stems.add(DnsLabels.label(raw, SHORT));
         }
         stems.removeIf(stem -> stem.isEmpty()
                 || task.framework().isEmpty()
@@ -44,7 +45,7 @@ final class TaskNames {
 
     /** The name of this task alone. */
     static String canonical(String stem, Entry.Task task) {
-        return (fits(stem, task) ? stem : Labels.label(task.name(), SHORT)) + "-" + task.unique() + "."
+        return (fits(stem, task) ? stem : DnsLabels.label(task.name(), SHORT)) + "-" + task.unique() + "."
                 + task.framework();
     }
 

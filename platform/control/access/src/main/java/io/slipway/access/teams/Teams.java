@@ -1,0 +1,72 @@
+package io.slipway.access.teams;
+
+import io.slipway.marathonapi.PathId;
+import io.slipway.replication.LogException;
+import io.slipway.replication.ReplicatedLog;
+import io.slipway.replication.Shell;
+import io.slipway.runtime.component.ComponentContext;
+import io.slipway.runtime.loop.EventLoop;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The shell of {@link TeamsCore}, in the log under the name {@code teams}. Thread-safe. */
+public final class Teams {
+    private static final Logger LOG = LoggerFactory.getLogger(Teams.class);
+
+    private final TeamsCore core = new TeamsCore();
+    private final Shell<TeamsCore, TeamRecord, Void> shell;
+
+    private Teams(EventLoop loop, ReplicatedLog log) {
+        this.shell = new Shell<>(loop, log, "teams", core, effect -> {}, new Leadership());
+    }
+
+    /**
+     * Joins the log, which must not have been started yet.
+     *
+     * @param context can be shared with other components
+     */
+    public static Teams start(ComponentContext context, ReplicatedLog log) {
+        return new Teams(context.loop(), log);
+    }
+
+    /** The teams in this master's state. */
+    public TeamsView view() {
+        return core.view();
+    }
+
+    /**
+     * Gives the top-level name of a path a Unix user, unless it has one. A team of that name keeps it.
+     *
+     * @return fails like {@link Shell#submit}
+     */
+    public CompletableFuture<UnixUser> assignUser(PathId path) {
+        return shell.submit((state, now) -> state.assignUser(TeamsView.topLevel(path)));
+    }
+
+    /** Stores a team, without the rest of its set-up. */
+    public CompletableFuture<Team> put(Team team) {
+        return shell.submit((state, now) -> state.put(team));
+    }
+
+    CompletableFuture<String> remove(String name) {
+        return shell.submit((state, now) -> state.remove(name));
+    }
+
+    private static final class Leadership implements Shell.LeadershipListener<TeamsCore> {
+        @Override
+        public void leading(TeamsCore state) {
+            LOG.debug("teams can be changed here");
+        }
+
+        @Override
+        public void following() {
+            LOG.debug("teams are changed by the leader");
+        }
+
+        @Override
+        public void failed(LogException cause) {
+            LOG.error("teams: the log failed, no change is possible any more: {}", cause.getMessage());
+        }
+    }
+}
