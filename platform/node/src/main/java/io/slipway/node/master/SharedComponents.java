@@ -2,6 +2,7 @@ package io.slipway.node.master;
 
 import io.slipway.access.Auth;
 import io.slipway.access.AuthConfig;
+import io.slipway.access.policy.Policies;
 import io.slipway.access.secrets.Secrets;
 import io.slipway.access.teams.Teams;
 import io.slipway.admission.Admission;
@@ -44,6 +45,7 @@ record SharedComponents(
         Admission admission,
         Secrets secrets,
         Teams teams,
+        Policies policies,
         Master master,
         Scheduler scheduler,
         MarathonApi marathon,
@@ -60,6 +62,7 @@ record SharedComponents(
         Admission admission = Admission.start(base.shared(), log);
         Secrets secrets = Secrets.start(base.shared(), log);
         Teams teams = Teams.start(base.shared(), log);
+        Policies policies = Policies.start(base.shared(), log, config.auth().on(), base.raft()::isFounding);
         Master master = Master.start(config.master(), base.component("master"), log, secrets::find);
         EventHub hub = eventHub(process);
         Scheduler scheduler = Scheduler.start(
@@ -85,6 +88,7 @@ record SharedComponents(
                 admission,
                 secrets,
                 teams,
+                policies,
                 master,
                 scheduler,
                 marathon,

@@ -95,6 +95,11 @@ final class CommitPipeline {
         return stored == null ? FormatLevel.LATEST : stored.current();
     }
 
+    boolean isFounding() {
+        StoredLevel stored = level;
+        return stored != null && stored.isFounding();
+    }
+
     /** Appends the latest level; completes when that is committed. */
     CompletableFuture<Void> raiseLevel() {
         synchronized (lock) {

@@ -110,6 +110,11 @@ public final class RaftLog implements ReplicatedLog {
         return membership().builds();
     }
 
+    /** Whether this member leads, and found the log empty when it began to. Needs {@link #keepFormatLevel}. */
+    public boolean isFounding() {
+        return pipeline.isFounding();
+    }
+
     /** The {@link FormatLevel}, as far as this member knows. */
     public int formatLevel() {
         return pipeline.formatLevel();

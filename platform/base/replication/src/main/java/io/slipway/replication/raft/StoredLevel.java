@@ -33,6 +33,10 @@ final class StoredLevel implements LogListener {
         return founding ? FormatLevel.LATEST : committed;
     }
 
+    boolean isFounding() {
+        return founding;
+    }
+
     /** Sets whether this leader has begun an empty log with the latest level, which precedes all its appends. */
     void founding(boolean begun) {
         founding = begun;

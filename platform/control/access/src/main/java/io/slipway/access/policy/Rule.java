@@ -1,0 +1,25 @@
+package io.slipway.access.policy;
+
+import java.util.Optional;
+
+/** Allows or denies a power. */
+public record Rule(boolean allow, Permit permit) {
+    /** Whether it allows what is wanted; empty if it says nothing about that. An allowed priority is the highest one. */
+    Optional<Boolean> decide(Permit wanted) {
+        if (permit.power() == Power.PRIORITY && wanted.power() == Power.PRIORITY) {
+            if (allow) {
+                return Optional.of(permit.covers(wanted));
+            }
+            return permit.value().isEmpty() || wanted.covers(permit) ? Optional.of(false) : Optional.empty();
+        }
+        return (allow ? permit.covers(wanted) : permit.overlaps(wanted)) ? Optional.of(allow) : Optional.empty();
+    }
+
+    /** Whether it takes the place of an earlier rule of its path. */
+    boolean replaces(Rule earlier) {
+        if (permit.power() == Power.PRIORITY && earlier.permit.power() == Power.PRIORITY) {
+            return allow || permit.value().isEmpty() || permit.equals(earlier.permit);
+        }
+        return permit.covers(earlier.permit);
+    }
+}
