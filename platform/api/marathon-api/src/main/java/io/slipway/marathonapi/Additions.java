@@ -73,6 +73,10 @@ public record Additions(Client client, Group root) {
         List<String> kept = new ArrayList<>();
         PodDefinition current = mayHaveDropped(sent) ? root.pod(id).orElse(null) : null;
         if (current != null) {
+            if (sent instanceof ObjectNode pod && !sent.has("scheduling")) {
+                pod.putObject("scheduling");
+            }
+            kept.addAll(keepScheduling(sent.path("scheduling"), current.scheduling(), id.toString()));
             for (JsonNode stored : PodJson.write(current).path("containers")) {
                 for (JsonNode container : sent.path("containers")) {
                     if (container.path("name").equals(stored.path("name"))) {
@@ -81,6 +85,17 @@ public record Additions(Client client, Group root) {
                 }
             }
         }
+        return kept;
+    }
+
+    /** Adds the fields of {@code stored} that an object does not name. Returns warnings. */
+    public static List<String> keepScheduling(JsonNode sent, Scheduling stored, String owner) {
+        List<String> kept = new ArrayList<>();
+        stored.json().forEachEntry((name, value) -> {
+            if (sent instanceof ObjectNode object && object.putIfAbsent(name, value) == null) {
+                kept.add(warning(name, owner));
+            }
+        });
         return kept;
     }
 

@@ -42,6 +42,7 @@ public final class AppBuilder {
     private Map<String, String> secrets = Map.of();
     private @Nullable Boolean tty;
     private @Nullable Autoscale autoscale;
+    private Scheduling scheduling = Scheduling.DEFAULT;
     private Instant version = Instant.EPOCH;
     private VersionInfo versionInfo = VersionInfo.at(Instant.EPOCH);
 
@@ -85,6 +86,7 @@ public final class AppBuilder {
         this.secrets = app.secrets();
         this.tty = app.tty();
         this.autoscale = app.autoscale();
+        this.scheduling = app.scheduling();
         this.version = app.version();
         this.versionInfo = app.versionInfo();
     }
@@ -127,6 +129,7 @@ public final class AppBuilder {
                 secrets,
                 tty,
                 autoscale,
+                scheduling,
                 version,
                 versionInfo);
     }
@@ -338,6 +341,12 @@ public final class AppBuilder {
     /** Sets {@link AppDefinition#autoscale}. */
     public AppBuilder autoscale(@Nullable Autoscale value) {
         this.autoscale = value;
+        return this;
+    }
+
+    /** Sets {@link AppDefinition#scheduling}. */
+    public AppBuilder scheduling(Scheduling value) {
+        this.scheduling = value;
         return this;
     }
 

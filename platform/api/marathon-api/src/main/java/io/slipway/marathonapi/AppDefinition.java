@@ -45,6 +45,7 @@ import org.jspecify.annotations.Nullable;
  * @param secrets sources of secrets by name
  * @param tty whether its tasks need a terminal
  * @param autoscale how its number of instances follows its load
+ * @param scheduling what Slipway adds to its scheduling
  * @param version when this definition was created
  * @param versionInfo times of the last changes
  * @see <a href="https://mesosphere.github.io/marathon/docs/application-basics.html">Marathon apps</a>
@@ -85,6 +86,7 @@ public record AppDefinition(
         Map<String, String> secrets,
         @Nullable Boolean tty,
         @Nullable Autoscale autoscale,
+        Scheduling scheduling,
         Instant version,
         VersionInfo versionInfo)
         implements RunSpec {

@@ -99,6 +99,7 @@ public final class AppJson {
     }
 
     private static void writeRest(ObjectNode json, AppDefinition app) {
+        json.setAll(app.scheduling().json());
         putObject(json, AutoscaleJson.FIELD, app.autoscale() == null ? null : AutoscaleJson.write(app.autoscale()));
         putArray(
                 json,

@@ -92,6 +92,7 @@ final class AppReader {
                         fields.has("acceptedResourceRoles") ? fields.texts("acceptedResourceRoles") : null)
                 .role(fields.text("role", "*"))
                 .autoscale(AutoscaleJson.read(fields))
+                .scheduling(Scheduling.read(fields))
                 .residency(fields.object("residency", AppReader::residency));
         UpgradeStrategy upgrade = fields.object("upgradeStrategy", AppReader::upgradeStrategy);
         if (upgrade != null) {

@@ -39,6 +39,7 @@ final class AppRules {
         rules.violations.addAll(NetworkRules.check(app));
         rules.violations.addAll(VolumeRules.check(app));
         rules.violations.addAll(CheckRules.check(app));
+        rules.violations.addAll(Scheduling.check("", app));
         rules.violations.addAll(AutoscaleRules.check(app));
         ConstraintRules.check("/constraints", app.constraints(), rules.violations);
         return rules.violations;

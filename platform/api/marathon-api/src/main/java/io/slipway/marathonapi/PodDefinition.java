@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param executorResources resources of each instance in addition to its containers
  * @param role the role that its resources are allocated to
  * @param shared the settings for all its containers together
+ * @param scheduling what Slipway adds to its scheduling
  * @param version when this definition was created
  * @param versionInfo times of the last changes
  * @see <a href="https://mesosphere.github.io/marathon/docs/pods.html">Marathon: pods</a>
@@ -51,6 +52,7 @@ public record PodDefinition(
         ExecutorResources executorResources,
         String role,
         Shared shared,
+        Scheduling scheduling,
         Instant version,
         VersionInfo versionInfo)
         implements RunSpec {
@@ -199,6 +201,7 @@ public record PodDefinition(
                 executorResources,
                 newRole,
                 shared,
+                scheduling,
                 madeAt,
                 info);
     }

@@ -81,7 +81,7 @@ public final class PodJson {
     }
 
     private static ObjectNode scheduling(PodDefinition pod) {
-        ObjectNode json = AppJson.object();
+        ObjectNode json = pod.scheduling().json();
         ObjectNode backoff = json.putObject("backoff");
         backoff.put("backoff", pod.backoff().backoffSeconds());
         backoff.set("backoffFactor", JsonNumbers.node(pod.backoff().factor()));

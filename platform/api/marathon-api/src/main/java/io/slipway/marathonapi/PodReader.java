@@ -34,11 +34,11 @@ final class PodReader {
                 inner -> new VersionInfo(time(inner, "lastScalingAt", made), time(inner, "lastConfigChangeAt", made)));
         List<Network> networks = fields.objects("networks", AppReader::network);
         List<PodVolume> volumes = fields.objects("volumes", PodReader::volume);
-        Scheduling usual = volumes.stream().anyMatch(PodVolume.Persistent.class::isInstance)
-                ? Scheduling.RESIDENT
-                : Scheduling.DEFAULT;
-        Scheduling scheduling = fields.object("scheduling", inner -> Scheduling.read(inner, usual));
-        Scheduling how = scheduling == null ? usual : scheduling;
+        Strategies usual = volumes.stream().anyMatch(PodVolume.Persistent.class::isInstance)
+                ? Strategies.RESIDENT
+                : Strategies.DEFAULT;
+        Strategies scheduling = fields.object("scheduling", inner -> Strategies.read(inner, usual));
+        Strategies how = scheduling == null ? usual : scheduling;
         ExecutorResources executor = fields.object("executorResources", AppReader::executorResources);
         Integer instances = fields.object("scaling", PodReader::scaling);
         return new PodDefinition(
@@ -61,6 +61,7 @@ final class PodReader {
                 fields.text("role", "*"),
                 new PodDefinition.Shared(
                         fields.object("linuxInfo", ContainerReader::linuxInfo), fields.flag("legacySharedCgroups")),
+                how.added,
                 made,
                 info == null ? VersionInfo.at(made) : info);
     }
@@ -76,14 +77,16 @@ final class PodReader {
     }
 
     /** The part {@code scheduling}. */
-    private record Scheduling(
+    private record Strategies(
+            Scheduling added,
             BackoffStrategy backoff,
             UpgradeStrategy upgrade,
             KillSelection killSelection,
             UnreachableStrategy unreachable,
             List<Constraint> constraints,
             @Nullable List<String> acceptedResourceRoles) {
-        static final Scheduling DEFAULT = new Scheduling(
+        static final Strategies DEFAULT = new Strategies(
+                Scheduling.DEFAULT,
                 BackoffStrategy.DEFAULT,
                 UpgradeStrategy.DEFAULT,
                 KillSelection.YOUNGEST_FIRST,
@@ -91,7 +94,8 @@ final class PodReader {
                 List.of(),
                 null);
 
-        static final Scheduling RESIDENT = new Scheduling(
+        static final Strategies RESIDENT = new Strategies(
+                Scheduling.DEFAULT,
                 BackoffStrategy.DEFAULT,
                 UpgradeStrategy.RESIDENT,
                 KillSelection.YOUNGEST_FIRST,
@@ -99,7 +103,7 @@ final class PodReader {
                 List.of(),
                 null);
 
-        static Scheduling read(JsonFields fields, Scheduling usual) {
+        static Strategies read(JsonFields fields, Strategies usual) {
             BackoffStrategy backoff = fields.object(
                     "backoff",
                     inner -> new BackoffStrategy(
@@ -113,7 +117,8 @@ final class PodReader {
                             inner.atLeast(0.0, "maximumOverCapacity", usual.upgrade.maximumOverCapacity())));
             UnreachableStrategy unreachable = AppReader.unreachableStrategy(fields);
             Placement placement = fields.object("placement", Placement::read);
-            return new Scheduling(
+            return new Strategies(
+                    Scheduling.read(fields),
                     backoff == null ? DEFAULT.backoff : backoff,
                     upgrade == null ? usual.upgrade : upgrade,
                     fields.choice("killSelection", KillSelection.class, DEFAULT.killSelection, KillSelection::name),

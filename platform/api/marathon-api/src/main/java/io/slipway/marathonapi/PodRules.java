@@ -40,6 +40,7 @@ final class PodRules {
         ResourceRules.check("/executorResources", executor.cpus(), executor.mem(), executor.disk(), rules.violations);
         ResourceRules.instances("/scaling/instances", pod.instances(), rules.violations);
         rules.scheduling();
+        rules.violations.addAll(Scheduling.check("/scheduling", pod));
         return rules.violations;
     }
 

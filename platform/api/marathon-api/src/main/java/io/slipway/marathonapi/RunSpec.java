@@ -45,6 +45,9 @@ public sealed interface RunSpec permits AppDefinition, PodDefinition {
     /** Apps, pods and groups that are deployed before it. */
     List<PathId> dependencies();
 
+    /** What Slipway adds to its scheduling. */
+    Scheduling scheduling();
+
     /** Delays after failures. */
     BackoffStrategy backoff();
 

@@ -118,6 +118,7 @@ class PodJsonTest {
                         new ExecutorResources(0.1, 32, 10),
                         "*",
                         new PodDefinition.Shared(null, null),
+                        Scheduling.DEFAULT,
                         Instant.EPOCH,
                         VersionInfo.at(Instant.EPOCH)));
         PodDefinition least = PodJson.read(AppSpecsTest.json("{'id':'/a','containers':[]}"));

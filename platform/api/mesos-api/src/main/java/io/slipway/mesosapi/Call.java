@@ -1,6 +1,8 @@
 package io.slipway.mesosapi;
 
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -153,6 +155,45 @@ public sealed interface Call {
         /** Copies the list. */
         public ReconcileOperations {
             ids = List.copyOf(ids);
+        }
+    }
+
+    /**
+     * Says what waits with a priority. It holds until the next such call, or the end of the subscription.
+     *
+     * @param otherRoles the roles in which work without a priority waits too; they keep their turn for offers
+     */
+    record Waiting(List<Demand> demands, Set<String> otherRoles) implements Call {
+        /** Nothing waits. */
+        public static final Waiting NONE = new Waiting(List.of(), Set.of());
+
+        /** Copies the collections. */
+        public Waiting {
+            demands = List.copyOf(demands);
+            otherRoles = Set.copyOf(otherRoles);
+        }
+    }
+
+    /**
+     * Says which tasks with a {@link TaskPriority} may be preempted, and at what cost. It holds until the next such call.
+     *
+     * @param idle tasks that lose no work; they go first, and do not count against {@code spare}
+     * @param workingSince when the work began that a task would lose; for other tasks their start
+     * @param kept tasks that must stay. This withdraws a {@link PreemptionNotice} before its deadline
+     * @param spare how many tasks or groups each workload can lose; any number if it is not named
+     */
+    record PreemptionTerms(
+            Set<TaskId> idle, Map<TaskId, Instant> workingSince, Set<TaskId> kept, Map<String, Integer> spare)
+            implements Call {
+        /** Those of a framework that has stated none. */
+        public static final PreemptionTerms NONE = new PreemptionTerms(Set.of(), Map.of(), Set.of(), Map.of());
+
+        /** Copies the collections. */
+        public PreemptionTerms {
+            idle = Set.copyOf(idle);
+            workingSince = Map.copyOf(workingSince);
+            kept = Set.copyOf(kept);
+            spare = Map.copyOf(spare);
         }
     }
 }

@@ -4,6 +4,7 @@ import io.slipway.resources.Resources;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** An event that the master sends to a framework. Names and meaning are those of {@code scheduler.proto}. */
@@ -87,6 +88,18 @@ public sealed interface Event {
             OPERATION_FINISHED,
             OPERATION_ERROR,
             OPERATION_UNKNOWN
+        }
+    }
+
+    /**
+     * What preemption does for the demands of {@link Call.Waiting}, or why it cannot help. Sent when that changes.
+     *
+     * @param reasons a sentence for users, by workload
+     */
+    record WaitingExplained(Map<String, String> reasons) implements Event {
+        /** Copies the map. */
+        public WaitingExplained {
+            reasons = Map.copyOf(reasons);
         }
     }
 }

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param executors those of the framework that run on the agent
  * @param unavailability null if no maintenance is planned
  * @param claimedVolumes the ids of all volumes that the framework has claimed on the agent, offered here or not
+ * @param promisedTo the {@link Demand#workload} for one of whose tasks room was made; null for an ordinary offer
  */
 public record Offer(
         OfferId id,
@@ -30,7 +31,8 @@ public record Offer(
         Attributes attributes,
         List<ExecutorId> executors,
         @Nullable Unavailability unavailability,
-        Set<String> claimedVolumes) {
+        Set<String> claimedVolumes,
+        @Nullable String promisedTo) {
     /** Copies the list. */
     public Offer {
         executors = List.copyOf(executors);
@@ -46,6 +48,6 @@ public record Offer(
             String role,
             Resources resources,
             Attributes attributes) {
-        this(id, frameworkId, agentId, hostname, role, resources, attributes, List.of(), null, Set.of());
+        this(id, frameworkId, agentId, hostname, role, resources, attributes, List.of(), null, Set.of(), null);
     }
 }

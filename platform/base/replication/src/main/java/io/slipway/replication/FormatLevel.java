@@ -1,5 +1,7 @@
 package io.slipway.replication;
 
+import io.slipway.runtime.format.Since;
+
 /**
  * The levels of what a log may contain. A log keeps its level when the masters are upgraded, so that the previous
  * release can still read it. Finalizing the upgrade raises the level; nothing lowers it.

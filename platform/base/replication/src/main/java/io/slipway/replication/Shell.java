@@ -1,5 +1,6 @@
 package io.slipway.replication;
 
+import io.slipway.runtime.format.Since;
 import io.slipway.runtime.loop.EventLoop;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,5 +1,6 @@
 package io.slipway.replication;
 
+import io.slipway.runtime.format.Since;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;

@@ -94,7 +94,8 @@ final class Offering {
                 agent.info().attributes(),
                 state.tasks.executors(new FrameworkId(grant.holder().framework()), agent.id()),
                 state.maintenance.of(agent.info()),
-                reservations.claimedVolumes(grant.holder().framework(), agent.id()));
+                reservations.claimedVolumes(grant.holder().framework(), agent.id()),
+                null);
     }
 
     /** Accepts offers: performs the operations, and frees the remaining resources. */

@@ -112,6 +112,7 @@ class DependencyRulesTest {
             "io.slipway.resources..",
             "io.slipway.allocator..",
             "io.slipway.runtime.collections..",
+            "io.slipway.runtime.format..",
             "io.slipway.mesosapi..",
             "io.slipway.marathonapi..",
             "io.slipway.cosmosapi..",

@@ -61,6 +61,10 @@ final class CallJson {
             ObjectNode body = open(object, type, type.toLowerCase(Locale.ROOT));
             body.set("inverse_offer_ids", Json.array(answer.ids(), CommonJson::id));
             body.set("filters", filters(answer.filters()));
+        } else if (call instanceof Call.Waiting waiting) {
+            PriorityJson.write(waiting, open(object, "REQUEST", "request"));
+        } else if (call instanceof Call.PreemptionTerms terms) {
+            PriorityJson.write(terms, open(object, "REQUEST", "request"));
         } else {
             writeAboutClaims(call, object);
         }
@@ -123,6 +127,8 @@ final class CallJson {
                         type.startsWith("ACCEPT"),
                         answer.list("inverse_offer_ids", CommonJson.id(OfferId::new)),
                         readFilters(answer));
+            case "REQUEST":
+                return PriorityJson.read(part.get("request"));
             case "KEEP_CLAIMS":
                 JsonPart keep = part.get("keep_claims");
                 return new Call.KeepClaims(

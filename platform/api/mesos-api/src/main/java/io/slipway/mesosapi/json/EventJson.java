@@ -61,6 +61,8 @@ final class EventJson {
         } else if (event instanceof Event.OperationUpdate update) {
             CallJson.open(object, "UPDATE_OPERATION_STATUS", "update_operation_status")
                     .set("status", ConversionJson.write(update));
+        } else if (event instanceof Event.WaitingExplained explained) {
+            PriorityJson.write(explained, object.put("type", "HEARTBEAT"));
         } else if (event instanceof Event.Heartbeat) {
             object.put("type", "HEARTBEAT");
         } else {
@@ -102,7 +104,7 @@ final class EventJson {
             case "ERROR":
                 return new Event.Refused(part.get("error").get("message").text());
             case "HEARTBEAT":
-                return new Event.Heartbeat();
+                return part.get("waiting", PriorityJson::readExplained, new Event.Heartbeat());
             default:
                 throw part.get("type").wrong("'" + type + "' is not a supported event");
         }
@@ -134,6 +136,9 @@ final class EventJson {
         if (!offer.claimedVolumes().isEmpty()) {
             object.set("claimed_volumes", CommonJson.sorted(offer.claimedVolumes()));
         }
+        if (offer.promisedTo() != null) {
+            object.put("promised_to", offer.promisedTo());
+        }
         object.putObject("allocation_info").put("role", offer.role());
         return object;
     }
@@ -152,6 +157,7 @@ final class EventJson {
                 part.get("attributes", ResourceJson::readAttributes, Attributes.NONE),
                 part.list("executor_ids", CommonJson.id(ExecutorId::new)),
                 part.maybe("unavailability", MaintenanceJson::read),
-                Set.copyOf(part.list("claimed_volumes", JsonPart::text)));
+                Set.copyOf(part.list("claimed_volumes", JsonPart::text)),
+                part.maybe("promised_to", JsonPart::text));
     }
 }

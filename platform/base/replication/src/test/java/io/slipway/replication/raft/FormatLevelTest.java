@@ -9,7 +9,7 @@ import io.slipway.replication.FormatLevel;
 import io.slipway.replication.FormatLevelException;
 import io.slipway.replication.LogException;
 import io.slipway.replication.Shell;
-import io.slipway.replication.Since;
+import io.slipway.runtime.format.Since;
 import io.slipway.runtime.loop.ThreadEventLoop;
 import io.slipway.runtime.time.Clock;
 import java.io.IOException;

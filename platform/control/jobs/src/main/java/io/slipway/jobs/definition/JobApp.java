@@ -20,7 +20,18 @@ import java.util.Map;
  */
 public final class JobApp {
     private static final List<String> SAME = List.of(
-            "cmd", "args", "user", "env", "secrets", "cpus", "mem", "disk", "gpus", "taskKillGracePeriodSeconds");
+            "cmd",
+            "args",
+            "user",
+            "env",
+            "secrets",
+            "cpus",
+            "mem",
+            "disk",
+            "gpus",
+            "taskKillGracePeriodSeconds",
+            "priority",
+            "revocable");
 
     private static final Map<String, String> RENAMED = Map.of(
             "/fetch", "/artifacts",

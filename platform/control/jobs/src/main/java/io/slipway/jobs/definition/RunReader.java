@@ -32,6 +32,7 @@ final class RunReader {
         reader.resources();
         reader.surroundings();
         reader.limits();
+        reader.scheduling();
         reader.fields.done();
         return new RunTemplate(reader.run);
     }
@@ -174,6 +175,17 @@ final class RunReader {
             }
         }
         return Json.object().set("constraints", constraints);
+    }
+
+    /** {@link JobApp} checks the values. */
+    private void scheduling() {
+        JsonNode priority = fields.get("priority");
+        if (priority != null) {
+            run.set("priority", priority);
+        }
+        if (fields.flag("revocable", false)) {
+            run.put("revocable", true);
+        }
     }
 
     private void limits() {

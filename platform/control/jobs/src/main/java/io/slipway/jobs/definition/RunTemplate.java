@@ -1,6 +1,7 @@
 package io.slipway.jobs.definition;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.marathonapi.Scheduling;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -9,11 +10,17 @@ import java.util.Optional;
  * clients get back what they sent.
  *
  * @param json read and checked by {@link RunReader}
+ * @param scheduling as in the tree, where the check of format levels does not see it
  */
-public record RunTemplate(ObjectNode json) {
+public record RunTemplate(ObjectNode json, Scheduling scheduling) {
     /** Copies the tree. */
     public RunTemplate {
         json = json.deepCopy();
+    }
+
+    /** With the scheduling that the tree has. */
+    public RunTemplate(ObjectNode json) {
+        this(json, Scheduling.in(json));
     }
 
     /** A copy of the tree. */

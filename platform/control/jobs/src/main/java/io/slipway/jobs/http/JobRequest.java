@@ -12,6 +12,7 @@ import io.slipway.jobs.state.JobEntry;
 import io.slipway.jobs.state.Timetable;
 import io.slipway.marathonapi.Additions;
 import io.slipway.marathonapi.AppRequests;
+import io.slipway.marathonapi.Scheduling;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -68,6 +69,7 @@ final class JobRequest {
 
     private void keep(JsonNode stored, boolean scheduled) {
         JsonNode run = body.path("run");
+        remarks.addAll(Additions.keepScheduling(run, Scheduling.in(stored.path("run")), "the job"));
         for (String field : List.of("sha256", "destPath")) {
             remarks.addAll(Additions.keepInFiles(run.path("artifacts"), stored.at("/run/artifacts"), field));
         }

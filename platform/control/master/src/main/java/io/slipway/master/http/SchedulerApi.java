@@ -34,7 +34,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class SchedulerApi {
     static final String STREAM_ID = "Mesos-Stream-Id";
 
-    /** As in Mesos a request has no effect. Results of operations are sent once, and need no acknowledgement. */
+    /** A request of Mesos has no effect. Results of operations are sent once, and need no acknowledgement. */
     private static final Set<String> WITHOUT_EFFECT = Set.of("REQUEST", "ACKNOWLEDGE_OPERATION_STATUS");
 
     private final MasterAccess access;
@@ -67,7 +67,9 @@ final class SchedulerApi {
             if (caller == null) {
                 throw invalid("Expecting 'framework_id' to be present");
             }
-            boolean ignored = WITHOUT_EFFECT.contains(type);
+            boolean ignored = WITHOUT_EFFECT.contains(type)
+                    && !body.path("request").hasNonNull("waiting")
+                    && !body.path("request").hasNonNull("preemption_terms");
             Call call = ignored ? new Call.Revive(Set.of()) : MesosJson.call(body);
             if (call instanceof Call.UpdateFramework update) {
                 return update(request, caller, update);

@@ -5,7 +5,7 @@ import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.ReleasePolicy;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.mesosapi.FrameworkId;
-import io.slipway.replication.Since;
+import io.slipway.runtime.format.Since;
 import io.slipway.scheduler.deployment.Answered;
 import io.slipway.scheduler.deployment.Deployment;
 import io.slipway.scheduler.instance.Failure;

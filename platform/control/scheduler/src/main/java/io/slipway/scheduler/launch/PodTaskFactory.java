@@ -108,7 +108,7 @@ final class PodTaskFactory {
                 healthCheck(container, ports),
                 grace == null ? null : new KillPolicy(Duration.ofMillis(Math.round(grace * 1000))),
                 discovery(container, ports),
-                labels,
+                PriorityLabels.of(pod, labels),
                 spec.role(),
                 containerInfo(container, spec),
                 null,

@@ -34,6 +34,7 @@ public final class TaskFactory {
     private final AppDefinition app;
     private final Map<String, String> digests;
     private final String name;
+    private final Map<String, String> labels;
     private final TaskEnvironment.Constants constants;
     private final List<CommandInfo.Uri> uris;
     private final CommandSecrets secrets;
@@ -54,6 +55,7 @@ public final class TaskFactory {
         this.digests = digests;
         this.app = app;
         this.name = app.id().reversed();
+        this.labels = PriorityLabels.of(app, app.labels());
         this.constants = TaskEnvironment.Constants.of(app);
         this.uris = app.fetch().stream().map(TaskFactory::uri).toList();
         this.secrets = secrets(app);
@@ -74,7 +76,7 @@ public final class TaskFactory {
                 HealthChecks.of(app, reachable).orElse(null),
                 killPolicy,
                 portless == null ? discovery(spec) : portless,
-                app.labels(),
+                labels,
                 spec.role(),
                 AppContainer.of(app, spec.ports(), digests),
                 null,

@@ -1,4 +1,4 @@
-package io.slipway.replication;
+package io.slipway.runtime.format;
 
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
@@ -7,8 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Declares the {@link FormatLevel} that a part of the stored state needs: a type of record, a field, an enum constant,
- * or a whole {@link Core}. While the log has a lower level, {@link Shell} refuses every decision that uses this part.
+ * Declares the format level that a part of the stored state needs: a type of record, a field, an enum constant,
+ * or a whole {@code Core}. While the log has a lower level, {@code Shell} refuses every decision that uses this part.
  * A field is unused while it is null, empty, zero or false; codecs must leave it out then.
  */
 @Documented

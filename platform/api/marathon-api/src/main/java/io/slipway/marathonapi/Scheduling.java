@@ -1,0 +1,75 @@
+package io.slipway.marathonapi;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.marathonapi.ValidationFailure.Violation;
+import io.slipway.runtime.format.Since;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalInt;
+
+/**
+ * What Slipway adds to the scheduling of apps, pods and jobs. In JSON these are fields of the app, of the pod's
+ * {@code scheduling}, and of the job's {@code run}. Defaults are not written.
+ *
+ * @param priority empty for a workload that neither preempts nor is preempted
+ * @param revocable whether it may run on lent resources
+ */
+public record Scheduling(
+        @Since(level = 2, feature = "a priority") OptionalInt priority,
+
+        @Since(level = 2, feature = "running on lent resources")
+        boolean revocable) {
+    /** As in Marathon. */
+    public static final Scheduling DEFAULT = new Scheduling(OptionalInt.empty(), false);
+
+    /** The highest priority; the lowest is 0. */
+    public static final int PRIORITY_MAX = 1000;
+
+    /** A copy with this priority. */
+    public Scheduling withPriority(int other) {
+        return new Scheduling(OptionalInt.of(other), revocable);
+    }
+
+    /** A copy that may run on lent resources, or not. */
+    public Scheduling withRevocable(boolean other) {
+        return new Scheduling(priority, other);
+    }
+
+    /** Reads the fields from an object that has others too. What is not valid gets its default. */
+    public static Scheduling in(JsonNode json) {
+        return read(new JsonFields(json, "", new Findings()));
+    }
+
+    static Scheduling read(JsonFields fields) {
+        Integer priority = fields.integer("priority");
+        if (priority != null && (priority < 0 || priority > PRIORITY_MAX)) {
+            fields.wrong("priority", "is " + priority + "; expected 0 (lowest) to " + PRIORITY_MAX + " (highest)");
+            priority = null;
+        }
+        return new Scheduling(
+                priority == null ? OptionalInt.empty() : OptionalInt.of(priority), fields.flag("revocable", false));
+    }
+
+    /** The fields that differ from their defaults. */
+    public ObjectNode json() {
+        ObjectNode json = AppJson.object();
+        priority.ifPresent(value -> json.put("priority", value));
+        if (revocable) {
+            json.put("revocable", true);
+        }
+        return json;
+    }
+
+    /** @param path of the object with the fields */
+    static List<Violation> check(String path, RunSpec spec) {
+        List<Violation> violations = new ArrayList<>();
+        if (spec.scheduling().revocable && spec.isResident()) {
+            violations.add(
+                    new Violation(
+                            path + "/revocable",
+                            "cannot be used with persistent volumes, because lent resources can be taken back at any time; remove one of them"));
+        }
+        return violations;
+    }
+}
