@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.slipway.jobs.definition.Job;
 import io.slipway.jobs.schedule.Schedule;
 import io.slipway.mesosapi.FrameworkId;
-import io.slipway.replication.Since;
+import io.slipway.runtime.format.Since;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
