@@ -6,7 +6,7 @@ import io.slipway.json.JsonForms;
 import io.slipway.json.StoredCodec;
 import io.slipway.marathonapi.PathId;
 import io.slipway.replication.Core;
-import io.slipway.replication.Since;
+import io.slipway.runtime.format.Since;
 import java.util.List;
 
 /** The policies in the log. Changed on its event loop only; any thread can read the {@link #state}. */
