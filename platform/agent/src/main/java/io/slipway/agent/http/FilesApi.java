@@ -284,9 +284,9 @@ public final class FilesApi {
         return HttpResponse.json(200, json.toByteArray());
     }
 
-    private static List<Path> children(Path folder) throws IOException {
+    private List<Path> children(Path folder) throws IOException {
         List<Path> children = new ArrayList<>();
-        try (DirectoryStream<Path> stream = Files.newDirectoryStream(folder)) {
+        try (DirectoryStream<Path> stream = files.list(folder)) {
             stream.forEach(children::add);
         }
         children.sort(null);

@@ -12,6 +12,7 @@ import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.SecureDirectoryStream;
 import java.nio.file.StandardOpenOption;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -48,7 +49,7 @@ final class ServedFiles {
                 return Optional.empty();
             }
             Path real = path.toRealPath();
-            boolean isLog = log != null && real.equals(log.toRealPath());
+            boolean isLog = LOG_NAMES.contains(requested);
             Path root = root();
             boolean isSandbox = real.startsWith(root)
                     && !real.equals(root)
@@ -67,22 +68,23 @@ final class ServedFiles {
         if (!real.startsWith(root())) {
             return Files.newByteChannel(real, READ);
         }
-        try (DirectoryStream<Path> root = Files.newDirectoryStream(root())) {
-            return below(root, root().relativize(real), 0, real);
+        try (DirectoryStream<Path> folder = list(real.resolveSibling(""))) {
+            return folder instanceof SecureDirectoryStream<Path> secure
+                    ? secure.newByteChannel(real.getFileName(), READ)
+                    : Files.newByteChannel(real, READ);
         }
     }
 
-    private static SeekableByteChannel below(DirectoryStream<Path> folder, Path relative, int depth, Path real)
-            throws IOException {
-        if (!(folder instanceof SecureDirectoryStream<Path> secure)) {
-            return Files.newByteChannel(real, READ); // this system does not support opening relative to a folder
+    /** Opens a folder in the same way, on systems that can open one relative to another. */
+    @SuppressWarnings("StreamResourceLeak") // the caller closes it
+    DirectoryStream<Path> list(Path real) throws IOException {
+        if (real.equals(root())) {
+            return Files.newDirectoryStream(real);
         }
-        Path name = relative.getName(depth);
-        if (depth == relative.getNameCount() - 1) {
-            return secure.newByteChannel(name, READ);
-        }
-        try (DirectoryStream<Path> next = secure.newDirectoryStream(name, LinkOption.NOFOLLOW_LINKS)) {
-            return below(next, relative, depth + 1, real);
+        try (DirectoryStream<Path> parent = list(Objects.requireNonNull(real.getParent()))) {
+            return parent instanceof SecureDirectoryStream<Path> secure
+                    ? secure.newDirectoryStream(real.getFileName(), LinkOption.NOFOLLOW_LINKS)
+                    : Files.newDirectoryStream(real);
         }
     }
 
@@ -104,7 +106,7 @@ final class ServedFiles {
         return Files.exists(root) ? root.toRealPath() : root.toAbsolutePath().normalize();
     }
 
-    private @Nullable Path named(String requested) {
+    private @Nullable Path named(String requested) throws IOException {
         if (LOG_NAMES.contains(requested)) {
             return log;
         }
@@ -113,9 +115,9 @@ final class ServedFiles {
         if (virtual.matches() && id != null) {
             Path latest = sandboxes.latest(id, virtual.group(1), virtual.group(2));
             String rest = virtual.group(3);
-            return rest == null || rest.equals("/") ? latest : latest.resolve(rest.substring(1));
+            return rest == null ? latest : Path.of(latest + rest);
         }
         Path path = Path.of(requested);
-        return path.isAbsolute() && !path.equals(log) ? path : null;
+        return path.startsWith(sandboxes.root()) || path.startsWith(root()) ? path : null;
     }
 }

@@ -11,6 +11,7 @@ import io.slipway.mesosapi.AgentId;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -114,6 +115,23 @@ class FilesApiTest {
                 new String[] {"/outside/file", "/other/file", "/../../../u/runs/d/../../../t/runs/c/other/file"}) {
             HttpRequest request = HttpRequest.get("/files/read?offset=0&path=" + sandbox + path);
             assertThat(api.read(request).status()).as(path).isEqualTo(404);
+        }
+    }
+
+    @Test
+    void servesNothingElseUnderTheNameOfATask() throws Exception {
+        Files.createSymbolicLink(sandbox.resolveSibling("latest"), sandbox);
+        Files.createSymbolicLink(sandbox.resolve("log"), work.resolve("agent.log"));
+        Path other = Files.createDirectories(work.resolve("slaves/a/frameworks/f/executors/u/runs/d"));
+        Path file = Files.writeString(other.resolve("file"), "other");
+        String lookalike = work + "/tmp/frameworks//f/executors/u/frameworks/f/executors/t";
+        Files.createSymbolicLink(Files.createDirectories(Path.of(lookalike)).resolve("link"), file);
+
+        for (String path : List.of(sandbox + "/log", "/framework/f/executor/t/latest/" + file, lookalike + "/link")) {
+            assertThat(api.read(HttpRequest.get("/files/read?offset=0&path=" + path))
+                            .status())
+                    .as(path)
+                    .isEqualTo(404);
         }
     }
 
