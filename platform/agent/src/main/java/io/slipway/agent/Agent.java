@@ -3,6 +3,7 @@ package io.slipway.agent;
 import io.slipway.agent.check.NetworkProber;
 import io.slipway.agent.checkpoint.Checkpoints;
 import io.slipway.agent.cleanup.DiskCleanup;
+import io.slipway.agent.container.process.NodeFolders;
 import io.slipway.agent.exec.ExecSessions;
 import io.slipway.agent.executor.ExecutorPort;
 import io.slipway.agent.fetch.TaskFetcher;
@@ -154,6 +155,17 @@ public final class Agent {
             AgentGateway gateway,
             TaskFetcher fetcher,
             Map<String, String> environment) {
+        return start(config, context, gateway, fetcher, environment, NodeFolders.NONE);
+    }
+
+    /** The same for an agent whose node has more folders than the work folder. */
+    public static Agent start(
+            AgentConfig config,
+            ComponentContext context,
+            AgentGateway gateway,
+            TaskFetcher fetcher,
+            Map<String, String> environment,
+            NodeFolders node) {
         EventLoop loop = context.loop();
         WorkFolder work = WorkFolder.open(config.work());
         WorkerThreads threads = WorkerThreads.start(config.hostname());
@@ -165,7 +177,7 @@ public final class Agent {
             boolean rebooted = boot.isAfter(checkpoints.boot());
             Jdks jdks = JdkSearch.ofThisMachine().find();
             Resources resources = config.resources() == null ? DetectedResources.of(config.work()) : config.resources();
-            ContainerSetup containers = ContainerSetup.of(config, checkpoints.folder(), environment);
+            ContainerSetup containers = ContainerSetup.of(config, checkpoints.folder(), environment, node, jdks);
             Attributes attributes = attributes(config.attributes(), resources);
             AgentInfo info = new AgentInfo(
                     known.orElse(null),

@@ -5,8 +5,13 @@ import io.slipway.agent.container.Containerizers;
 import io.slipway.agent.container.docker.DockerContainerizer;
 import io.slipway.agent.container.docker.DockerSettings;
 import io.slipway.agent.container.docker.EngineSockets;
+import io.slipway.agent.container.process.NodeFolders;
 import io.slipway.agent.container.process.ProcessContainerizer;
 import io.slipway.agent.container.process.ProcessSettings;
+import io.slipway.agent.container.process.TaskIsolation;
+import io.slipway.agent.jdk.Jdk;
+import io.slipway.agent.jdk.Jdks;
+import io.slipway.agent.volume.Volumes;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.resources.Attributes;
 import io.slipway.resources.Value;
@@ -24,24 +29,37 @@ import org.jspecify.annotations.Nullable;
  * @param socket of the container engine; null without one
  */
 record ContainerSetup(
-        AgentConfig config, Path state, @Nullable Path socket) {
-    /** Looks for an engine. Blocks. */
-    static ContainerSetup of(AgentConfig config, Path state, Map<String, String> environment) throws IOException {
+        AgentConfig config,
+        Path state,
+        TaskIsolation isolation,
+        @Nullable Path socket) {
+    /** Looks for an engine, and tries how tasks can be isolated. Blocks. */
+    static ContainerSetup of(
+            AgentConfig config, Path state, Map<String, String> environment, NodeFolders node, Jdks jdks)
+            throws IOException {
+        TaskIsolation isolation = TaskIsolation.detect(
+                config.work(),
+                node.plus(
+                        Volumes.of(config.work(), config.resources()).foldersOnDisks(),
+                        jdks.all().stream().map(Jdk::home).toList()));
         AgentConfig.Docker docker = config.docker();
         if (!docker.enabled()) {
-            return new ContainerSetup(config, state, null);
+            return new ContainerSetup(config, state, isolation, null);
         }
         return new ContainerSetup(
                 config,
                 state,
+                isolation,
                 docker.socket() != null
                         ? docker.socket()
                         : EngineSockets.find(environment, state).orElse(null));
     }
 
-    /** These attributes and {@link TaskInfo#ENGINE_ATTRIBUTE}. */
+    /** These attributes, that of the isolation, and {@link TaskInfo#ENGINE_ATTRIBUTE}. */
     Attributes describe(Attributes attributes) {
-        return attributes.with(TaskInfo.ENGINE_ATTRIBUTE, new Value.Text(socket == null ? "none" : "docker"));
+        return isolation
+                .describe(attributes)
+                .with(TaskInfo.ENGINE_ATTRIBUTE, new Value.Text(socket == null ? "none" : "docker"));
     }
 
     /**
@@ -59,7 +77,7 @@ record ContainerSetup(
                 containment.maxProcesses(),
                 containment.logBytes(),
                 containment.logFiles());
-        ProcessContainerizer processes = new ProcessContainerizer(settings, loop, blocking);
+        ProcessContainerizer processes = new ProcessContainerizer(settings, isolation, loop, blocking);
         if (socket == null) {
             return new Containerizers(Map.of(ContainerKind.PROCESS, processes));
         }

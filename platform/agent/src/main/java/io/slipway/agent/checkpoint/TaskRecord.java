@@ -1,5 +1,7 @@
 package io.slipway.agent.checkpoint;
 
+import io.slipway.agent.container.ContainerKind;
+import io.slipway.mesosapi.Confinement;
 import io.slipway.mesosapi.ContainerId;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.FrameworkInfo;
@@ -35,12 +37,22 @@ public record TaskRecord(
         return id;
     }
 
-    /** The user it runs as: its own, else the framework's; null for the agent's. */
+    /** The user it runs as: its own, else its confinement's or the framework's; null for the agent's or its image's. */
     public @Nullable String user() {
-        if (task.command().user() != null) {
-            return task.command().user();
+        String named = task.command().user();
+        Confinement confinement = confinement();
+        if (confinement != null && (named == null || named.isEmpty())) {
+            return ContainerKind.of(task) == ContainerKind.PROCESS ? confinement.user() : null;
+        }
+        if (named != null) {
+            return named;
         }
         return framework.user().isEmpty() ? null : framework.user();
+    }
+
+    /** Null for a task that is not kept apart from others. */
+    public @Nullable Confinement confinement() {
+        return Confinement.of(task).orElse(null);
     }
 
     /** The token with which it can use the cluster's API; null when it has none. */

@@ -1,5 +1,6 @@
 package io.slipway.agent.container;
 
+import io.slipway.mesosapi.Confinement;
 import io.slipway.mesosapi.ContainerId;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  *     environment} when an earlier agent process launched the container
  * @param image null for a process
  * @param terminal whether it gets a pseudo-terminal
+ * @param confinement null for a task that is not kept apart from others
  */
 public record ContainerSpec(
         ContainerId id,
@@ -37,7 +39,8 @@ public record ContainerSpec(
         ContainerLimits limits,
         Set<String> secrets,
         @Nullable ImageSpec image,
-        boolean terminal) {
+        boolean terminal,
+        @Nullable Confinement confinement) {
     /**
      * Copies the collections.
      *
@@ -63,14 +66,15 @@ public record ContainerSpec(
             Map<String, String> environment,
             @Nullable String user,
             ContainerLimits limits) {
-        this(id, records, sandbox, folders, command, environment, user, limits, Set.of(), null, false);
+        this(id, records, sandbox, folders, command, environment, user, limits, Set.of(), null, false, null);
     }
 
     /** The same with more variables. */
     public ContainerSpec withVariables(Map<String, String> more) {
         Map<String, String> all = new LinkedHashMap<>(environment);
         all.putAll(more);
-        return new ContainerSpec(id, records, sandbox, folders, command, all, user, limits, secrets, image, terminal);
+        return new ContainerSpec(
+                id, records, sandbox, folders, command, all, user, limits, secrets, image, terminal, confinement);
     }
 
     @Override

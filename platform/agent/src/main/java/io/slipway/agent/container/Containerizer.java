@@ -1,5 +1,6 @@
 package io.slipway.agent.container;
 
+import io.slipway.mesosapi.Confinement;
 import io.slipway.mesosapi.ContainerId;
 import java.nio.file.Path;
 import java.util.List;
@@ -55,9 +56,10 @@ public interface Containerizer extends AutoCloseable {
      * when that is the agent's own user. Blocks.
      *
      * @param user null for the agent's own
+     * @param confinement of the container; null for none
      * @throws LaunchException when nothing can run as that user
      */
-    List<String> asUser(@Nullable String user);
+    List<String> asUser(@Nullable String user, @Nullable Confinement confinement);
 
     /** Its images, if its containers have any. */
     default Optional<ImageCatalog> catalog() {

@@ -12,6 +12,7 @@ import io.slipway.artifacts.transfer.Cancellation;
 import io.slipway.artifacts.transfer.FetchProgress;
 import io.slipway.mesosapi.CommandInfo;
 import io.slipway.runtime.jdk.JavaSource;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -21,6 +22,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.junit.jupiter.api.Order;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,6 +34,7 @@ public final class ArtifactsTaskFetcher implements TaskFetcher {
     private final Fetcher fetcher;
     private final Executor threads;
     private final Optional<JavaSource> javaSource;
+    private final URI frontDoor;
     private volatile String problem = "";
 
     /**
@@ -39,7 +42,8 @@ public final class ArtifactsTaskFetcher implements TaskFetcher {
      * @param threads run the fetches; their number is the number of parallel fetches
      * @param javaSource empty to fetch no Java runtimes
      */
-    public ArtifactsTaskFetcher(Fetcher fetcher, Executor threads, Optional<JavaSource> javaSource) {
+    public ArtifactsTaskFetcher(Fetcher fetcher, Executor threads, Optional<JavaSource> javaSource, URI frontDoor) {
+        this.frontDoor = frontDoor;
         this.javaSource = javaSource;
         this.fetcher = fetcher;
         this.threads = threads;
@@ -61,6 +65,11 @@ public final class ArtifactsTaskFetcher implements TaskFetcher {
     @Override
     public Optional<JavaFetcher> java() {
         return javaSource.map(source -> new SourceJavaFetcher(fetcher, source, this));
+    }
+
+    @Override
+    public Optional<URI> frontDoor() {
+        return Optional.of(frontDoor);
     }
 
     /** Runs a fetch when a thread is free. */

@@ -40,6 +40,11 @@ public interface TaskFetcher {
         return 0;
     }
 
+    /** Where this machine reaches the masters' API with the token of a task. */
+    default Optional<URI> frontDoor() {
+        return Optional.empty();
+    }
+
     /** Fetches Java runtimes; empty if the agent only uses installed ones. */
     default Optional<JavaFetcher> java() {
         return Optional.empty();

@@ -27,7 +27,8 @@ import java.util.function.Supplier;
  * The executor API v1. Thread-safe.
  *
  * @param loop owns {@code executors}
- * @param needsToken whether a request without a token is refused; one with a wrong token always is
+ * @param needsToken whether a request without a token is refused; one with a wrong token, or for a confined executor,
+ *     always is
  */
 public record ExecutorApi(
         EventLoop loop, TaskExecutors executors, ExecutorPort port, Supplier<AgentInfo> agent, boolean needsToken)
@@ -94,7 +95,7 @@ public record ExecutorApi(
         Optional<String> shown =
                 request.headers().first("Authorization").map(field -> field.replaceFirst("(?i)^bearer +", ""));
         return shown.isEmpty()
-                ? !needsToken
+                ? !needsToken && !link.isConfined()
                 : port.token(link.container())
                         .filter(token -> new BearerToken(token).isSameAs(shown.get()))
                         .isPresent();

@@ -94,6 +94,9 @@ public record Sandboxes(Path work) {
      */
     public void create(Path sandbox, @Nullable String user) throws IOException {
         Files.createDirectories(sandbox);
+        // An earlier run of the same executor may have been confined.
+        Files.setPosixFilePermissions(
+                sandbox.resolveSibling(""), Files.getPosixFilePermissions(sandbox.resolve("../..")));
         takeBack(sandbox);
         if (user == null || user.equals(System.getProperty("user.name"))) {
             Files.setPosixFilePermissions(sandbox, PosixFilePermissions.fromString("rwx--x--x"));
@@ -113,6 +116,11 @@ public record Sandboxes(Path work) {
             Files.setAttribute(sandbox, "unix:uid", Files.getAttribute(parent, "unix:uid"));
             Files.setAttribute(sandbox, "unix:gid", Files.getAttribute(parent, "unix:gid"));
         }
+    }
+
+    /** Denies access to all but the agent, whatever a task does with the folders below. */
+    public static void keepToAgent(Path folder) throws IOException {
+        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
     }
 
     /** Denies access to tasks of other users. */

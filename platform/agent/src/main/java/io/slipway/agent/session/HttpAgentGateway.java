@@ -2,6 +2,7 @@ package io.slipway.agent.session;
 
 import io.slipway.http.BearerToken;
 import io.slipway.http.HttpTransport;
+import io.slipway.mesosapi.Confinement;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.mesosapi.agent.AgentGateway;
 import io.slipway.mesosapi.agent.FromAgent;
@@ -195,6 +196,8 @@ public final class HttpAgentGateway implements AgentGateway {
             if (here.tokens) {
                 environment.put(TOKEN_VARIABLE, ids.hex(TOKEN_BYTES));
             }
+        } else if (here.tokens && Confinement.of(task).isPresent()) {
+            environment.putIfAbsent(TOKEN_VARIABLE, ids.hex(TOKEN_BYTES)); // for its Java and its image
         }
         return new ToAgent.Run(run.framework(), with(task, environment));
     }

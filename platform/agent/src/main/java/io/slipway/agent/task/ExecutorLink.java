@@ -79,6 +79,11 @@ public final class ExecutorLink {
         return own.record().containerId();
     }
 
+    /** Whether it is kept apart from the tasks of other users. */
+    public boolean isConfined() {
+        return own().record().confinement() != null;
+    }
+
     /** Whether it has a connection. */
     public boolean isSubscribed() {
         return connection != null;

@@ -112,7 +112,7 @@ final class TaskContainer {
 
     /** See {@link Containerizer#asUser}. Blocks. */
     List<String> asUser() {
-        return containerizer().asUser(record.user());
+        return containerizer().asUser(record.user(), record.confinement());
     }
 
     /** See {@link Containerizer#provideImage}. */
@@ -209,7 +209,8 @@ final class TaskContainer {
                 ContainerLimits.of(task.resources(), task.options()),
                 task.command().secrets().variables().keySet(),
                 image,
-                task.options().terminal());
+                task.options().terminal(),
+                record.confinement());
         return task.runsExecutor() ? spec.withVariables(services.executorPort().variables(record)) : spec;
     }
 }

@@ -65,7 +65,12 @@ final class TaskFetch {
             if (!cancelled && !java.isEmpty()) {
                 Consumer<Jdk> use = jdk -> threads.onLoop(() -> container.use(jdk));
                 JavaFetcher fetcher = services.fetcher().java().orElseThrow();
-                await(fetcher.start(java, order, progress, use), "Java", log, listener, listener::fetched);
+                await(
+                        fetcher.start(java, shared(record, services), progress, use),
+                        "Java",
+                        log,
+                        listener,
+                        listener::fetched);
             } else if (cancelled || ContainerKind.of(record.task()) == ContainerKind.PROCESS) {
                 listener.fetched();
             } else {
@@ -112,11 +117,21 @@ final class TaskFetch {
     /** The image that the labels name in a bundle. It is downloaded in the name of the task of {@code record}. */
     static ImageSource.@Nullable Bundled bundled(Map<String, String> labels, TaskRecord record, TaskServices services) {
         String sha256 = labels.get(ImageArchive.LABEL);
-        TaskFetcher.Order order =
-                new TaskFetcher.Order(List.of(), record.sandbox(), lockFilesUrl(record), record.token(), List::of);
+        TaskFetcher.Order order = shared(record, services);
         return sha256 == null || !Sha256.isOne(sha256)
                 ? null
                 : new ImageSource.Bundled(sha256, progress -> services.fetcher().bundled(sha256, order, progress));
+    }
+
+    /** For Java and images, which other tasks use too: a confined task must not choose their source by a variable. */
+    private static TaskFetcher.Order shared(TaskRecord record, TaskServices services) {
+        URI locks = record.confinement() == null
+                ? lockFilesUrl(record)
+                : services.fetcher()
+                        .frontDoor()
+                        .map(door -> door.resolve("/package/locks/"))
+                        .orElse(null);
+        return new TaskFetcher.Order(List.of(), record.sandbox(), locks, record.token(), List::of);
     }
 
     /** Makes a running fetch fail soon. */

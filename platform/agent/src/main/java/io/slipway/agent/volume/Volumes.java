@@ -72,6 +72,15 @@ public record Volumes(Path work, List<String> disks) {
         }
     }
 
+    /** Creates the folders for volumes on the further disks, so that they can be hidden from the first task on. */
+    public List<Path> foldersOnDisks() {
+        List<Path> folders = disks.stream()
+                .flatMap(disk -> Stream.of(Path.of(disk, "volumes"), Path.of(disk, "volumes-lost")))
+                .toList();
+        folders.forEach(folder -> folder.toFile().mkdir()); // a missing disk is reported to the task that needs it
+        return folders;
+    }
+
     /** The folder of a volume. */
     public Path folder(Place place) {
         return root(place)

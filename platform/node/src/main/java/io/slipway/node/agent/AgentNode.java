@@ -68,6 +68,7 @@ public final class AgentNode implements Node {
                 settings.javaSource(),
                 events,
                 loop -> ports.connectToMasters(loop, running),
+                ports.taskUrl(),
                 settings.stopTasks());
         Agent agent = agents.agents().get(0);
         running.complete(agent);

@@ -134,6 +134,11 @@ final class AgentPorts {
         return port;
     }
 
+    /** The URL of the port for tasks. */
+    URI taskUrl() {
+        return taskPort.address();
+    }
+
     /** The URL of the main port. */
     String url() {
         return url;

@@ -3,11 +3,13 @@ package io.slipway.node.agent;
 import io.slipway.agent.Agent;
 import io.slipway.agent.AgentConfig;
 import io.slipway.agent.AgentException;
+import io.slipway.agent.container.process.NodeFolders;
 import io.slipway.agent.fetch.ArtifactsTaskFetcher;
 import io.slipway.artifacts.Fetcher;
 import io.slipway.artifacts.FetcherConfig;
 import io.slipway.artifacts.cache.CacheLimits;
 import io.slipway.mesosapi.agent.AgentGateway;
+import io.slipway.node.process.Distribution;
 import io.slipway.node.process.Home;
 import io.slipway.node.process.NodeException;
 import io.slipway.node.process.ProcessContext;
@@ -16,6 +18,7 @@ import io.slipway.runtime.events.EventLog;
 import io.slipway.runtime.jdk.JavaSource;
 import io.slipway.runtime.lifecycle.Closers;
 import io.slipway.runtime.loop.EventLoop;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +29,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The agents of a process. They share one artefact fetcher with its cache.
@@ -49,6 +53,7 @@ public record LocalAgents(List<Agent> agents) {
      * @param cache limits of the artefact cache
      * @param events where agents report what happens to them and their tasks
      * @param gateway creates an agent's connection to the master, on the agent's event loop
+     * @param frontDoor where tasks reach the masters' API
      * @param stopTasks whether tasks are stopped with the process
      */
     public static LocalAgents start(
@@ -59,6 +64,7 @@ public record LocalAgents(List<Agent> agents) {
             Optional<JavaSource> javaSource,
             EventLog events,
             Function<EventLoop, AgentGateway> gateway,
+            URI frontDoor,
             boolean stopTasks) {
         Closers closers = process.closers();
         Fetcher fetcher = closers.add(
@@ -86,12 +92,20 @@ public record LocalAgents(List<Agent> agents) {
                     config,
                     context,
                     gateway.apply(context.loop()),
-                    new ArtifactsTaskFetcher(fetcher, threads, javaSource),
-                    environment));
+                    new ArtifactsTaskFetcher(fetcher, threads, javaSource, frontDoor),
+                    environment,
+                    folders(home, process.distribution())));
             closers.onClose("agent " + config.hostname(), () -> agent.close(stopTasks));
             agents.add(agent);
         }
         return new LocalAgents(agents);
+    }
+
+    /** Parts of the home may be links to other disks. */
+    private static NodeFolders folders(Home home, Distribution distribution) {
+        return new NodeFolders(
+                Stream.of("", "agents", "cache", "logs").map(home::resolve).toList(),
+                List.of(home.resolve("bin"), home.resolve("cache/java"), distribution.root()));
     }
 
     private static Agent start(Supplier<Agent> agent) {

@@ -136,6 +136,7 @@ public final class LocalCluster implements Node {
                 settings.javaSource(),
                 controlPlane.events(),
                 loop -> controlPlane.master().agentGateway(),
+                URI.create(url),
                 settings.stopTasks());
         controlPlane.open(door, routes(agents.agents(), controlPlane.dns()));
         Optional<InetSocketAddress> dns = controlPlane.dns().server().map(DnsServer::address);

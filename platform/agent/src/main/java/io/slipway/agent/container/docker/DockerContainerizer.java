@@ -15,6 +15,7 @@ import io.slipway.agent.container.Owner;
 import io.slipway.agent.container.process.ProcessContainerizer;
 import io.slipway.artifacts.image.ImageName;
 import io.slipway.json.Json;
+import io.slipway.mesosapi.Confinement;
 import io.slipway.mesosapi.ContainerId;
 import io.slipway.mesosapi.ContainerInfo.Network;
 import io.slipway.runtime.loop.EventLoop;
@@ -122,9 +123,14 @@ public final class DockerContainerizer implements Containerizer {
         Images.Present present = images.find(ImageName.parse(image.name()))
                 .orElseThrow(
                         () -> new EngineException(404, "the image " + image.name() + " was deleted meanwhile", null));
+        Optional<ConfinedContainer> confined = ConfinedContainer.of(spec);
+        if (confined.isPresent()) {
+            confined.get().prepare(image.container());
+        }
         ContainerRequest requests = new ContainerRequest(
                 settings, EngineHost.of(engine.info(), settings), spec, image, path -> inSandbox(spec, path));
         ObjectNode request = requests.json(present.inspected());
+        confined.ifPresent(container -> container.restrict(request));
         request.put("Image", present.name());
         Optional<ContainerId> holder = GroupNetworks.holderOf(image);
         if (holder.isPresent()) {
@@ -297,8 +303,9 @@ public final class DockerContainerizer implements Containerizer {
     }
 
     @Override
-    public List<String> asUser(@Nullable String user) {
-        return processes.asUser(user);
+    public List<String> asUser(@Nullable String user, @Nullable Confinement confinement) {
+        // A confined task may be any user in its image, but not on the machine.
+        return processes.asUser(confinement == null ? user : confinement.user(), confinement);
     }
 
     @Override

@@ -60,6 +60,7 @@ final class ProcessContainer implements Container {
     private volatile boolean unwatched;
     private final CompletableFuture<String> warning = new CompletableFuture<>();
 
+    private boolean keepsAccounts;
     private boolean leaderEnded;
     private boolean empty;
     private @Nullable Integer code;
@@ -88,6 +89,7 @@ final class ProcessContainer implements Container {
         this.processes = new ContainerProcesses(
                 runtime.table(), cgroup, ProcessContainerizer.marker(spec), ownsId ? recorded.task() : 0);
         this.terminal = Files.exists(records.keys());
+        this.keepsAccounts = new TaskView(spec.records()).exists();
         this.started = records.started();
         this.period = recovered ? RECOVERED : SLOW;
     }
@@ -265,6 +267,8 @@ final class ProcessContainer implements Container {
         if (detectOutOfMemory() || graceIsOver()) {
             return killAfterGrace(processes.processes());
         }
+        keepsAccounts =
+                keepsAccounts && supervisorAlive() && new TaskView(spec.records()).keepAccounts(recorded.supervisor());
         return stopDeadlineNanos == null ? period : FAST;
     }
 

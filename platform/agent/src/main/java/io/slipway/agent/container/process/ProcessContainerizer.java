@@ -9,6 +9,7 @@ import io.slipway.agent.container.DiskFull;
 import io.slipway.agent.container.EndedContainer;
 import io.slipway.agent.container.Exec;
 import io.slipway.agent.container.LaunchException;
+import io.slipway.mesosapi.Confinement;
 import io.slipway.mesosapi.ContainerId;
 import io.slipway.runtime.loop.EventLoop;
 import java.io.BufferedReader;
@@ -55,7 +56,7 @@ public final class ProcessContainerizer implements Containerizer {
     private final ProcessSettings settings;
     private final ProcessRuntime runtime;
     private final Cgroups cgroups;
-    private final TaskUsers users;
+    private final TaskIsolation isolation;
     private final Map<Path, ProcessContainer> watched = new ConcurrentHashMap<>();
 
     /**
@@ -65,7 +66,8 @@ public final class ProcessContainerizer implements Containerizer {
      * @param blocking threads that may block
      * @throws IOException when the work folder cannot be written
      */
-    public ProcessContainerizer(ProcessSettings settings, EventLoop loop, Executor blocking) throws IOException {
+    public ProcessContainerizer(ProcessSettings settings, TaskIsolation isolation, EventLoop loop, Executor blocking)
+            throws IOException {
         if (System.getProperty(LAUNCH_MECHANISM) == null
                 && Runtime.version().feature() <= LAST_WITH_VFORK
                 && Files.isDirectory(Path.of("/proc/self"))) {
@@ -73,13 +75,13 @@ public final class ProcessContainerizer implements Containerizer {
             System.setProperty(LAUNCH_MECHANISM, "VFORK");
         }
         this.settings = settings;
-        this.users = new TaskUsers();
+        this.isolation = isolation;
         this.runtime = new ProcessRuntime(
                 loop,
                 blocking,
                 new ProcessTable(),
                 Supervisor.install(settings.work().resolve("bin")),
-                users,
+                isolation.users(),
                 new AtomicBoolean());
         this.cgroups = settings.controlGroups()
                 ? Cgroups.discover(Path.of("/proc/self/mountinfo"), Path.of("/proc/self/cgroup"), settings.name())
@@ -135,8 +137,8 @@ public final class ProcessContainerizer implements Containerizer {
     }
 
     @Override
-    public List<String> asUser(@Nullable String user) {
-        return users.resolve(user).map(users::command).orElse(List.of());
+    public List<String> asUser(@Nullable String user, @Nullable Confinement confinement) {
+        return isolation.asUser(user, confinement);
     }
 
     /** What weighs its processes against containers; empty without cgroups. */
@@ -146,9 +148,7 @@ public final class ProcessContainerizer implements Containerizer {
 
     @Override
     public String isolation() {
-        String user =
-                users.canSwitch() ? "tasks run as the user they request" : "all tasks run as the agent's own user";
-        return cgroups.describe() + "; " + user;
+        return cgroups.describe() + "; " + isolation.describe();
     }
 
     @Override
@@ -160,21 +160,16 @@ public final class ProcessContainerizer implements Containerizer {
     }
 
     private Container launchNow(ContainerSpec spec) throws IOException {
-        Optional<TaskUsers.Account> account = users.resolve(spec.user());
-        if (account.isPresent()) {
-            TaskUsers.checkReachable(spec.sandbox(), account.get());
-            account.get().owner().give(spec.sandbox());
-            for (Path folder : spec.folders()) {
-                TaskUsers.checkReachable(folder, account.get());
-                account.get().owner().giveUnlessOwned(folder);
-            }
-        }
+        List<String> asUser = isolation.prepare(spec);
         @Nullable Cgroup cgroup = cgroups.create(spec.id(), spec.limits(), settings.capCpu(), settings.maxProcesses());
         SupervisorFiles records = new SupervisorFiles(spec.records());
         ProcessContainer container = null;
         try {
             boolean terminal = hasTerminal(spec);
-            records.prepare(supervisorSettings(spec, cgroup, account, terminal), environment(spec));
+            records.prepare(supervisorSettings(spec, cgroup, asUser, terminal), environment(spec));
+            if (spec.confinement() != null && !asUser.isEmpty()) {
+                records.closeNewFilesToOthers();
+            }
             List<String> command = terminal ? PseudoTerminal.around(spec.command(), FIRST_SIZE) : spec.command();
             SecretVariables secrets = SecretVariables.of(spec);
             Process process = secrets.openInput(runtime.supervisor().builder("supervise", spec.records(), command))
@@ -202,7 +197,7 @@ public final class ProcessContainerizer implements Containerizer {
     }
 
     private SupervisorFiles.Settings supervisorSettings(
-            ContainerSpec spec, @Nullable Cgroup cgroup, Optional<TaskUsers.Account> account, boolean terminal) {
+            ContainerSpec spec, @Nullable Cgroup cgroup, List<String> asUser, boolean terminal) {
         String joinFiles = cgroup == null
                 ? ""
                 : cgroup.joinFiles().stream().map(Path::toString).collect(Collectors.joining(" "));
@@ -211,7 +206,7 @@ public final class ProcessContainerizer implements Containerizer {
                 settings.logBytes(),
                 settings.logFiles(),
                 joinFiles,
-                account.map(users::prefix).orElse(""),
+                String.join(" ", asUser),
                 runtime.supervisor().setsid(),
                 !spec.secrets().isEmpty(),
                 terminal);

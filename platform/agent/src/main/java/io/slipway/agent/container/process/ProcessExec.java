@@ -2,6 +2,7 @@ package io.slipway.agent.container.process;
 
 import io.slipway.agent.container.ContainerSpec;
 import io.slipway.agent.container.Exec;
+import io.slipway.mesosapi.Confinement;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -16,7 +17,10 @@ record ProcessExec(ProcessRuntime runtime, ContainerSpec spec) {
     int run(Exec exec) throws IOException, InterruptedException {
         List<String> command =
                 exec.terminal() == null ? exec.command() : PseudoTerminal.around(exec.command(), exec.terminal());
-        String user = exec.user();
+        Confinement confinement = spec.confinement();
+        // The machine has no account for the user of a confinement.
+        boolean own = confinement != null && runtime.users().canSwitch() && Objects.equals(exec.user(), spec.user());
+        String user = own ? null : exec.user();
         // Also checked for the task's own user, which an agent that is not root has ignored.
         List<String> become = user == null ? List.of() : runtime.users().commandToBecome(user);
         String other = Objects.equals(user, spec.user()) ? null : user;

@@ -50,21 +50,26 @@ final class PseudoTerminal {
         }
     }
 
+    /** The process chooses its input, and must not make the agent open any other device. */
+    private static Optional<String> device(ProcessHandle process) {
+        try {
+            return Optional.of(Files.readSymbolicLink(Path.of("/proc/" + process.pid() + "/fd/0"))
+                            .toString())
+                    .filter(path -> path.matches("/dev/pts/[0-9]+"));
+        } catch (IOException e) {
+            return Optional.empty(); // it has ended
+        }
+    }
+
     /** Changes the size of the terminal of a process of {@link #around}, which may still be starting. */
     static void resize(long script, Exec.Terminal size) throws IOException, InterruptedException {
         Optional<ProcessHandle> inside = Retry.every(Duration.ofMillis(CHECK_MS))
                 .attempts(CHILD_CHECKS)
                 .poll(() -> inside(script), Optional::isPresent);
-        if (inside.isPresent()) {
+        Optional<String> device = inside.flatMap(PseudoTerminal::device);
+        if (device.isPresent()) {
             String stty = Programs.find("stty").map(Path::toString).orElse("stty");
-            new ProcessBuilder(
-                            stty,
-                            "-F",
-                            "/proc/" + inside.get().pid() + "/fd/0",
-                            "rows",
-                            "" + size.rows(),
-                            "cols",
-                            "" + size.columns())
+            new ProcessBuilder(stty, "-F", device.get(), "rows", "" + size.rows(), "cols", "" + size.columns())
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .start()

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -48,6 +49,11 @@ record SupervisorFiles(Path folder) {
                                         : settings.setsid().toString()) + "\nsecrets="
                         + (settings.secrets() ? "yes" : "") + "\nterminal=" + (settings.terminal() ? "yes" : "")
                         + "\n");
+    }
+
+    /** Keeps other users from reading what the task writes to shared folders, such as {@code /tmp}. */
+    void closeNewFilesToOthers() throws IOException {
+        Files.writeString(folder.resolve("environment"), "umask 027\n", StandardOpenOption.APPEND);
     }
 
     /** The input of the task's terminal; it only exists if the task has one. */

@@ -2,10 +2,12 @@ package io.slipway.agent.container.process;
 
 import io.slipway.agent.container.LaunchException;
 import io.slipway.agent.container.Owner;
+import io.slipway.mesosapi.Confinement;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +25,7 @@ final class TaskUsers {
     private final int ownUid;
     private final @Nullable Path setpriv;
     private final Map<String, Account> known = new ConcurrentHashMap<>();
+    private final Map<Confinement, Account> confined = new ConcurrentHashMap<>();
 
     /** An account of the machine. */
     record Account(String name, int uid, int gid) {
@@ -51,7 +54,7 @@ final class TaskUsers {
      *
      * @throws LaunchException when there is no such user, or the program to switch users is missing
      */
-    Optional<Account> resolve(@Nullable String user) {
+    Optional<Account> resolve(@Nullable String user, @Nullable Confinement confinement) {
         if (user == null || user.isEmpty()) {
             return Optional.empty();
         }
@@ -61,7 +64,9 @@ final class TaskUsers {
             }
             return Optional.empty();
         }
-        Account account = known.computeIfAbsent(user, TaskUsers::lookUp);
+        Account account = confinement != null && user.equals(confinement.user())
+                ? confined.computeIfAbsent(confinement, TaskUsers::checked)
+                : known.computeIfAbsent(user, TaskUsers::lookUp);
         if (account.uid() == ownUid) {
             return Optional.empty();
         }
@@ -86,18 +91,22 @@ final class TaskUsers {
         if (!canSwitch()) {
             throw new IOException("only an agent that runs as root and has the program 'setpriv' can switch users");
         }
-        return command(account);
+        return command(account, null);
     }
 
     /** The command to put before a program so that it runs as {@code account}. */
-    List<String> command(Account account) {
-        return List.of(
-                String.valueOf(setpriv), "--reuid=" + account.uid(), "--regid=" + account.gid(), "--init-groups", "--");
-    }
-
-    /** The same as text for a shell. */
-    String prefix(Account account) {
-        return String.join(" ", command(account));
+    List<String> command(Account account, @Nullable Confinement confinement) {
+        List<String> command = new ArrayList<>(
+                List.of(String.valueOf(setpriv), "--reuid=" + account.uid(), "--regid=" + account.gid()));
+        command.add(confinement != null && confinement.uid() == account.uid() ? "--clear-groups" : "--init-groups");
+        if (confinement != null) {
+            command.add("--no-new-privs");
+            if (confinement.lowPorts()) {
+                command.addAll(List.of("--inh-caps=+net_bind_service", "--ambient-caps=+net_bind_service"));
+            }
+        }
+        command.add("--");
+        return command;
     }
 
     /** @throws LaunchException when other users have no access to a parent folder of {@code sandbox} */
@@ -115,6 +124,21 @@ final class TaskUsers {
         }
     }
 
+    /** The task must not get the files of an account or a group that happens to have its number. */
+    private static Account checked(Confinement wanted) {
+        for (String database : List.of("passwd", "group")) {
+            String name = run("getent", database, String.valueOf(wanted.uid()))
+                    .map(entry -> entry.split(":", 2)[0])
+                    .orElse(wanted.user());
+            if (!name.equals(wanted.user())) {
+                throw new LaunchException(
+                        "cannot run the task as " + wanted.user() + ": its id " + wanted.uid() + " belongs to '" + name
+                                + "' in this node's " + database + " database; give '" + name + "' another id");
+            }
+        }
+        return new Account(wanted.user(), wanted.uid(), wanted.uid());
+    }
+
     private static Account lookUp(String user) {
         return find(user)
                 .orElseThrow(() -> new LaunchException(
@@ -127,7 +151,8 @@ final class TaskUsers {
                         .map(gid -> new Account(user, Integer.parseInt(uid), Integer.parseInt(gid))));
     }
 
-    private static Optional<String> run(String... command) {
+    /** What the command prints; empty if it fails. */
+    static Optional<String> run(String... command) {
         try {
             Process process = new ProcessBuilder(command)
                     .redirectError(ProcessBuilder.Redirect.DISCARD)

@@ -6,7 +6,8 @@
 # Only the agent has access to the folder CONTROL. The agent writes to it, before the start:
 #   settings     a shell script that sets sandbox, log_bytes, log_files, cgroups, as_user, new_session, secrets,
 #                terminal
-#   environment  a shell script that exports the task's variables, and nothing else
+#   environment  a shell script that exports the task's variables, and may set its umask
+#   view         for a confined task, a script that makes its mounts before this one runs; it uses passwd and group
 #   exit.new     a file with content, so that the exit code can be written when the disk is full
 #   abandoned    when a restarted agent finds no running task and has given up this launch
 # The supervisor writes to it:

@@ -54,7 +54,8 @@ class ContainerRequestTest {
                 new ContainerLimits(500, 64 << 20),
                 Set.of(),
                 image,
-                false);
+                false,
+                null);
         DockerSettings settings = new DockerSettings(
                 Path.of("/socket"),
                 Path.of("/state"),

@@ -30,7 +30,8 @@ final class ContainerFixture {
     ContainerFixture(Path work, boolean controlGroups, long logBytes) throws IOException {
         this.work = work;
         this.settings = new ProcessSettings(work, "test-" + UUID.randomUUID(), controlGroups, false, 500, logBytes, 3);
-        this.containers = new ProcessContainerizer(settings, loop, blocking);
+        this.containers =
+                new ProcessContainerizer(settings, TaskIsolation.detect(work, NodeFolders.NONE), loop, blocking);
         // JUnit makes temporary folders that only their owner may enter.
         for (Path at = work; at != null && at.startsWith("/tmp") && at.getNameCount() > 1; at = at.getParent()) {
             at.toFile().setExecutable(true, false);
@@ -71,7 +72,7 @@ final class ContainerFixture {
     /** Replaces the containers by those of a new agent process. */
     void restart() throws IOException {
         containers.close();
-        containers = new ProcessContainerizer(settings, loop, blocking);
+        containers = new ProcessContainerizer(settings, TaskIsolation.detect(work, NodeFolders.NONE), loop, blocking);
     }
 
     long supervisor(ContainerSpec spec) throws IOException {

@@ -297,9 +297,10 @@ class ProcessContainerizerTest {
     @Test
     @Needs(Need.ROOT)
     void returnsTheCommandToRunAProgramAsTheTasksUser() throws Exception {
-        assertThat(fixture.containers.asUser(null)).isEmpty();
-        assertThat(fixture.containers.asUser(System.getProperty("user.name"))).isEmpty();
-        List<String> command = new ArrayList<>(fixture.containers.asUser("nobody"));
+        assertThat(fixture.containers.asUser(null, null)).isEmpty();
+        assertThat(fixture.containers.asUser(System.getProperty("user.name"), null))
+                .isEmpty();
+        List<String> command = new ArrayList<>(fixture.containers.asUser("nobody", null));
         command.addAll(List.of("id", "-un"));
         Process process = new ProcessBuilder(command).start();
         assertThat(process.getInputStream()).hasContent("nobody");

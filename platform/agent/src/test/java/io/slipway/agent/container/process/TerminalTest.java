@@ -48,7 +48,8 @@ class TerminalTest {
                 plain.limits(),
                 Set.of(),
                 null,
-                true);
+                true,
+                null);
     }
 
     private Thread attach(Container container, int rows, String keys) {

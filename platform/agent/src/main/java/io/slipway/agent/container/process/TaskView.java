@@ -1,0 +1,108 @@
+package io.slipway.agent.container.process;
+
+import io.slipway.mesosapi.Confinement;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The mount namespace of a confined task. It is a script in the task's records, which runs before the supervisor and
+ * before each check and session. No process of the task's user may run outside: the task could reach all files through
+ * its {@code /proc/PID/root}. Blocks.
+ *
+ * <p>The user's account exists only in here, so nothing is left on the machine, and its services, such as cron and
+ * logind, start nothing for that user.
+ */
+record TaskView(Path records) {
+    private static final Logger LOG = LoggerFactory.getLogger(TaskView.class);
+    private static final Path ETC = Path.of("/etc");
+    private static final List<String> ACCOUNTS = List.of("passwd", "group");
+
+    /** The command to put before a program so that it runs with these mounts. */
+    static List<String> around(MountPlan plan) {
+        return shell("-c", text(plan.script()), "view");
+    }
+
+    private static List<String> shell(String... arguments) {
+        String unshare = Programs.find("unshare").map(Path::toString).orElse("unshare");
+        return Stream.concat(Stream.of(unshare, "--mount", "--propagation", "slave", "/bin/sh"), Stream.of(arguments))
+                .toList();
+    }
+
+    /** Kernels before 5.8 refuse this value of hidepid; they would apply it to the whole machine. */
+    private static String text(String mounts) {
+        return "set -e\numask 022\nexport PATH=" + Programs.PATH + "\n" + mounts
+                + "mount -n -t proc -o nosuid,nodev,noexec,hidepid=invisible proc /proc 2>/dev/null || :\n"
+                + "cd /\nexec \"$@\"\n";
+    }
+
+    /** @param home of the user */
+    void write(MountPlan plan, Confinement confinement, Path home) throws IOException {
+        int uid = confinement.uid();
+        writeAccounts("passwd", confinement.user(), "x:" + uid + ":" + uid + "::" + home + ":/bin/sh");
+        writeAccounts("group", confinement.user(), "x:" + uid + ":");
+        Files.writeString(script(), text(mounts(ACCOUNTS) + plan.script()));
+    }
+
+    private void writeAccounts(String file, String name, String fields) throws IOException {
+        String others = new String(Files.readAllBytes(ETC.resolve(file)), StandardCharsets.UTF_8)
+                .lines()
+                .filter(line -> !line.startsWith(name + ":"))
+                .collect(Collectors.joining("\n", "\n", "\n"));
+        Files.setPosixFilePermissions(
+                Files.writeString(records.resolve(file), name + ":" + fields + others),
+                PosixFilePermissions.fromString("rw-r--r--"));
+    }
+
+    private String mounts(List<String> files) {
+        return files.stream()
+                .map(file -> "mount -n --bind "
+                        + ShellText.quote(records.resolve(file).toString()) + " " + ETC.resolve(file) + "\n")
+                .collect(Collectors.joining());
+    }
+
+    private Path script() {
+        return records.resolve("view");
+    }
+
+    boolean exists() {
+        return Files.exists(script());
+    }
+
+    /** The command to put before the supervisor; empty for a task without a view. */
+    List<String> command() {
+        return exists() ? shell(script().toString()) : List.of();
+    }
+
+    /**
+     * Mounts the accounts again if the machine's files were replaced, as by {@code useradd}: the kernel then drops what
+     * was mounted on them.
+     *
+     * @param supervisor its namespace is entered, because the task may have made another with programs of its choice
+     * @return false if that failed
+     */
+    boolean keepAccounts(long supervisor) {
+        List<String> dropped = new ArrayList<>();
+        try {
+            for (String file : ACCOUNTS) {
+                if (Files.isSameFile(Path.of("/proc/" + supervisor + "/root/etc", file), ETC.resolve(file))) {
+                    dropped.add(file);
+                }
+            }
+        } catch (IOException e) {
+            LOG.debug("the supervisor {} has ended", supervisor, e);
+            return false;
+        }
+        return dropped.isEmpty()
+                || TaskUsers.run("nsenter", "--mount", "--target=" + supervisor, "/bin/sh", "-ec", mounts(dropped))
+                        .isPresent();
+    }
+}
