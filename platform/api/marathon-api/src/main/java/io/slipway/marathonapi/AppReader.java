@@ -25,6 +25,7 @@ final class AppReader {
         "deployments",
         "lastTaskFailure",
         "readinessCheckResults",
+        NodeCoverage.FIELD,
         "storeUrls"
     };
 

@@ -60,6 +60,9 @@ public final class AppSpecs {
         if (given.has("container") && current.isResident() && !hasPersistentVolume(given)) {
             json.remove("residency");
         }
+        if (given.path("everyNode").asBoolean()) {
+            json.put("instances", Math.min(1, current.instances()));
+        }
         if (given.has("args")) {
             json.remove("cmd");
         }

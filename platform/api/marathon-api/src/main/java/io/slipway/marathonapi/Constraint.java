@@ -12,6 +12,15 @@ import org.jspecify.annotations.Nullable;
  */
 public record Constraint(
         String field, Operator operator, @Nullable String value) {
+    /** Whether it depends on the node only, and not on the app's other instances. */
+    public boolean looksAtNodeAlone() {
+        return switch (operator) {
+            case LIKE, UNLIKE, IS -> true;
+            case CLUSTER -> value != null && !value.isEmpty();
+            case UNIQUE, GROUP_BY, MAX_PER -> false;
+        };
+    }
+
     /** The operators of Marathon. */
     public enum Operator {
         UNIQUE,

@@ -22,7 +22,7 @@ final class ConstraintRules {
         }
     }
 
-    private static @Nullable String problem(Constraint constraint) {
+    static @Nullable String problem(Constraint constraint) {
         if (constraint.field().isEmpty()) {
             return "Missing field and operator";
         }

@@ -73,17 +73,20 @@ public final class GroupSpecs {
 
     private static Group scaled(Group group, double by) {
         TreeMap<PathId, AppDefinition> apps = new TreeMap<>();
-        group.apps().forEach((id, app) -> {
-            int instances = (int) Math.ceil(app.instances() * by);
-            apps.put(id, app.with().instances(instances).build());
-        });
+        group.apps().forEach((id, app) -> apps.put(id, app.withInstances(scaled(app, by))));
         PersistentMap<PathId, PodDefinition> pods = group.pods();
         for (PodDefinition pod : group.pods().values()) {
-            pods = pods.with(pod.id(), pod.withInstances((int) Math.ceil(pod.instances() * by)));
+            pods = pods.with(pod.id(), pod.withInstances(scaled(pod, by)));
         }
         TreeMap<PathId, Group> groups = new TreeMap<>();
         group.groups().forEach((id, child) -> groups.put(id, scaled(child, by)));
         return group.withApps(apps).withPods(pods).withGroups(groups);
+    }
+
+    /** What runs on every node can only be suspended with its group. */
+    private static int scaled(RunSpec spec, double by) {
+        int instances = (int) Math.ceil(spec.instances() * by);
+        return spec.isOnEveryNode() ? Math.min(1, instances) : instances;
     }
 
     /** @param around the settings inherited from the groups above */

@@ -42,7 +42,7 @@ public final class PodStatusJson {
         long stable = instances.stream()
                 .filter(instance -> instance.status() == PodInstance.Status.STABLE)
                 .count();
-        return stable == pod.instances() && stable == instances.size();
+        return (pod.isOnEveryNode() || stable == pod.instances()) && stable == instances.size();
     }
 
     private static ObjectNode updated(ObjectNode json, Instant changed, Instant now) {

@@ -48,6 +48,16 @@ public sealed interface RunSpec permits AppDefinition, PodDefinition {
     /** What Slipway adds to its scheduling. */
     Scheduling scheduling();
 
+    /** Where instances should be placed if possible. */
+    default List<Preference> preferences() {
+        return scheduling().preferences();
+    }
+
+    /** Whether the nodes decide its number of instances: it has {@code everyNode} and is not suspended. */
+    default boolean isOnEveryNode() {
+        return scheduling().everyNode() && instances() > 0;
+    }
+
     /** Delays after failures. */
     BackoffStrategy backoff();
 

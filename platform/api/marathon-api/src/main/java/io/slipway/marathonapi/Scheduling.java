@@ -14,26 +14,39 @@ import java.util.OptionalInt;
  *
  * @param priority empty for a workload that neither preempts nor is preempted
  * @param revocable whether it may run on lent resources
+ * @param everyNode whether it runs once on each agent that it matches. Its number of instances is then 1, or 0 while it
+ *     is suspended
+ * @param preferences its soft constraints
  */
 public record Scheduling(
         @Since(level = 2, feature = "a priority") OptionalInt priority,
 
         @Since(level = 2, feature = "running on lent resources")
-        boolean revocable) {
+        boolean revocable,
+
+        @Since(level = 2, feature = "running on every node") boolean everyNode,
+
+        @Since(level = 2, feature = "a placement preference")
+        List<Preference> preferences) {
     /** As in Marathon. */
-    public static final Scheduling DEFAULT = new Scheduling(OptionalInt.empty(), false);
+    public static final Scheduling DEFAULT = new Scheduling(OptionalInt.empty(), false, false, List.of());
 
     /** The highest priority; the lowest is 0. */
     public static final int PRIORITY_MAX = 1000;
 
+    /** Copies the list. */
+    public Scheduling {
+        preferences = List.copyOf(preferences);
+    }
+
     /** A copy with this priority. */
     public Scheduling withPriority(int other) {
-        return new Scheduling(OptionalInt.of(other), revocable);
+        return new Scheduling(OptionalInt.of(other), revocable, everyNode, preferences);
     }
 
     /** A copy that may run on lent resources, or not. */
     public Scheduling withRevocable(boolean other) {
-        return new Scheduling(priority, other);
+        return new Scheduling(priority, other, everyNode, preferences);
     }
 
     /** Reads the fields from an object that has others too. What is not valid gets its default. */
@@ -48,7 +61,10 @@ public record Scheduling(
             priority = null;
         }
         return new Scheduling(
-                priority == null ? OptionalInt.empty() : OptionalInt.of(priority), fields.flag("revocable", false));
+                priority == null ? OptionalInt.empty() : OptionalInt.of(priority),
+                fields.flag("revocable", false),
+                fields.flag("everyNode", false),
+                fields.objects("preferences", Preference::read));
     }
 
     /** The fields that differ from their defaults. */
@@ -58,6 +74,10 @@ public record Scheduling(
         if (revocable) {
             json.put("revocable", true);
         }
+        if (everyNode) {
+            json.put("everyNode", true);
+        }
+        preferences.forEach(preference -> json.withArrayProperty("preferences").add(preference.json()));
         return json;
     }
 
@@ -70,6 +90,7 @@ public record Scheduling(
                             path + "/revocable",
                             "cannot be used with persistent volumes, because lent resources can be taken back at any time; remove one of them"));
         }
+        PlacementRules.check(path, spec, violations);
         return violations;
     }
 }

@@ -3,6 +3,7 @@ package io.slipway.mesosapi;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Connects a framework with the leading master: directly within a process, or through the HTTP scheduler API.
@@ -42,6 +43,12 @@ public interface SchedulerGateway {
     /** What tasks could get in addition. At most one second old. Empty if the master does not support it. */
     default Optional<Headroom> headroom() {
         return Optional.empty();
+    }
+
+    /** Asks for all agents. Fails if the master does not lead, or does not support it. */
+    default CompletableFuture<Fleet> fleet() {
+        return CompletableFuture.failedFuture(
+                new UnsupportedOperationException("this master does not list its agents"));
     }
 
     /** Receives the events of a subscription. */

@@ -49,6 +49,9 @@ public record TaskInfo(
      */
     public static final String JDK_LABEL = "SLIPWAY_JDK";
 
+    /** The label of tasks that run on every node. A drain ends them after the other tasks of their agent. */
+    public static final String EVERY_NODE_LABEL = "SLIPWAY_EVERY_NODE";
+
     /**
      * If a task has this label, with any value, the agent always sets {@code SLIPWAY_URL} to its own endpoint for
      * tasks. For frameworks that run as tasks and only know the endpoint of their own agent.

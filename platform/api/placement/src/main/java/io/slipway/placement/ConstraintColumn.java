@@ -5,7 +5,9 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** An index of the offers by their value for one constraint field. */
@@ -24,6 +26,15 @@ final class ConstraintColumn {
         }
         gathered.forEach((value, some) -> offers.put(value, some.toArray()));
         without = none.toArray();
+    }
+
+    Set<String> values() {
+        return offers.keySet();
+    }
+
+    /** The offers with one of its {@link #values}; for null those without the attribute. */
+    int[] offers(@Nullable String value) {
+        return value == null ? without : Objects.requireNonNull(offers.get(value));
     }
 
     /** The offers that satisfy {@code constraint}. */

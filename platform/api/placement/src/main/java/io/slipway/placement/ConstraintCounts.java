@@ -1,43 +1,71 @@
 package io.slipway.placement;
 
 import io.slipway.marathonapi.Constraint;
+import io.slipway.marathonapi.Preference;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
- * The number of an app's instances for each value of its GROUP_BY, MAX_PER and UNIQUE constraints. Counted once,
- * because it is needed for each instance of an app, and there may be 100,000.
+ * The number of an app's instances for each value of its GROUP_BY, MAX_PER and UNIQUE constraints, and of its
+ * preferences. Counted once, because it is needed for each instance of an app, and there may be 100,000.
  */
 public final class ConstraintCounts {
+    /** One sibling under a constraint outweighs all preferences. */
+    private static final long SIBLING = 1L << 32;
+
     /** By field and value. */
     private final Map<String, Map<String, Integer>> counts = new LinkedHashMap<>();
 
+    private final Set<String> constrained = new HashSet<>();
+    private final List<PreferenceCost> costs = new ArrayList<>();
+
     /** @param placed the nodes of the instances */
-    public ConstraintCounts(List<Constraint> constraints, List<Node> placed) {
+    public ConstraintCounts(List<Constraint> constraints, List<Preference> preferences, List<Node> placed) {
         for (Constraint constraint : constraints) {
             if (constraint.operator() == Constraint.Operator.GROUP_BY
                     || constraint.operator() == Constraint.Operator.MAX_PER
                     || constraint.operator() == Constraint.Operator.UNIQUE) {
                 counts.put(constraint.field(), new HashMap<>());
+                constrained.add(constraint.field());
             }
+        }
+        for (Preference preference : preferences) {
+            String field = preference.constraint().field();
+            counts.put(field, new HashMap<>());
+            PreferenceCost next = PreferenceCost.of(preference, new ValueCounts(field, placed));
+            costs.add(new PreferenceCost(preference, next.worst(), false, next.first()));
         }
         placed.forEach(node -> change(node, 1));
     }
 
-    /** The number of instances with the same values as {@code node}; less is better. */
-    public int siblings(Node node) {
-        int siblings = 0;
-        for (Map.Entry<String, Map<String, Integer>> group : counts.entrySet()) {
-            siblings += Constraints.value(group.getKey(), node)
-                    .map(value -> group.getValue().getOrDefault(value, 0))
-                    .orElse(0);
+    /**
+     * How badly an instance at {@code node} is placed: by the instances with the same values, then by preferences. It
+     * never grows when instances are removed.
+     */
+    public long badness(Node node) {
+        long badness = 0;
+        for (String field : constrained) {
+            badness += SIBLING * count(field, node);
         }
-        return siblings;
+        for (PreferenceCost cost : costs) {
+            String field = cost.preference().constraint().field();
+            badness += cost.at(Constraints.value(field, node).orElse(null), count(field, node) - 1);
+        }
+        return badness;
     }
 
-    /** The values of a node; nodes with equal values have the same number of siblings. */
+    private int count(String field, Node node) {
+        return Constraints.value(field, node)
+                .map(counts.getOrDefault(field, Map.of())::get)
+                .orElse(0);
+    }
+
+    /** The values of a node; nodes with equal values have the same {@link #badness}. */
     public List<String> groups(Node node) {
         return counts.keySet().stream()
                 .map(field ->

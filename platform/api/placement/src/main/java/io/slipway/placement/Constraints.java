@@ -22,6 +22,9 @@ public final class Constraints {
     /** Like {@code hostname UNIQUE}, but it never keeps an instance from returning to its data. Not part of the API. */
     public static final Constraint OWN_HOST = new Constraint("hostname", Constraint.Operator.UNIQUE, "for new data");
 
+    /** One instance on each agent, also where agents share a host name: the constraint of an app on every node. */
+    public static final Constraint OWN_AGENT = new Constraint("@agent", Constraint.Operator.UNIQUE, null);
+
     private Constraints() {}
 
     /**
@@ -66,11 +69,7 @@ public final class Constraints {
 
     /** Whether {@code constraint} depends on the node only, and not on the app's other instances. */
     static boolean looksAtNodeAlone(Constraint constraint) {
-        return switch (constraint.operator()) {
-            case LIKE, UNLIKE, IS -> true;
-            case CLUSTER -> !operand(constraint).isEmpty();
-            case UNIQUE, GROUP_BY, MAX_PER -> false;
-        };
+        return constraint.looksAtNodeAlone();
     }
 
     /**
@@ -107,6 +106,7 @@ public final class Constraints {
     static Optional<String> value(String field, Node node) {
         return switch (field) {
             case "hostname", "@hostname" -> Optional.of(node.hostname());
+            case "@agent" -> Optional.of(node.agentId().value());
             case "@region" -> attribute("region", node.attributes());
             case "@zone" -> attribute("zone", node.attributes());
             default -> attribute(field, node.attributes());
@@ -173,6 +173,11 @@ public final class Constraints {
         } catch (ArithmeticException | NumberFormatException e) {
             return false;
         }
+    }
+
+    /** Its operand as a number; 0 if it has none. */
+    static int number(Constraint constraint) {
+        return number(operand(constraint));
     }
 
     private static int number(String text) {

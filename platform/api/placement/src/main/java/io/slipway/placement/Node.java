@@ -1,6 +1,7 @@
 package io.slipway.placement;
 
 import io.slipway.mesosapi.AgentId;
+import io.slipway.mesosapi.Fleet;
 import io.slipway.resources.Attributes;
 
 /**
@@ -10,4 +11,9 @@ import io.slipway.resources.Attributes;
  * @param hostname its host name
  * @param attributes its attributes
  */
-public record Node(AgentId agentId, String hostname, Attributes attributes) {}
+public record Node(AgentId agentId, String hostname, Attributes attributes) {
+    /** The node of an agent. */
+    public static Node of(Fleet.Member agent) {
+        return new Node(agent.id(), agent.hostname(), agent.attributes());
+    }
+}

@@ -249,9 +249,14 @@ public final class Placement {
         failed.forEach((id, pending) -> {
             App app = Objects.requireNonNull(apps.get(id));
             List<@Nullable RejectReason> rules = new ArrayList<>(offers);
+            // It does not wait for nodes that have their instance, or that are not meant.
+            boolean everyNode = app.requirements.constraints().contains(Constraints.OWN_AGENT);
             List<Bits> allowed = app.spread.allowed();
             for (int offer = 0; offer < offers; offer++) {
-                rules.add(isConcerned(app, offer) ? firstRule(app, pending, allowed, offer) : null);
+                rules.add(
+                        isConcerned(app, offer) && (!everyNode || isAllowed(app, allowed, offer))
+                                ? firstRule(app, pending, allowed, offer)
+                                : null);
             }
             refused.put(id, new PlacementFailure(input, pending, app.spread.valueCounts(), rest, rules));
         });
@@ -261,6 +266,15 @@ public final class Placement {
     private boolean isConcerned(App app, int offer) {
         OfferCapacity offered = input.offers().get(offer);
         return app.requirements.roles().concerns(offered.role(), offered.free());
+    }
+
+    private static boolean isAllowed(App app, List<Bits> allowed, int offer) {
+        for (Bits some : allowed) {
+            if (!some.contains(offer)) {
+                return false;
+            }
+        }
+        return app.known.allowed.contains(offer);
     }
 
     /** The same as {@link Matcher#firstRule}, but uses the index where possible. */
@@ -275,13 +289,8 @@ public final class Placement {
         if (app.index.isBare(offer)) {
             return RejectReason.UnfulfilledRole;
         }
-        if (!app.known.allowed.contains(offer)) {
+        if (!isAllowed(app, allowed, offer)) {
             return RejectReason.UnfulfilledConstraint;
-        }
-        for (Bits some : allowed) {
-            if (!some.contains(offer)) {
-                return RejectReason.UnfulfilledConstraint;
-            }
         }
         DataLocation dataLocation = pending.dataLocation();
         if (dataLocation != null
@@ -297,9 +306,25 @@ public final class Placement {
         return matcher(app, pending, offer).firstRule();
     }
 
-    /** The best offer for the strategy that has not been ruled out; -1 for none. */
+    /** The best offer that has not been ruled out, by the app's preferences and then the strategy; -1 for none. */
     private int propose(App app) {
         List<Bits> allowed = app.spread.allowed();
+        Ranking ranking = app.spread.ranking();
+        if (ranking == null) {
+            return propose(app, allowed);
+        }
+        for (Bits tier : ranking.tiers()) {
+            List<Bits> inTier = new ArrayList<>(allowed);
+            inTier.add(tier);
+            int offer = propose(app, inTier);
+            if (offer >= 0) {
+                return offer;
+            }
+        }
+        return -1;
+    }
+
+    private int propose(App app, List<Bits> allowed) {
         if (input.strategy() == Strategy.PACK && !app.requirements.keepsData()) {
             int offer = propose(app, used, allowed, true);
             return offer >= 0 ? offer : propose(app, unused, allowed, true);

@@ -8,6 +8,7 @@ import io.slipway.resources.Resources;
 import io.slipway.resources.Revocable;
 import io.slipway.resources.Value;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,20 +35,25 @@ public record Rejection(
         double missing,
         String sentence) {
 
-    private static final Map<RejectReason, String> UNITS = Map.of(
-            RejectReason.InsufficientCpus,
+    private static final Map<String, String> UNITS = Map.of(
+            Resources.CPUS,
             " CPUs",
-            RejectReason.InsufficientMemory,
+            Resources.MEM,
             " MiB of memory",
-            RejectReason.InsufficientDisk,
+            Resources.DISK,
             " MiB of disk",
-            RejectReason.InsufficientGpus,
+            Resources.GPUS,
             " GPUs");
+    private static final Set<RejectReason> OF_AMOUNTS = Set.of(
+            RejectReason.InsufficientCpus,
+            RejectReason.InsufficientMemory,
+            RejectReason.InsufficientDisk,
+            RejectReason.InsufficientGpus);
 
     /** An offer has only what quotas allow. If that is why it was too small, this blames them instead of the agent. */
     public Rejection explainedBy(Headroom room, Offer offer) {
         Long allowed = room.quotas().getOrDefault(offer.role(), Map.of()).get(subject);
-        if (allowed == null || !UNITS.containsKey(rule)) {
+        if (allowed == null || !OF_AMOUNTS.contains(rule)) {
             return this;
         }
         long claimed =
@@ -60,9 +66,6 @@ public record Rejection(
         if (needed <= allowed || (free <= allowed && !Revocable.is(subject))) {
             return this;
         }
-        String cause = offer.role().equals(Resources.UNRESERVED)
-                ? "the guarantees of other roles leave "
-                : "the quota of " + offer.role() + " allows ";
         String left = new Value.Scalar(allowed).toString();
         return new Rejection(
                 RejectReason.InsufficientQuota,
@@ -73,7 +76,16 @@ public record Rejection(
                 wanted,
                 left,
                 (needed - allowed) / 1000.0,
-                cause + left + UNITS.get(rule) + (Revocable.is(subject) ? " more to be borrowed" : " more")
-                        + ", but a task needs " + new Value.Scalar(needed) + "; see 'slipway quota list'");
+                overQuota(offer.role(), subject, allowed, needed));
+    }
+
+    /** The sentence for a task that needs more than quotas allow, both in thousandths. */
+    static String overQuota(String role, String resource, long allowed, long needed) {
+        String cause = role.equals(Resources.UNRESERVED)
+                ? "the guarantees of other roles leave "
+                : "the quota of " + role + " allows ";
+        return cause + new Value.Scalar(allowed) + UNITS.getOrDefault(Revocable.plainName(resource), " " + resource)
+                + (Revocable.is(resource) ? " more to be borrowed" : " more") + ", but a task needs "
+                + new Value.Scalar(needed) + "; see 'slipway quota list'";
     }
 }

@@ -4,8 +4,10 @@ import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.Constraint;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.PortRequest;
+import io.slipway.marathonapi.Preference;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.Volume;
+import io.slipway.mesosapi.Fleet;
 import io.slipway.resources.Resources;
 import java.util.List;
 import java.util.Set;
@@ -25,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param jdkLabel the required Java versions, from its label; null for any
  * @param image its container image; null for a process
  * @param volumes its persistent volumes, whose sizes are part of the scalars
+ * @param preferences its soft constraints
  */
 public record Requirements(
         PathId app,
@@ -35,12 +38,28 @@ public record Requirements(
         List<Constraint> constraints,
         @Nullable String jdkLabel,
         @Nullable String image,
-        List<Volume.Persistent> volumes) {
+        List<Volume.Persistent> volumes,
+        List<Preference> preferences) {
     /** Copies the collections. */
     public Requirements {
         ports = List.copyOf(ports);
         constraints = List.copyOf(constraints);
         volumes = List.copyOf(volumes);
+        preferences = List.copyOf(preferences);
+    }
+
+    /** Without preferences. */
+    public Requirements(
+            PathId app,
+            int instances,
+            Resources scalars,
+            List<PortRequest> ports,
+            AcceptedRoles roles,
+            List<Constraint> constraints,
+            @Nullable String jdkLabel,
+            @Nullable String image,
+            List<Volume.Persistent> volumes) {
+        this(app, instances, scalars, ports, roles, constraints, jdkLabel, image, volumes, List.of());
     }
 
     /** Whether instances have persistent data and therefore must return to the same agent. */
@@ -55,16 +74,24 @@ public record Requirements(
         return size == 0 ? scalars : scalars.without(Resources.scalar(Resources.DISK, (double) size));
     }
 
+    /** Whether an agent is meant by the roles, and by the constraints that depend on the node only. */
+    public boolean matches(Fleet.Member agent) {
+        return agent.total().entries().stream()
+                        .anyMatch(one -> one.name().equals(Resources.CPUS)
+                                && roles.resources().contains(one.role()))
+                && !Constraints.breaksAlone(constraints, Node.of(agent));
+    }
+
     /** A copy with one more constraint. */
     public Requirements with(Constraint constraint) {
         List<Constraint> all =
                 Stream.concat(constraints.stream(), Stream.of(constraint)).toList();
-        return new Requirements(app, instances, scalars, ports, roles, all, jdkLabel, image, volumes);
+        return new Requirements(app, instances, scalars, ports, roles, all, jdkLabel, image, volumes, preferences);
     }
 
     /** The requirements of {@code app}; without {@code acceptedResourceRoles} it accepts {@code defaultRoles}. */
     public static Requirements of(RunSpec app, Set<String> defaultRoles) {
-        return new Requirements(
+        Requirements own = new Requirements(
                 app.id(),
                 app.instances(),
                 app.resources(),
@@ -73,6 +100,8 @@ public record Requirements(
                 app.constraints(),
                 app.labels().get(AppDefinition.JDK_LABEL),
                 app.images().stream().findFirst().orElse(null),
-                app.persistentVolumes());
+                app.persistentVolumes(),
+                app.preferences());
+        return app.scheduling().everyNode() ? own.with(Constraints.OWN_AGENT) : own;
     }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The distribution of an app's instances, and the offers that its constraints therefore allow. */
 final class Spread {
@@ -17,6 +18,7 @@ final class Spread {
     private final Map<AgentId, Integer> siblings = new HashMap<>();
     private final List<Bits> levels = new ArrayList<>();
     private final List<Mask> masks = new ArrayList<>();
+    private final @Nullable Ranking ranking;
 
     private static final class Mask {
         private final Constraint constraint;
@@ -57,6 +59,9 @@ final class Spread {
         this.requirements = requirements;
         this.offers = offers;
         this.valueCounts = ValueCounts.of(requirements.constraints(), placed);
+        this.ranking = requirements.preferences().isEmpty()
+                ? null
+                : new Ranking(requirements.preferences(), placed, offers, columns);
         levels.add(Bits.full(offers));
         placed.forEach(node -> raise(node.agentId(), byAgent));
         for (Constraint constraint : requirements.constraints()) {
@@ -87,11 +92,20 @@ final class Spread {
         return allowed;
     }
 
+    /** Null if the app has no preferences. */
+    @Nullable
+    Ranking ranking() {
+        return ranking;
+    }
+
     /** Adds an instance. */
     void add(Node node, Map<AgentId, int[]> byAgent) {
         valueCounts.values().forEach(counts -> counts.add(node));
         masks.forEach(mask -> mask.added(node, counts(mask.constraint), requirements.instances()));
         raise(node.agentId(), byAgent);
+        if (ranking != null) {
+            ranking.add(node);
+        }
     }
 
     private void raise(AgentId agent, Map<AgentId, int[]> byAgent) {

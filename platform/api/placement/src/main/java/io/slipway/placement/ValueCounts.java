@@ -55,6 +55,11 @@ final class ValueCounts {
         return valuesByCount.isEmpty() ? 0 : valuesByCount.firstKey();
     }
 
+    /** The largest count; 0 if there are no instances. */
+    int most() {
+        return valuesByCount.isEmpty() ? 0 : valuesByCount.lastKey();
+    }
+
     /** The number of values with more than {@code count} instances. */
     int valuesAbove(int count) {
         int sum = 0;

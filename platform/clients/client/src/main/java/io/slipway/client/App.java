@@ -27,6 +27,16 @@ public record App(Json json) {
         return (int) json.get("instances").number(1);
     }
 
+    /** How many instances it should have now: {@link #instances}, or its number of nodes if it runs on every node. */
+    public int wanted() {
+        return (int) json.at("coverage", "nodes").number(instances());
+    }
+
+    /** If it runs on every node: why instances keep an earlier version. */
+    public List<String> behind() {
+        return json.at("coverage", "behind").texts();
+    }
+
     /** The CPUs of one instance. */
     public double cpus() {
         return json.get("cpus").decimal(0);
@@ -87,7 +97,7 @@ public record App(Json json) {
     /** Whether all instances are running, and healthy if there are health checks, and no deployment changes the app. */
     public boolean ready() {
         int enough = hasHealthChecks() ? healthy() : running();
-        return enough >= instances() && deployments().isEmpty();
+        return enough >= wanted() && deployments().isEmpty();
     }
 
     /** The ids of the deployments that change the app. */

@@ -57,6 +57,16 @@ public record Pod(Json json) {
         });
     }
 
+    /** How many instances it should have now: {@link #instances}, or its number of nodes if it runs on every node. */
+    public int wanted() {
+        return (int) json.at("coverage", "nodes").number(instances());
+    }
+
+    /** If it runs on every node: why instances keep an earlier version. */
+    public List<String> behind() {
+        return json.at("coverage", "behind").texts();
+    }
+
     /** The CPUs of one instance. */
     public double cpus() {
         return sum("cpus");

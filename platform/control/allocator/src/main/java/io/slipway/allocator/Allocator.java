@@ -475,6 +475,12 @@ public final class Allocator {
         return entry == null ? Resources.EMPTY : entry.free();
     }
 
+    /** The revocable resources of an agent that are neither offered nor in use. */
+    public Resources unlent(String agent) {
+        AgentEntry entry = agents.get(agent);
+        return entry == null ? Resources.EMPTY : entry.unlent();
+    }
+
     /** The resources of an agent that a holder has, offered or in use. */
     public Resources held(Holder holder, String agent) {
         AgentEntry entry = agents.get(agent);

@@ -13,6 +13,7 @@ import io.slipway.master.tasks.Task;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.KillPolicy;
+import io.slipway.mesosapi.TaskInfo;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.TaskStatus.Reason;
 import io.slipway.mesosapi.agent.ToAgent;
@@ -33,6 +34,8 @@ import org.slf4j.LoggerFactory;
  * <p>At the start of a drain, the frameworks get a status update for each of their tasks on the agent, with the reason
  * {@code REASON_AGENT_DRAINING}. They can then start replacements before the tasks are killed. {@link DrainPace}
  * decides when to kill tasks. The last status update of a task has the same reason.
+ *
+ * <p>Tasks that run on every node, such as collectors of logs, serve the others. Their turn starts when those have gone.
  */
 final class Drains {
     private static final Logger LOG = LoggerFactory.getLogger(Drains.class);
@@ -46,6 +49,9 @@ final class Drains {
     private final Map<AgentId, DrainPace> paces = new HashMap<>();
     /** When the drain started, in this master's monotonic time. The deadline continues under each new master. */
     private final Map<AgentId, Long> startedAt = new HashMap<>();
+
+    /** The agents whose present pace includes the tasks that run on every node. */
+    private final Set<AgentId> inLastTurn = new HashSet<>();
 
     Drains(State state, Offering offering, TaskFlow taskFlow, AgentMonitor agentMonitor) {
         this.state = state;
@@ -91,6 +97,7 @@ final class Drains {
     /** Kills the tasks whose turn it is. */
     void tick(Moment moment) {
         paces.keySet().retainAll(state.deactivations.keySet());
+        inLastTurn.retainAll(paces.keySet());
         startedAt.keySet().retainAll(state.deactivations.keySet());
         for (Map.Entry<AgentId, Deactivation> entry : List.copyOf(state.deactivations.entrySet())) {
             Agent agent = state.agents.find(entry.getKey());
@@ -128,15 +135,20 @@ final class Drains {
     }
 
     private void advance(Agent agent, Deactivation.Drain drain, Moment moment) {
-        List<Task> tasks = state.tasks.on(agent.id());
-        if (tasks.isEmpty()) {
+        List<Task> all = state.tasks.on(agent.id());
+        if (all.isEmpty()) {
             finish(agent, drain, moment);
             return;
         }
+        long taken = startedAt(agent.id(), drain, moment);
+        long deadline = drain.deadline() == null ? Long.MAX_VALUE : taken + State.nanos(drain.deadline());
+        List<Task> first = all.stream().filter(task -> !isOnEveryNode(task)).toList();
+        List<Task> tasks = first.isEmpty() || moment.nanos() >= deadline ? all : first;
+        if (tasks.size() > first.size() && inLastTurn.add(agent.id())) {
+            paces.remove(agent.id());
+        }
         DrainPace pace = paces.get(agent.id());
         if (pace == null) {
-            long taken = startedAt(agent.id(), drain, moment);
-            long deadline = drain.deadline() == null ? Long.MAX_VALUE : taken + State.nanos(drain.deadline());
             if (isFleetIncomplete(moment) && moment.nanos() < deadline) {
                 return;
             }
@@ -169,7 +181,7 @@ final class Drains {
     }
 
     /** A new master does not know all tasks yet, and would underestimate how many are wanted. */
-    private boolean isFleetIncomplete(Moment moment) {
+    boolean isFleetIncomplete(Moment moment) {
         return !state.agents.awaited().isEmpty()
                 && moment.nanos() - state.begin.nanos()
                         < state.config.reregisterTimeout().toNanos();
@@ -195,7 +207,9 @@ final class Drains {
         for (Task task : state.tasks.on(id)) {
             if (!task.state().terminal()) {
                 reasons.computeIfAbsent(
-                                pace.why(new Candidate(ref(task), work(task)), moment.nanos()),
+                                isOnEveryNode(task) && !inLastTurn.contains(id)
+                                        ? "runs on every node, and ends after the other tasks"
+                                        : pace.why(new Candidate(ref(task), work(task)), moment.nanos()),
                                 unused -> new ArrayList<>())
                         .add(task);
             }
@@ -262,6 +276,10 @@ final class Drains {
         if (agent != null) {
             offering.review(agent);
         }
+    }
+
+    private static boolean isOnEveryNode(Task task) {
+        return task.info().labels().containsKey(TaskInfo.EVERY_NODE_LABEL);
     }
 
     private static boolean isHealthy(Task task) {

@@ -17,6 +17,7 @@ import io.slipway.master.view.MasterView;
 import io.slipway.master.view.Presence;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Conversion;
+import io.slipway.mesosapi.Fleet;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.FrameworkInfo;
 import io.slipway.mesosapi.Headroom;
@@ -495,6 +496,11 @@ public final class Master implements MasterAccess, AutoCloseable {
         @Override
         public Optional<Headroom> headroom() {
             return Optional.of(headroom);
+        }
+
+        @Override
+        public CompletableFuture<Fleet> fleet() {
+            return query(MasterCore::fleet);
         }
     }
 }

@@ -14,6 +14,7 @@ import io.slipway.master.view.Presence;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Call;
 import io.slipway.mesosapi.Conversion;
+import io.slipway.mesosapi.Fleet;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.FrameworkInfo;
 import io.slipway.mesosapi.Headroom;
@@ -202,6 +203,10 @@ final class MasterCore {
             }
         }
         return Map.copyOf(reasons);
+    }
+
+    Fleet fleet(Moment moment) {
+        return views.fleet(moment);
     }
 
     Headroom headroom() {

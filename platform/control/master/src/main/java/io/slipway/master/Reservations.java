@@ -177,12 +177,15 @@ final class Reservations {
 
     /** What tasks with claims could grow into. Offered resources count as free. */
     Headroom headroom() {
-        Collection<Agent> watched = state.quotas.isEmpty() ? agentsWithVolumes() : state.agents.registered();
+        return headroom(state.quotas.isEmpty() ? agentsWithVolumes() : state.agents.registered());
+    }
+
+    Headroom headroom(Collection<Agent> watched) {
         if (watched.isEmpty()) {
             return Headroom.NONE;
         }
         Map<AgentId, Resources> agents = new HashMap<>();
-        Set<String> roles = new HashSet<>();
+        Set<String> roles = new HashSet<>(state.quotas.keySet());
         for (Agent agent : watched) {
             Resources claimed =
                     state.converted(agent.id()).filter(one -> one.traits().claim() != null);
@@ -190,7 +193,8 @@ final class Reservations {
                     roles.add(Objects.requireNonNull(one.traits().claim()).role()));
             agents.put(
                     agent.id(),
-                    claimed.plus(unclaimed(state.allocator.free(agent.id().value()))));
+                    claimed.plus(unclaimed(state.allocator.free(agent.id().value())))
+                            .plus(state.allocator.unlent(agent.id().value())));
         }
         Map<String, Resources> offered = new HashMap<>();
         for (OpenOffer open : state.offers.all()) {

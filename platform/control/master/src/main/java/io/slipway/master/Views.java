@@ -9,6 +9,7 @@ import io.slipway.master.view.FrameworkView;
 import io.slipway.master.view.MasterView;
 import io.slipway.master.view.ResourceSum;
 import io.slipway.mesosapi.AgentId;
+import io.slipway.mesosapi.Fleet;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.resources.Resources;
 import java.util.ArrayList;
@@ -69,6 +70,20 @@ final class Views {
                 state.weights,
                 state.maintenance,
                 maintenance.answers());
+    }
+
+    Fleet fleet(Moment moment) {
+        List<Agent> connected =
+                state.agents.registered().stream().filter(Agent::isConnected).toList();
+        List<Fleet.Member> members = connected.stream()
+                .map(agent -> new Fleet.Member(
+                        agent.id(),
+                        agent.info().hostname(),
+                        agent.info().attributes(),
+                        state.total(agent.info()),
+                        offering.stateNotOffered(agent) == null))
+                .toList();
+        return new Fleet(members, offering.reservations().headroom(connected), !drains.isFleetIncomplete(moment));
     }
 
     /** An agent as if nothing of it were used or offered. */

@@ -66,6 +66,31 @@ class DrainsTest {
         assertThat(notOffered()).contains(Map.of());
     }
 
+    @Test
+    void tasksOnEveryNodeHaveTheirTurnAfterTheOthers() {
+        TaskInfo web = FakeFramework.task("web", agent.id(), "cpus:1;mem:128");
+        TaskInfo logs = FakeFramework.task("logs", agent.id(), "cpus:1;mem:128")
+                .withLabels(Map.of(TaskInfo.EVERY_NODE_LABEL, "true"));
+        framework.launch(framework.takeOffer(), Duration.ZERO, logs, web);
+        framework.acknowledge(agent.report(web, TaskState.TASK_RUNNING));
+        framework.acknowledge(agent.report(logs, TaskState.TASK_RUNNING));
+        framework.events.clear();
+
+        call("DRAIN_AGENT", "");
+        bench.pass(Duration.ofSeconds(70));
+        assertThat(framework.takeStatus().taskId()).isEqualTo(web.taskId());
+        assertThat(agent.take(ToAgent.Kill.class))
+                .containsExactly(new ToAgent.Kill(framework.id(), web.taskId(), null));
+        assertThat(slaves()).contains("task logs of framework test runs on every node");
+
+        agent.report(web, TaskState.TASK_KILLED);
+        framework.acknowledge(framework.takeStatus());
+        bench.pass(Duration.ofSeconds(2));
+        assertThat(framework.takeStatus())
+                .extracting(TaskStatus::taskId, TaskStatus::reason)
+                .containsExactly(logs.taskId(), Reason.REASON_AGENT_DRAINING);
+    }
+
     private Optional<Map<AgentId, String>> notOffered() {
         return bench.master.schedulerGateway().agentsNotOffered();
     }

@@ -24,10 +24,12 @@ import io.slipway.runtime.metrics.Metrics;
 import io.slipway.scheduler.analysis.ReleaseObserver;
 import io.slipway.scheduler.decision.DecisionBuilder;
 import io.slipway.scheduler.decision.Effect;
+import io.slipway.scheduler.everynode.EveryNode;
 import io.slipway.scheduler.inplace.ImagePulls;
 import io.slipway.scheduler.inplace.InPlaceChanges;
 import io.slipway.scheduler.instance.Failure;
 import io.slipway.scheduler.instance.Instance;
+import io.slipway.scheduler.instance.InstanceId;
 import io.slipway.scheduler.journal.Entry;
 import io.slipway.scheduler.launch.LaunchPlan;
 import io.slipway.scheduler.launch.LaunchQueue;
@@ -52,6 +54,7 @@ import io.slipway.scheduler.tasks.TaskKiller;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -114,6 +117,7 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
     private final SnapshotPublisher published;
     private final Proxies proxies;
     private final InPlaceChanges inPlace;
+    private final EveryNode everyNode;
     private final ImagePulls imagePulls;
     private final ReleaseObserver observer;
     private final ReleaseLoop releaseLoop;
@@ -139,6 +143,7 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
         this.events = new HeldEvents(listeners, publishing::soon);
         this.imagePulls = new ImagePulls(loop, ids, core.images(), this::pullFailed);
         this.inPlace = new InPlaceChanges(core, gateway, config.defaultAcceptedRoles(), imagePulls);
+        this.everyNode = new EveryNode(loop, core, gateway, config.defaultAcceptedRoles());
         this.published =
                 new SnapshotPublisher(SchedulerSnapshot.of(core, Map.of(), Map.of(), Map.of(), gateway, loop.clock()));
         this.proxies = new Proxies(loop.clock()::nanoTime, published::runs);
@@ -245,7 +250,7 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
     }
 
     private <T> CompletableFuture<T> decide(Function<DecisionBuilder, Decision<Entry, Effect, T>> decider) {
-        return shell.submitNow((state, now) -> decider.apply(new DecisionBuilder(state, inPlace, now)));
+        return shell.submitNow((state, now) -> decider.apply(new DecisionBuilder(state, inPlace, everyNode, now)));
     }
 
     /**
@@ -340,6 +345,7 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
         taskKiller.forget();
         observer.forget();
         movedAgents.forget();
+        everyNode.forget();
         offerProcessor.forget();
     }
 
@@ -363,8 +369,14 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
         }
     }
 
+    private Map<InstanceId, String> obstacles() {
+        Map<InstanceId, String> all = new HashMap<>(inPlace.obstacles());
+        all.putAll(everyNode.obstacles());
+        return all;
+    }
+
     private void updateSnapshot() {
-        updateSnapshot(SchedulerSnapshot.of(core, Map.of(), Map.of(), inPlace.obstacles(), gateway, loop.clock()));
+        updateSnapshot(SchedulerSnapshot.of(core, Map.of(), Map.of(), obstacles(), gateway, loop.clock()));
     }
 
     private void updateSnapshot(SchedulerSnapshot next) {
@@ -448,6 +460,10 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
 
     private void checkAgents() {
         if (leading) {
+            everyNode.refresh(apps -> {
+                reconcileLoop.run(apps);
+                publishing.soon();
+            });
             gateway.agentsNotOffered()
                     .map(away -> reactivations.check(core.instances().moving(), away.keySet()))
                     .ifPresent(active -> cancelMoves(active::contains));
@@ -639,12 +655,7 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
         return decide(builder -> new Decision<>(
                 List.of(),
                 List.of(new Effect.PublishSnapshot(SchedulerSnapshot.of(
-                        core,
-                        launchQueue.stats(),
-                        launchQueue.delayTimes(),
-                        inPlace.obstacles(),
-                        gateway,
-                        loop.clock()))),
+                        core, launchQueue.stats(), launchQueue.delayTimes(), obstacles(), gateway, loop.clock()))),
                 Boolean.TRUE));
     }
 }

@@ -4,20 +4,25 @@ import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Call;
 import io.slipway.mesosapi.Conversion;
 import io.slipway.mesosapi.Event;
+import io.slipway.mesosapi.Fleet;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.FrameworkInfo;
+import io.slipway.mesosapi.Headroom;
 import io.slipway.mesosapi.Offer;
 import io.slipway.mesosapi.SchedulerGateway;
 import io.slipway.mesosapi.TaskInfo;
+import io.slipway.resources.Resources;
 import io.slipway.runtime.testing.SimulatedLoop;
 import io.slipway.runtime.testing.SimulatedTime;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +42,9 @@ final class FakeMaster implements SchedulerGateway {
     final List<Call.DestroyVolumes> destroyed = new ArrayList<>();
     Predicate<Call> lost = call -> false;
     Map<String, String> reasons = Map.of();
+
+    /** What quotas leave, in {@link #fleet} only. */
+    Map<String, Map<String, Long>> quotas = Map.of();
 
     @Nullable
     FrameworkInfo framework;
@@ -82,6 +90,17 @@ final class FakeMaster implements SchedulerGateway {
                 .filter(agent -> agent.drained && !listsNoDrains)
                 .collect(Collectors.toMap(
                         agent -> agent.id, agent -> "agent " + agent.hostname + " is draining by an operator")));
+    }
+
+    @Override
+    public CompletableFuture<Fleet> fleet() {
+        List<Fleet.Member> members = new ArrayList<>();
+        Map<AgentId, Resources> free = new HashMap<>();
+        agents.values().stream().filter(agent -> agent.reachable).forEach(agent -> {
+            members.add(new Fleet.Member(agent.id, agent.hostname, agent.attributes, agent.total, !agent.drained));
+            free.put(agent.id, offers.free(agent));
+        });
+        return CompletableFuture.completedFuture(new Fleet(members, new Headroom(free, quotas), true));
     }
 
     private void subscribed(FrameworkInfo info, Set<String> suppressedRoles, Line fresh) {

@@ -77,13 +77,18 @@ final class FakeOffers {
         return !filtered && free.milli("cpus") >= 10;
     }
 
-    private Resources free(FakeAgent agent, String role) {
+    Resources free(FakeAgent agent) {
         Resources free = agent.total;
         for (FakeTasks.FakeTask task : tasks.liveOn(agent.id)) {
             free = free.minus(task.info.resources().map(Resource::asConfigured));
         }
-        return free.filter(
-                one -> one.role().equals(Resources.UNRESERVED) || one.role().equals(role));
+        return free;
+    }
+
+    private Resources free(FakeAgent agent, String role) {
+        return free(agent)
+                .filter(one ->
+                        one.role().equals(Resources.UNRESERVED) || one.role().equals(role));
     }
 
     /** Uses an offer, if it is still valid. */

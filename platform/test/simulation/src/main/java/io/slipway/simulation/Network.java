@@ -3,6 +3,7 @@ package io.slipway.simulation;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Call;
 import io.slipway.mesosapi.Event;
+import io.slipway.mesosapi.Fleet;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.FrameworkInfo;
 import io.slipway.mesosapi.Headroom;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -183,6 +185,11 @@ public final class Network {
             @Override
             public Subscription subscribe(FrameworkInfo framework, Set<String> suppressed, Listener listener) {
                 return master.frameworks().subscribe(framework, suppressed, new Recorder(listener));
+            }
+
+            @Override
+            public CompletableFuture<Fleet> fleet() {
+                return master.isUp() ? master.frameworks().fleet() : SchedulerGateway.super.fleet();
             }
 
             @Override

@@ -50,8 +50,8 @@ final class AppList extends ApiCommand {
                     app.id(),
                     Format.decimal(app.cpus()),
                     Format.mebibytes(app.memMib()),
-                    app.running() + "/" + app.instances(),
-                    app.hasHealthChecks() ? app.healthy() + "/" + app.instances() : "-",
+                    app.running() + "/" + app.wanted(),
+                    app.hasHealthChecks() ? app.healthy() + "/" + app.wanted() : "-",
                     state(app, waiting.get(app.id())));
         }
         for (Pod pod : pods) {
@@ -59,7 +59,7 @@ final class AppList extends ApiCommand {
                     pod.id(),
                     Format.decimal(pod.cpus()),
                     Format.mebibytes(pod.memMib()),
-                    pod.running() + "/" + pod.instances(),
+                    pod.running() + "/" + pod.wanted(),
                     "-",
                     state(pod, waiting.get(pod.id())));
         }

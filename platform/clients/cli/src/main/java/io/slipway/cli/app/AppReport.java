@@ -52,6 +52,7 @@ public final class AppReport {
             lines.addAll(indented(tasks(app.tasks(), new PortNames(client, List.of(app)), now)));
         }
         lines.addAll(waiting(app.id()));
+        lines.addAll(app.behind());
         app.lastFailure().ifPresent(failure -> lines.addAll(failure(failure)));
         return lines;
     }
@@ -74,8 +75,14 @@ public final class AppReport {
         if (app.instances() == 0) {
             text.append("stopped (0 instances requested)");
         } else {
-            text.append(app.running()).append(" of ").append(Format.count(app.instances(), "instance"));
+            text.append(app.running()).append(" of ").append(Format.count(app.wanted(), "instance"));
             text.append(" running");
+            if (app.json().get("everyNode").flag(false)) {
+                text.append(
+                        app.wanted() == 0 && app.deployments().isEmpty()
+                                ? " (no node matches)"
+                                : " (one on every node)");
+            }
         }
         if (app.hasHealthChecks() && app.running() > 0) {
             text.append(", ").append(app.healthy()).append(" healthy");

@@ -42,7 +42,7 @@ final class AppStatus extends ApiCommand {
         return Json.object()
                 .with("id", app.id())
                 .with("ready", app.ready())
-                .with("instances", app.instances())
+                .with("instances", app.wanted())
                 .with("running", app.running())
                 .with("healthy", app.healthy())
                 .with("staged", app.staged())

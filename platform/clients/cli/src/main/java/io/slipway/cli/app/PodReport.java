@@ -23,13 +23,13 @@ public final class PodReport {
         if (pod.instances() == 0) {
             return State.pending("stopped");
         }
-        return pod.running() >= pod.instances() ? State.of(true, "running") : State.pending("not ready");
+        return pod.running() >= pod.wanted() ? State.of(true, "running") : State.pending("not ready");
     }
 
     /** What keeps it from running, the most telling first; nothing if all instances run. */
     public static List<String> obstacles(SlipwayClient client, Pod pod) {
         List<String> lines = new ArrayList<>();
-        if (pod.running() >= pod.instances()) {
+        if (pod.running() >= pod.wanted()) {
             return lines;
         }
         for (PodInstance instance : pod.instanceList()) {

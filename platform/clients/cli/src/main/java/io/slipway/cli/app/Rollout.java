@@ -54,7 +54,7 @@ public final class Rollout {
             }
             Optional<Pod> pod =
                     app.isPresent() ? Optional.empty() : client.pods().find(id);
-            if (pod.isPresent() && pod.get().running() < pod.get().instances()) {
+            if (pod.isPresent() && pod.get().running() < pod.get().wanted()) {
                 throw new CommandException(
                         "the deployment of " + id + " ended before the pod was ready: " + summary(pod.get()));
             }
@@ -96,7 +96,7 @@ public final class Rollout {
     }
 
     private String summary(Pod pod) {
-        return pod.running() + " of " + pod.instances() + " running"
+        return pod.running() + " of " + pod.wanted() + " running"
                 + PodReport.obstacles(client, pod).stream()
                         .findFirst()
                         .map(text -> " (" + text + ")")
@@ -120,7 +120,7 @@ public final class Rollout {
     }
 
     private Optional<String> waiting(App app) {
-        if (app.running() + app.staged() >= app.instances()) {
+        if (app.running() + app.staged() >= app.wanted()) {
             return Optional.empty();
         }
         return client.queue()

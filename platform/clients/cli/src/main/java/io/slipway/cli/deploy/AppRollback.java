@@ -56,7 +56,7 @@ public final class AppRollback extends ApiCommand {
         App app = outageRetry.retry(() -> Apps.get(client(), id));
         VersionHistory line = outageRetry.retry(() -> AppHistory.read(client(), app.id(), ALL));
         Json version = to == null ? before(app, line) : chosen(app, line, to);
-        Specification desired = new Specification(version.with("instances", app.instances()));
+        Specification desired = new Specification(Specification.withInstancesOf(app, version));
         BuildInfo buildInfo = BuildInfo.of(new App(version).labels());
         ReleaseRunner release = new ReleaseRunner(
                 context(), client(), url(), options.request(desired, buildInfo, false, json()), outageRetry);

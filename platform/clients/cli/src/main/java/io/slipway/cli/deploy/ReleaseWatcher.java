@@ -154,7 +154,7 @@ final class ReleaseWatcher {
     private ReleaseState readState() {
         List<App> apps = new ArrayList<>();
         ids.forEach(id -> client.apps().find(id).ifPresent(apps::add));
-        boolean complete = apps.stream().allMatch(app -> app.tasks().size() >= app.instances());
+        boolean complete = apps.stream().allMatch(app -> app.tasks().size() >= app.wanted());
         List<QueueEntry> waiting = complete
                 ? List.of()
                 : client.queue().list().stream()

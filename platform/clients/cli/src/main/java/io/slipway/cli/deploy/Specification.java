@@ -158,9 +158,15 @@ record Specification(String id, List<Json> apps, List<String> places) {
                             App now = present.get(app.get("id").text(""));
                             return now == null || app.get("instances").number().isPresent()
                                     ? app
-                                    : app.with("instances", now.instances());
+                                    : withInstancesOf(now, app);
                         })
                         .toList(),
                 places);
+    }
+
+    /** The definition with the number of instances that the app has now, also if only one of them is for every node. */
+    static Json withInstancesOf(App now, Json definition) {
+        int running = Math.max(now.instances(), now.wanted());
+        return definition.with("instances", definition.get("everyNode").flag(false) ? Math.min(1, running) : running);
     }
 }

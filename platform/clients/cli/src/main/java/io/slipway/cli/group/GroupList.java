@@ -54,19 +54,17 @@ final class GroupList extends ApiCommand {
                     group.id(),
                     apps.size(),
                     pods.size(),
-                    apps.stream().mapToLong(App::instances).sum()
-                            + pods.stream().mapToLong(Pod::instances).sum(),
-                    apps.stream()
-                                    .mapToDouble(app -> app.instances() * app.cpus())
-                                    .sum()
+                    apps.stream().mapToLong(App::wanted).sum()
+                            + pods.stream().mapToLong(Pod::wanted).sum(),
+                    apps.stream().mapToDouble(app -> app.wanted() * app.cpus()).sum()
                             + pods.stream()
-                                    .mapToDouble(pod -> pod.instances() * pod.cpus())
+                                    .mapToDouble(pod -> pod.wanted() * pod.cpus())
                                     .sum(),
                     apps.stream()
-                                    .mapToDouble(app -> app.instances() * app.memMib())
+                                    .mapToDouble(app -> app.wanted() * app.memMib())
                                     .sum()
                             + pods.stream()
-                                    .mapToDouble(pod -> pod.instances() * pod.memMib())
+                                    .mapToDouble(pod -> pod.wanted() * pod.memMib())
                                     .sum());
         }
 

@@ -47,7 +47,7 @@ final class PodList extends ApiCommand {
                             .collect(Collectors.joining(", ")),
                     Format.decimal(pod.cpus()),
                     Format.mebibytes(pod.memMib()),
-                    pod.running() + "/" + pod.instances(),
+                    pod.running() + "/" + pod.wanted(),
                     PodReport.state(pod, waiting.get(pod.id())));
         }
         table.print(terminal());

@@ -43,9 +43,7 @@ final class PodShow extends ApiCommand {
             terminal().json(definition ? pod.definition() : pod.json());
             return;
         }
-        terminal()
-                .line(pod.id() + ": " + pod.running() + " of " + Format.count(pod.instances(), "instance")
-                        + " running");
+        terminal().line(pod.id() + ": " + pod.running() + " of " + Format.count(pod.wanted(), "instance") + " running");
         Table table = new Table("INSTANCE", "HOST", "CONTAINER", "STATE", "FOR", "PORTS");
         for (PodInstance instance : pod.instanceList()) {
             for (Json container : instance.containers()) {

@@ -73,6 +73,11 @@ export const appSections = (app, isNew) => [
       items('Constraints', 'constraints', ['hostname', 'UNIQUE'], [
         text('Field', '0', { keepEmpty: true }), choice('Operator', '1', OPERATORS), text('Value', '2'),
       ]),
+      items('Preferences', 'preferences', { constraint: ['hostname', 'UNIQUE'], weight: 50 }, [
+        text('Field', 'constraint.0', { keepEmpty: true }), choice('Operator', 'constraint.1', OPERATORS),
+        text('Value', 'constraint.2'), whole('Weight', 'weight'),
+      ], { help: 'Followed where possible. They never make an instance wait.' }),
+      check('Run once on every node that matches', 'everyNode'),
       text('Role', 'role', { width: 'third' }), amount('Disk (MiB)', 'disk'), whole('GPUs', 'gpus'),
     ],
   },

@@ -50,8 +50,13 @@ export async function resume(service, force) {
   return scale(service, 1, force);
 }
 
-/** The earlier definition with the present number of instances. */
-export const withInstances = (service, earlier) => withValue(earlier, instancesPath(service), service.instances);
+export const isOnEveryNode = spec => Boolean(spec?.everyNode ?? spec?.scheduling?.everyNode);
+
+/** The earlier definition with the present number of instances. On every node that is 1, unless it is stopped. */
+export function withInstances(service, earlier) {
+  const running = Math.max(service.instances, service.coverage ? 1 : 0);
+  return withValue(earlier, instancesPath(service), isOnEveryNode(earlier) ? Math.min(1, running) : running);
+}
 
 export const restart = (service, force) =>
   send('POST', withQuery(`${path(service)}/restart`, { force: forced(service, force) }), {});

@@ -12,7 +12,7 @@ import { Deployments } from './deployments.js';
 import { Edit } from './editor.js';
 import { Endpoints } from './endpoints.js';
 import { Instances, Volumes } from './instances.js';
-import { definition, detailsPath, remove, restart, resume, scale } from './operations.js';
+import { definition, detailsPath, isOnEveryNode, remove, restart, resume, scale } from './operations.js';
 import { Overview } from './overview.js';
 import { FilesTab, LogsTab, TerminalTab } from './tasks.js';
 import { Waiting } from './waiting.js';
@@ -35,19 +35,20 @@ const tabsOf = service => [
 
 function Actions({ service, spec }) {
   const { id } = service;
+  const stopped = service.instances === 0 && !service.coverage;
   const erase = values => remove(service, Boolean(values.wipe), values.force).then(() => go(groupCrumbs(id).at(-1)[1]));
   return html`
-    <${Action} label="Scale" title="Scale ${id}" forcible done="Scaling ${id}."
+    ${!isOnEveryNode(spec) && html`<${Action} label="Scale" title="Scale ${id}" forcible done="Scaling ${id}."
       run=${values => scale(service, Number(values.instances), values.force)}>
       <${Input} name="instances" label="Instances" type="number" min="0" value=${service.instances} required
         help=${spec?.autoscale && `The autoscaler keeps it between ${spec.autoscale.min} and ${spec.autoscale.max}.`} />
-    <//>
+    <//>`}
     ${service.kind === 'app' && service.instances > 0 && html`
       <${Action} label="Restart" title="Restart ${id}" forcible done="Restarting ${id}."
         run=${values => restart(service, values.force)}>
         <p>${count(service.instances, 'instance')} will be replaced, as the app's upgrade strategy says.</p>
       <//>`}
-    ${service.instances === 0 ? html`
+    ${stopped ? html`
       <${Action} key="resume" label="Resume" forcible done="Starting ${id}."
         run=${values => resume(service, values.force)} />` : html`
       <${Action} key="stop" label="Stop" title="Stop ${id}" kind="danger" forcible done="Stopping ${id}."

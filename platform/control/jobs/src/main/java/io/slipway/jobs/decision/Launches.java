@@ -9,8 +9,10 @@ import io.slipway.jobs.state.Run;
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.GroupScope;
+import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.Timestamps;
 import io.slipway.marathonapi.ValidationFailure;
+import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Call;
 import io.slipway.mesosapi.Filters;
 import io.slipway.mesosapi.Headroom;
@@ -29,6 +31,7 @@ import io.slipway.placement.Plan;
 import io.slipway.placement.Rejection;
 import io.slipway.placement.Requirements;
 import io.slipway.placement.Strategy;
+import io.slipway.resources.Attributes;
 import io.slipway.resources.Resources;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -108,7 +111,8 @@ public final class Launches {
                         offer.role(),
                         offer.resources()))
                 .toList();
-        Plan plan = Placement.plan(new PlacementInput(free, Map.of(), Map.of(), Strategy.SPREAD, portSeed), pending);
+        Plan plan = Placement.plan(
+                new PlacementInput(free, placed(changes, apps, free), Map.of(), Strategy.SPREAD, portSeed), pending);
         Map<Integer, List<TaskInfo>> launched = new TreeMap<>();
         for (Plan.Assignment assignment : plan.assignments()) {
             Run run = ready.get(assignment.instance());
@@ -128,6 +132,27 @@ public final class Launches {
         });
 
         return reasons;
+    }
+
+    /** Where the jobs with preferences run already. Attributes are only known of agents that are offered. */
+    private static Map<PathId, List<Node>> placed(
+            Changes changes, Map<String, AppDefinition> apps, List<OfferCapacity> offers) {
+        Map<AgentId, Node> offered = new HashMap<>();
+        offers.forEach(offer -> offered.put(offer.node().agentId(), offer.node()));
+        Map<PathId, List<Node>> placed = new HashMap<>();
+        apps.forEach((id, app) -> {
+            if (!app.preferences().isEmpty()) {
+                placed.put(
+                        app.id(),
+                        changes.job(id).orElseThrow().runs().values().stream()
+                                .flatMap(run -> run.attempts().stream())
+                                .filter(Attempt::isLive)
+                                .map(task -> offered.getOrDefault(
+                                        task.agentId(), new Node(task.agentId(), task.host(), Attributes.NONE)))
+                                .toList());
+            }
+        });
+        return placed;
     }
 
     private static Job job(Changes changes, String id) {

@@ -31,7 +31,8 @@ public final class JobApp {
             "gpus",
             "taskKillGracePeriodSeconds",
             "priority",
-            "revocable");
+            "revocable",
+            "preferences");
 
     private static final Map<String, String> RENAMED = Map.of(
             "/fetch", "/artifacts",

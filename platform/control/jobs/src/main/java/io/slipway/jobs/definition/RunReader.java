@@ -157,6 +157,9 @@ final class RunReader {
         JsonNode given = fields.get("placement");
         ArrayNode constraints = Json.array();
         if (given != null) {
+            if (given.has("preferences")) {
+                fields.wrong("placement/preferences", "belongs in run, beside placement");
+            }
             for (JsonNode constraint : given.path("constraints")) {
                 ObjectNode one = Json.object()
                         .put("attribute", constraint.path("attribute").asText());
@@ -185,6 +188,13 @@ final class RunReader {
         }
         if (fields.flag("revocable", false)) {
             run.put("revocable", true);
+        }
+        List<JsonNode> preferences = fields.list("preferences");
+        if (!preferences.isEmpty()) {
+            run.set("preferences", Json.array(preferences, preference -> preference));
+        }
+        if (fields.flag("everyNode", false)) {
+            fields.wrong("everyNode", "is for apps and pods: a run of a job has one task");
         }
     }
 

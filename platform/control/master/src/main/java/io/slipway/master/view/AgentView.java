@@ -3,7 +3,7 @@ package io.slipway.master.view;
 import io.slipway.master.journal.Deactivation;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.agent.AgentInfo;
-import io.slipway.mesosapi.agent.FromAgent;
+import io.slipway.mesosapi.agent.FromAgent.Usage;
 import io.slipway.resources.Resources;
 import java.time.Instant;
 import java.util.List;
@@ -35,7 +35,7 @@ public record AgentView(
         Resources used,
         Resources offered,
         Resources free,
-        FromAgent.@Nullable Usage usage) {
+        @Nullable Usage usage) {
     /** Copies the list. */
     public AgentView {
         drainWaits = List.copyOf(drainWaits);

@@ -16,10 +16,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * An app or pod with what its instances do.
  *
+ * @param wanted the number of instances that it should have
  * @param ready the number of instances that serve
  * @param broken the number of instances that are unhealthy or unreachable
  */
-record Service(RunSpec spec, ServiceStatus status, int ready, int waiting, int broken) {
+record Service(RunSpec spec, ServiceStatus status, int wanted, int ready, int waiting, int broken) {
     /** Older failures do not count. */
     private static final Duration RECENT = Duration.ofMinutes(2);
     /** It has recovered when all its instances have been ready for this time. */
@@ -44,13 +45,14 @@ record Service(RunSpec spec, ServiceStatus status, int ready, int waiting, int b
             waiting += state == InstanceRows.State.WAITING ? 1 : 0;
             broken += state == InstanceRows.State.UNHEALTHY || state == InstanceRows.State.UNREACHABLE ? 1 : 0;
         }
-        boolean missing = ready < spec.instances();
+        int wanted = snapshot.wanted(spec);
+        boolean missing = ready < wanted;
         ServiceStatus status;
         if (missing && ready == 0 && broken > 0) {
             status = ServiceStatus.UNAVAILABLE;
         } else if (isDelayed(snapshot, spec, waiting, now)
                 || (spec.instances() > 0
-                        && recentFailures(snapshot, spec, now) >= failuresToFail(stable >= spec.instances(), change))) {
+                        && recentFailures(snapshot, spec, now) >= failuresToFail(stable >= wanted, change))) {
             status = ServiceStatus.FAILING;
         } else if (waiting > 0) {
             status = ServiceStatus.WAITING;
@@ -63,7 +65,7 @@ record Service(RunSpec spec, ServiceStatus status, int ready, int waiting, int b
         } else {
             status = spec.instances() == 0 ? ServiceStatus.STOPPED : ServiceStatus.RUNNING;
         }
-        return new Service(spec, status, ready, waiting, broken);
+        return new Service(spec, status, wanted, ready, waiting, broken);
     }
 
     private static boolean isDelayed(SchedulerSnapshot snapshot, RunSpec spec, int waiting, Instant now) {

@@ -5,6 +5,7 @@ import io.slipway.json.Json;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.DeploymentInfo;
 import io.slipway.marathonapi.Group;
+import io.slipway.marathonapi.NodeCoverage;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.PodDefinition;
 import io.slipway.marathonapi.QueueItem;
@@ -124,11 +125,11 @@ public final class ServiceRows {
         double disk = 0;
         for (Service service : services) {
             ready += service.ready();
-            instances += service.spec().instances();
+            instances += service.wanted();
             Service.Needs each = service.needs();
-            cpus += each.cpus() * service.spec().instances();
-            mem += each.mem() * service.spec().instances();
-            disk += each.disk() * service.spec().instances();
+            cpus += each.cpus() * service.wanted();
+            mem += each.mem() * service.wanted();
+            disk += each.disk() * service.wanted();
         }
         return Map.of(
                 "severity",
@@ -212,6 +213,7 @@ public final class ServiceRows {
                 .put("framework", snapshot.frameworkId().orElse(""))
                 .put("configuredAt", Timestamps.format(spec.versionInfo().lastConfigChangeAt()))
                 .put("resident", spec.isResident());
+        snapshot.coverage(spec).ifPresent(coverage -> json.set(NodeCoverage.FIELD, coverage.json()));
         snapshot.queued(id).ifPresent(item -> json.set("queue", queue(item)));
         json.set(
                 "deployments",

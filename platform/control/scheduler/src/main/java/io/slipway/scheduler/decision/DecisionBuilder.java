@@ -5,6 +5,7 @@ import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Call;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.replication.Decision;
+import io.slipway.scheduler.everynode.EveryNode;
 import io.slipway.scheduler.inplace.InPlaceChanges;
 import io.slipway.scheduler.instance.Condition;
 import io.slipway.scheduler.instance.Goal;
@@ -36,12 +37,14 @@ public final class DecisionBuilder {
     private final SchedulerCore core;
     private final Instant now;
     private final InPlaceChanges inPlace;
+    private final EveryNode everyNode;
     private final List<Entry> records = new ArrayList<>();
     private final List<Effect> effects = new ArrayList<>();
     private int weight;
 
     /** Starts an empty decision on the state of {@code core} at {@code now}. */
-    public DecisionBuilder(SchedulerCore core, InPlaceChanges inPlace, Instant now) {
+    public DecisionBuilder(SchedulerCore core, InPlaceChanges inPlace, EveryNode everyNode, Instant now) {
+        this.everyNode = everyNode;
         this.inPlace = inPlace;
         this.core = core;
         this.now = now;
@@ -55,6 +58,11 @@ public final class DecisionBuilder {
     /** What instances with persistent volumes can get on their agents. */
     public InPlaceChanges inPlace() {
         return inPlace;
+    }
+
+    /** What apps on every node have to do. */
+    public EveryNode everyNode() {
+        return everyNode;
     }
 
     /** The time of the decision. */

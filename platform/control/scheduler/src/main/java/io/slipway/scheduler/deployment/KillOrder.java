@@ -57,10 +57,12 @@ public final class KillOrder {
         Comparator<Instance> use = byUse(app, candidates, sentenced, serving);
         List<Instance> order = new ArrayList<>(candidates);
         order.sort(use.thenComparing(byAge(app)).thenComparing(Instance::id));
-        if (app.constraints().isEmpty() || count >= order.size()) {
+        if ((app.constraints().isEmpty() && app.preferences().isEmpty()) || count >= order.size()) {
             return List.copyOf(order.subList(0, Math.min(count, order.size())));
         }
-        ConstraintCounts counts = new ConstraintCounts(app.constraints(), nodes(candidates));
+        // For a preference, instances with volumes do not leave their order by index.
+        ConstraintCounts counts = new ConstraintCounts(
+                app.constraints(), app.isResident() ? List.of() : app.preferences(), nodes(candidates));
         List<Instance> chosen = new ArrayList<>();
         for (int begin = 0; chosen.size() < count; ) {
             int end = begin + 1;
@@ -78,7 +80,7 @@ public final class KillOrder {
      *
      * @param members in their order
      */
-    private record Group(Deque<Instance> members, int first, int others) {
+    private record Group(Deque<Instance> members, int first, long others) {
         static final Comparator<Group> ORDER =
                 Comparator.comparing(Group::others).reversed().thenComparing(Group::first);
     }
@@ -118,7 +120,7 @@ public final class KillOrder {
         Instance first = members.element();
         Run run = first.run();
         return new Group(
-                members, Objects.requireNonNull(order.get(first.id())), run == null ? 0 : counts.siblings(node(run)));
+                members, Objects.requireNonNull(order.get(first.id())), run == null ? 0 : counts.badness(node(run)));
     }
 
     /** The nodes of {@code instances}. */

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.json.Json;
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.AppJson;
+import io.slipway.marathonapi.NodeCoverage;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.Task;
 import io.slipway.marathonapi.TaskJson;
@@ -30,6 +31,7 @@ final class AppInfoJson {
         ObjectNode json = AppJson.write(app);
         List<Task> tasks = snapshot.tasks(app.id());
         if (embeds.counts()) {
+            snapshot.coverage(app).ifPresent(coverage -> json.set(NodeCoverage.FIELD, coverage.json()));
             json.put("tasksStaged", count(tasks, Task::isStaged))
                     .put("tasksRunning", count(tasks, Task::isRunning))
                     .put("tasksHealthy", count(tasks, Task::isHealthy))

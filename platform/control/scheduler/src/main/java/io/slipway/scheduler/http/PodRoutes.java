@@ -3,9 +3,11 @@ package io.slipway.scheduler.http;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.http.HttpResponse;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.AppRequests;
+import io.slipway.marathonapi.NodeCoverage;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.PodDefinition;
 import io.slipway.marathonapi.PodJson;
@@ -152,11 +154,13 @@ final class PodRoutes {
     }
 
     private static JsonNode status(Snapshot snapshot, PodDefinition pod) {
-        return PodStatusJson.write(
+        ObjectNode json = PodStatusJson.write(
                 pod,
                 snapshot.podInstances(pod.id()),
                 snapshot.lastFailure(pod.id()).map(List::of).orElse(List.of()),
                 snapshot.takenAt());
+        snapshot.coverage(pod).ifPresent(coverage -> json.set(NodeCoverage.FIELD, coverage.json()));
+        return json;
     }
 
     private CompletableFuture<HttpResponse> versions(PathId id) {

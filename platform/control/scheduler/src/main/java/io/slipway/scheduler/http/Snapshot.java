@@ -3,6 +3,7 @@ package io.slipway.scheduler.http;
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.DeploymentInfo;
 import io.slipway.marathonapi.Group;
+import io.slipway.marathonapi.NodeCoverage;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.PodInstance;
 import io.slipway.marathonapi.QueueItem;
@@ -60,6 +61,11 @@ public interface Snapshot {
 
     /** The active releases and the last ones that ended, oldest first. */
     List<Release> releases();
+
+    /** Empty unless it runs on every node. */
+    default Optional<NodeCoverage> coverage(RunSpec spec) {
+        return Optional.empty();
+    }
 
     /** The launch queue. */
     List<QueueItem> queue();

@@ -125,9 +125,9 @@ public final class InstanceTable {
         return all.values();
     }
 
-    /** The instances that wait for an offer. */
-    public WaitingQueue waiting() {
-        return waiting.queue();
+    /** The instances that wait for an offer, those of apps with a higher rank first. */
+    public WaitingQueue waiting(ToIntFunction<PathId> rank) {
+        return waiting.queue(rank);
     }
 
     /** The apps with waiting instances in no particular order; a live view. */

@@ -5,6 +5,8 @@ import io.slipway.mesosapi.CheckResults;
 import io.slipway.mesosapi.ContainerId;
 import io.slipway.mesosapi.HealthReport;
 import io.slipway.mesosapi.PersistentVolume;
+import io.slipway.placement.Node;
+import io.slipway.placement.Room;
 import io.slipway.resources.Attributes;
 import io.slipway.resources.Resources;
 import java.time.Instant;
@@ -186,5 +188,10 @@ public record Run(
                 container,
                 tasks,
                 checks);
+    }
+
+    /** Where it runs, and what it takes there. */
+    public Room.Seat seat() {
+        return new Room.Seat(new Node(agentId, hostname, attributes), role, resources);
     }
 }

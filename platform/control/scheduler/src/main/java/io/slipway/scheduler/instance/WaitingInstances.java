@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The instances that wait for an offer, by app. Owner thread only. */
@@ -98,18 +99,20 @@ final class WaitingInstances {
         return apps.keySet();
     }
 
-    WaitingQueue queue() {
-        return new LongestFirst();
+    WaitingQueue queue(ToIntFunction<PathId> rank) {
+        return new LongestFirst(rank);
     }
 
     /** The remaining instances of one app. The app's turn depends on its longest waiting instance. */
     private static final class Part {
+        private final int rank;
         private final Iterator<Instance> returning;
         private final Iterator<Instance> fresh;
         private @Nullable Instance nextReturning;
         private @Nullable Instance nextFresh;
 
-        Part(OfApp app) {
+        Part(OfApp app, int rank) {
+            this.rank = rank;
             returning = app.returning.inOrder();
             fresh = app.fresh.inOrder();
             nextReturning = after(returning);
@@ -144,15 +147,17 @@ final class WaitingInstances {
     }
 
     private final class LongestFirst implements WaitingQueue {
-        private final PriorityQueue<Turn> turns = new PriorityQueue<>((one, other) -> longestFirst(one.by, other.by));
+        private final PriorityQueue<Turn> turns = new PriorityQueue<>((one, other) -> one.part.rank != other.part.rank
+                ? Integer.compare(other.part.rank, one.part.rank)
+                : longestFirst(one.by, other.by));
         /** The app whose instance was returned last. */
         private @Nullable Part current;
 
         /** @param by the instance whose waiting time decides the order */
         private record Turn(Instance by, Part part) {}
 
-        LongestFirst() {
-            apps.values().forEach(app -> enqueue(new Part(app)));
+        LongestFirst(ToIntFunction<PathId> rank) {
+            apps.forEach((id, app) -> enqueue(new Part(app, rank.applyAsInt(id))));
         }
 
         private void enqueue(Part part) {

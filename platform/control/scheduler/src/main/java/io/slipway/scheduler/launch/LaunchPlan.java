@@ -166,10 +166,15 @@ public final class LaunchPlan {
                 context.portSeed(),
                 context.resting().of(offers.stream().map(Offer::agentId).toList()));
         Plan plan =
-                Placement.plan(input, new Candidates(waiting, core.instances().waiting()));
+                Placement.plan(input, new Candidates(waiting, core.instances().waiting(id -> rank(waiting.get(id)))));
         plan.assignments()
                 .forEach(assignment -> assigned.get(assignment.offer()).add(assignment));
         updateStats(plan, now);
+    }
+
+    /** An instance for every node has no other place to go, and an update has freed the room for it. */
+    private static int rank(@Nullable Waiting waiting) {
+        return waiting != null && waiting.app.isOnEveryNode() ? 1 : 0;
     }
 
     /** A plan has one version of each app. Of two, the one that a release keeps comes first. */
@@ -272,7 +277,10 @@ public final class LaunchPlan {
      * replaced.
      */
     private List<Node> currentNodes(RunSpec app) {
-        if (app.constraints().isEmpty()) {
+        if (app.scheduling().everyNode()) {
+            return KillOrder.nodes(core.instances(app.id())); // a node never has two, whatever their versions
+        }
+        if (app.constraints().isEmpty() && app.preferences().isEmpty()) {
             return List.of();
         }
         return KillOrder.nodes(core.instances(app.id()).stream()

@@ -400,6 +400,10 @@ public final class Operations {
         Group root = core.root();
         for (Map.Entry<PathId, Integer> entry : counts.entrySet()) {
             Optional<AppDefinition> app = root.app(entry.getKey());
+            if (app.filter(RunSpec::isOnEveryNode).isPresent()) {
+                throw ApiError.unprocessable(entry.getKey() + " runs once on every node, so it cannot be scaled down."
+                        + " Exclude the node with a constraint, or kill the task without scaling.");
+            }
             if (app.isPresent()) {
                 int left = Math.max(0, app.get().instances() - entry.getValue());
                 root = root.withApp(app.get().with().instances(left).build(), version);

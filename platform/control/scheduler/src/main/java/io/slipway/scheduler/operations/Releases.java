@@ -312,13 +312,14 @@ public final class Releases {
         for (Instance instance : deploying ? List.<Instance>of() : core.instances(id)) {
             if (instance.goal().stays() && instance.run() != null) {
                 boolean current = instance.configVersion().equals(configured);
-                outdated += current || instance.isMoving() ? 0 : 1;
+                outdated +=
+                        current || instance.isMoving() || builder.everyNode().isBehind(instance) ? 0 : 1;
                 serving += current && Serving.isServing(app, instance) ? 1 : 0;
                 since = instance.since().isAfter(since) ? instance.since() : since;
             }
         }
         boolean checked = app.hasHealthChecks();
-        return new AppStatus(
-                id, app.version(), configured, deploying, app.instances(), serving, outdated, checked, since);
+        int desired = app.isOnEveryNode() ? serving + builder.everyNode().pending(id) : app.instances();
+        return new AppStatus(id, app.version(), configured, deploying, desired, serving, outdated, checked, since);
     }
 }

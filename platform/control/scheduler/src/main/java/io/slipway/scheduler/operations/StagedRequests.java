@@ -49,6 +49,10 @@ final class StagedRequests {
         }
         changes.apps().stream().filter(StagedRequests::restarts).forEach(StagedRequests::refuseWithoutInstances);
         for (RunSpec app : present) {
+            if (app.scheduling().everyNode()) {
+                throw ApiError.unprocessable(app.id() + " cannot run in two versions, because each node has one"
+                        + " instance of it. Use the strategy rolling.");
+            }
             if (app.isResident() || app.isSingleInstance()) {
                 throw ApiError.unprocessable(app.id() + " cannot run in two versions, because it has persistent volumes"
                         + " or is a single instance. Use the strategy rolling.");

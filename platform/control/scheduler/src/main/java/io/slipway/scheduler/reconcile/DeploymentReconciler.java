@@ -17,6 +17,7 @@ import io.slipway.scheduler.deployment.Deployment;
 import io.slipway.scheduler.deployment.KillOrder;
 import io.slipway.scheduler.deployment.ReplaceRules;
 import io.slipway.scheduler.deployment.ScaleRules;
+import io.slipway.scheduler.everynode.NodePlan;
 import io.slipway.scheduler.health.Serving;
 import io.slipway.scheduler.instance.AppCounts;
 import io.slipway.scheduler.instance.Condition;
@@ -191,6 +192,10 @@ public final class DeploymentReconciler {
     /** Starts or stops instances until the app has its configured number. */
     private void scaleToTarget(PathId id) {
         Optional<RunSpec> app = core.runSpec(id);
+        if (app.filter(RunSpec::isOnEveryNode).isPresent()) {
+            followNodes(app.orElseThrow(), false);
+            return;
+        }
         if (app.isPresent()) {
             // Instances with persistent volumes cannot move to another agent.
             if (!app.get().isResident() && core.instances().counts(id).moving() > 0) {
@@ -205,6 +210,19 @@ public final class DeploymentReconciler {
                 builder.dismiss(instance, Goal.STOPPED, "its app no longer exists");
             }
         }
+    }
+
+    /** Gives each node its instance. Returns whether the app runs wherever it can. */
+    private boolean followNodes(RunSpec app, boolean updating) {
+        NodePlan plan = builder.everyNode().plan(app, updating);
+        plan.stop().forEach((instance, reason) -> dismiss(app, instance, reason));
+        for (Instance instance : plan.restart()) {
+            if (!builder.isFull()) {
+                builder.restart(instance, "a newer version replaces it");
+            }
+        }
+        schedule(app, plan.start());
+        return plan.isComplete();
     }
 
     /** Gives both versions of a blue-green or canary release their numbers of instances. */
@@ -246,7 +264,11 @@ public final class DeploymentReconciler {
                 .anyMatch(action -> action.app().equals(id));
         RunSpec before = deployment.before().get(id);
         int wanted = !comes ? app.get().instances() : before == null ? 0 : before.instances();
-        start(app.get(), Math.min(wanted, app.get().instances()));
+        if (wanted > 0 && app.get().isOnEveryNode()) {
+            followNodes(app.get(), false);
+        } else {
+            start(app.get(), Math.min(wanted, app.get().instances()));
+        }
     }
 
     /** Starts instances until there are {@code wanted}. */
@@ -330,6 +352,9 @@ public final class DeploymentReconciler {
         RunSpec app = deployment.after().get(action.app());
         if (app == null) {
             return true;
+        }
+        if (app.isOnEveryNode()) {
+            return followNodes(app, true);
         }
         if (core.releases().split(app.id()).isPresent()) { // the release has it, and it may have been scaled
             return core.runSpec(app.id())

@@ -3,6 +3,7 @@ package io.slipway.scheduler.snapshot;
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.DeploymentInfo;
 import io.slipway.marathonapi.Group;
+import io.slipway.marathonapi.NodeCoverage;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.PodDefinition;
 import io.slipway.marathonapi.PodInstance;
@@ -18,6 +19,7 @@ import io.slipway.mesosapi.TaskId;
 import io.slipway.runtime.collections.PersistentMap;
 import io.slipway.runtime.time.Clock;
 import io.slipway.scheduler.deployment.Deployment;
+import io.slipway.scheduler.deployment.ScaleRules;
 import io.slipway.scheduler.group.GroupHistory;
 import io.slipway.scheduler.http.Snapshot;
 import io.slipway.scheduler.instance.Failure;
@@ -50,7 +52,7 @@ import org.jspecify.annotations.Nullable;
  * @param active the active deployments
  * @param stats the offer statistics of waiting apps
  * @param delays until when launches of these apps are delayed
- * @param obstacles why instances with persistent volumes must not stop for their new version yet
+ * @param obstacles why instances must not stop for their new version yet, or have no room on their node
  * @param master returns why offers are withheld, on request
  * @param clock the current time, for durations in views
  */
@@ -69,6 +71,7 @@ public record SchedulerSnapshot(
         SchedulerGateway master,
         Clock clock)
         implements Snapshot {
+    private static final int OBSTACLES_MAX = 20;
 
     /** Takes a snapshot of the current state. Owner thread only. */
     public static SchedulerSnapshot of(
@@ -187,9 +190,7 @@ public record SchedulerSnapshot(
         }
         reasons.addAll(WaitReasons.deployment(deployment, instances, waiting));
         for (PathId app : obstacles.isEmpty() ? Set.<PathId>of() : deployment.affected()) {
-            instances.getOrDefault(app, List.of()).stream()
-                    .flatMap(instance -> Stream.ofNullable(obstacles.get(instance.id())))
-                    .forEach(why -> reasons.add(app + ": " + why));
+            obstaclesOf(instances.getOrDefault(app, List.of()), false).forEach(why -> reasons.add(app + ": " + why));
         }
         return reasons;
     }
@@ -207,6 +208,31 @@ public record SchedulerSnapshot(
             }
         });
         return queue;
+    }
+
+    @Override
+    public Optional<NodeCoverage> coverage(RunSpec spec) {
+        return spec.isOnEveryNode()
+                ? Optional.of(new NodeCoverage(
+                        wanted(spec), obstaclesOf(instances.getOrDefault(spec.id(), List.of()), false)))
+                : Optional.empty();
+    }
+
+    /** How many instances an app or pod should have now. */
+    public int wanted(RunSpec spec) {
+        return spec.isOnEveryNode()
+                ? ScaleRules.wanted(spec, instances.getOrDefault(spec.id(), List.of()))
+                : spec.instances();
+    }
+
+    /** The first few, of those that wait or of those that do not. */
+    private List<String> obstaclesOf(List<Instance> some, boolean waiting) {
+        return some.stream()
+                .filter(instance -> instance.isWaiting() == waiting)
+                .flatMap(instance -> Stream.ofNullable(obstacles.get(instance.id())))
+                .distinct()
+                .limit(OBSTACLES_MAX)
+                .toList();
     }
 
     /** The entry of one app or pod in the {@link #queue}. */
@@ -235,7 +261,13 @@ public record SchedulerSnapshot(
                 offerStats.summary(),
                 offerStats.unusedOffers(),
                 left.isZero()
-                        ? WaitReasons.waiting(app, present, offerStats, withheld, now)
+                        ? WaitReasons.waiting(
+                                app,
+                                present,
+                                app.isOnEveryNode() ? obstaclesOf(waiting, true) : List.of(),
+                                offerStats,
+                                withheld,
+                                now)
                         : WaitReasons.delayed(left, failures.getOrDefault(app.id(), List.of())));
     }
 

@@ -8,6 +8,7 @@ import io.slipway.marathonapi.ServiceLabels;
 import io.slipway.placement.Rejection;
 import io.slipway.scheduler.deployment.Action;
 import io.slipway.scheduler.deployment.Deployment;
+import io.slipway.scheduler.deployment.ScaleRules;
 import io.slipway.scheduler.health.Serving;
 import io.slipway.scheduler.instance.Condition;
 import io.slipway.scheduler.instance.Failure;
@@ -46,11 +47,21 @@ final class WaitReasons {
 
     /** Why an app that is not in back-off waits: what the master withholds, then why its offers were rejected. */
     static List<String> waiting(
-            RunSpec app, List<Instance> instances, OfferStats stats, WithheldOffers withheld, Instant now) {
+            RunSpec app,
+            List<Instance> instances,
+            List<String> fullNodes,
+            OfferStats stats,
+            WithheldOffers withheld,
+            Instant now) {
         if (Duration.between(stats.since(), now).compareTo(FIRST_OFFER_WITHIN) < 0 && stats.processed() == 0) {
             return List.of("waiting for offers, which were requested just now");
         }
         List<String> sentences = new ArrayList<>(withheld.sentences(app));
+        if (!fullNodes.isEmpty()) { // they may have nothing to offer, and other agents do not matter
+            sentences.removeAll(withheld.agents().values());
+            sentences.addAll(0, fullNodes);
+            return sentences;
+        }
         List<OfferStats.Refusal> refusals = recent(stats, withheld, now);
         for (OfferStats.Refusal refusal : refusals.subList(0, Math.min(AGENTS_SHOWN, refusals.size()))) {
             refusal.rejections().forEach(rejection -> sentences.add(rejection.sentence()));
@@ -185,7 +196,7 @@ final class WaitReasons {
             }
         }
         List<String> parts = new ArrayList<>();
-        parts.add(serving + " of " + app.instances() + " instances serve");
+        parts.add(serving + " of " + ScaleRules.wanted(app, present) + " instances serve");
         add(
                 parts,
                 unhealthy,

@@ -302,9 +302,10 @@ public final class SchedulerCore implements Core<Entry> {
         return taken;
     }
 
-    /** All apps, including deleted ones that still have instances. */
+    /** All apps and pods, including deleted ones that still have instances. */
     public Set<PathId> everyApp() {
         Set<PathId> apps = new TreeSet<>(root().allApps().keySet());
+        apps.addAll(root().allPods().keySet());
         apps.addAll(instances.byApp().keySet());
         return apps;
     }

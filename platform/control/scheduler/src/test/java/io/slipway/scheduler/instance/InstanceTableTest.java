@@ -134,7 +134,7 @@ class InstanceTableTest {
         Instance third = waitingSince(WEB, 1, NOW.plusSeconds(2));
         Instance fourth = waitingSince(API, 1, NOW.plusSeconds(3));
         List.of(first, second, third, fourth).forEach(table::put);
-        WaitingQueue line = table.waiting();
+        WaitingQueue line = table.waiting(app -> 0);
         assertThat(line.next()).isEqualTo(first);
         line.dropApp();
         assertThat(line.next()).isEqualTo(second);
@@ -173,7 +173,7 @@ class InstanceTableTest {
 
     private List<Instance> waiting() {
         List<Instance> all = new ArrayList<>();
-        WaitingQueue line = table.waiting();
+        WaitingQueue line = table.waiting(app -> 0);
         for (Instance next = line.next(); next != null; next = line.next()) {
             all.add(next);
         }

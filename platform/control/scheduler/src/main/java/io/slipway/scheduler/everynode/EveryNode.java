@@ -1,0 +1,145 @@
+package io.slipway.scheduler.everynode;
+
+import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.RunSpec;
+import io.slipway.mesosapi.Fleet;
+import io.slipway.mesosapi.SchedulerGateway;
+import io.slipway.placement.Requirements;
+import io.slipway.runtime.loop.EventLoop;
+import io.slipway.scheduler.health.Serving;
+import io.slipway.scheduler.instance.Instance;
+import io.slipway.scheduler.instance.InstanceId;
+import io.slipway.scheduler.state.SchedulerCore;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows the master's agents for the apps that run on every node, and asks for them only while there are such apps. In
+ * memory only. On the owner's loop.
+ */
+public final class EveryNode {
+    private final EventLoop loop;
+    private final SchedulerCore core;
+    private final SchedulerGateway master;
+    private final Set<String> defaultRoles;
+    private final Map<PathId, Followed> apps = new HashMap<>();
+    private @Nullable Fleet fleet;
+    private Instant askedAt = Instant.EPOCH;
+
+    private static final class Followed {
+        private NodePlan plan = NodePlan.UNKNOWN;
+        private boolean updating;
+
+        /** Passed over by an update, which reaches them later without a deployment. Null before the first plan. */
+        private @Nullable Set<InstanceId> behind;
+    }
+
+    /** @param defaultRoles the resource roles accepted by apps that list none */
+    public EveryNode(EventLoop loop, SchedulerCore core, SchedulerGateway master, Set<String> defaultRoles) {
+        this.loop = loop;
+        this.core = core;
+        this.master = master;
+        this.defaultRoles = defaultRoles;
+    }
+
+    /** This process no longer leads. */
+    public void forget() {
+        apps.clear();
+        fleet = null;
+    }
+
+    /** Asks for the agents, and passes on the apps whose plans they change. Without an answer the last one stays. */
+    public void refresh(Consumer<Set<PathId>> changed) {
+        apps.keySet().removeIf(id -> definition(id).isEmpty());
+        if (apps.isEmpty()) {
+            forget();
+            return;
+        }
+        Instant now = loop.clock().now();
+        master.fleet()
+                .thenAcceptAsync(
+                        answer -> {
+                            fleet = apps.isEmpty() ? null : answer;
+                            askedAt = now;
+                            Set<PathId> ids = new TreeSet<>();
+                            apps.forEach((id, followed) -> definition(id)
+                                    .filter(app -> !next(app, followed).equals(followed.plan))
+                                    .ifPresent(app -> ids.add(id)));
+                            if (!ids.isEmpty()) {
+                                changed.accept(ids);
+                            }
+                        },
+                        loop);
+    }
+
+    private Optional<RunSpec> definition(PathId id) {
+        return core.runSpec(id).filter(RunSpec::isOnEveryNode);
+    }
+
+    /**
+     * The next step for an app, which is followed from now on.
+     *
+     * @param updating whether a deployment replaces its instances of earlier versions
+     */
+    public NodePlan plan(RunSpec app, boolean updating) {
+        Followed followed = apps.computeIfAbsent(app.id(), any -> new Followed());
+        followed.updating = updating;
+        followed.plan = next(app, followed);
+        return followed.plan;
+    }
+
+    private NodePlan next(RunSpec app, Followed followed) {
+        Fleet known = fleet;
+        if (known == null) {
+            return NodePlan.UNKNOWN;
+        }
+        Set<InstanceId> behind = followed.behind != null
+                ? followed.behind
+                : new HashSet<>(compare(app, known, any -> true).obstacles().keySet());
+        NodePlan plan = compare(app, known, instance -> followed.updating || behind.contains(instance.id()));
+        behind.addAll(plan.obstacles().keySet());
+        behind.removeIf(id -> core.instances()
+                .get(id)
+                .filter(instance -> instance.run() != null
+                        && !instance.configVersion().equals(app.versionInfo().lastConfigChangeAt()))
+                .isEmpty());
+        followed.behind = behind;
+        return plan;
+    }
+
+    private NodePlan compare(RunSpec app, Fleet known, Predicate<Instance> mayUpdate) {
+        List<RunSpec> history = core.trees().versions(app.id());
+        Predicate<Instance> serves =
+                instance -> Serving.isServing(instance.definitionIn(history).orElse(app), instance);
+        return new NodePlanner(app, Requirements.of(app, defaultRoles), known, serves, mayUpdate)
+                .plan(core.instances(app.id()), askedAt);
+    }
+
+    /** See {@link NodePlan#pending}. */
+    public int pending(PathId app) {
+        Followed followed = apps.get(app);
+        return (followed == null ? NodePlan.UNKNOWN : followed.plan).pending();
+    }
+
+    /** Whether an update has passed over an instance, or this leader cannot tell yet. */
+    public boolean isBehind(Instance instance) {
+        Followed followed = apps.get(instance.app());
+        return followed != null && (followed.behind == null || followed.behind.contains(instance.id()));
+    }
+
+    /** The {@link NodePlan#obstacles} of all apps. */
+    public Map<InstanceId, String> obstacles() {
+        Map<InstanceId, String> all = new HashMap<>();
+        apps.forEach((id, followed) -> definition(id).ifPresent(app -> all.putAll(followed.plan.obstacles())));
+        return all;
+    }
+}
