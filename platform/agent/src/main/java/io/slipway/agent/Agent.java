@@ -20,6 +20,7 @@ import io.slipway.agent.identity.AgentEvents;
 import io.slipway.agent.identity.AgentIdentity;
 import io.slipway.agent.jdk.JdkSearch;
 import io.slipway.agent.jdk.Jdks;
+import io.slipway.agent.lending.Lender;
 import io.slipway.agent.machine.Boot;
 import io.slipway.agent.machine.FolderSizes;
 import io.slipway.agent.machine.WorkFolder;
@@ -37,6 +38,7 @@ import io.slipway.agent.task.TaskOrders;
 import io.slipway.agent.task.TaskRegistry;
 import io.slipway.agent.task.TaskServices;
 import io.slipway.agent.task.VolumeDeletion;
+import io.slipway.agent.usage.UsageMonitor;
 import io.slipway.agent.volume.Volumes;
 import io.slipway.http.HttpHandler;
 import io.slipway.mesosapi.AgentId;
@@ -81,6 +83,7 @@ public final class Agent {
     private final AgentEvents events;
     private final TaskRegistry tasks;
     private final PressureMonitor pressure;
+    private final UsageMonitor usageMonitor;
     private final DiskCleanup cleanup;
     private final MasterConnection connection;
     private final AgentMeters meters;
@@ -106,6 +109,8 @@ public final class Agent {
         VolumeDeletion volumes = new VolumeDeletion(tasks, services);
         MachineReader machine = MachineReader.of(config.work());
         this.pressure = new PressureMonitor(loop, threads.executor(), machine, events, this::send, this::update);
+        this.usageMonitor = new UsageMonitor(
+                new Lender(known.resources(), config.lending()), services, tasks, machine, events, this::send);
         this.cleanup = new DiskCleanup(
                 services,
                 tasks,
@@ -116,7 +121,8 @@ public final class Agent {
                 gateway,
                 loop,
                 services.ids(),
-                new MasterMessages(identity, events, services.metrics(), tasks, orders, volumes, pressure));
+                new MasterMessages(
+                        identity, events, services.metrics(), tasks, orders, volumes, pressure, usageMonitor));
         this.meters = new AgentMeters(services.metrics(), config.hostname(), connection::isRegistered);
         this.executorApi = new ExecutorApi(
                 loop, tasks.executors(), services.executorPort(), identity::info, config.executorTokens());
@@ -257,6 +263,7 @@ public final class Agent {
             tasks.detach();
             cleanup.stop();
             pressure.stop();
+            usageMonitor.stop();
             done.run();
         });
         if (!detached) {
@@ -294,6 +301,7 @@ public final class Agent {
         services.executorPort().serve(executorApi);
         cleanup.start();
         pressure.start();
+        usageMonitor.start();
     }
 
     private void send(FromAgent message) {

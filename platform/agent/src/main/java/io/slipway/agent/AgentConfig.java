@@ -1,5 +1,6 @@
 package io.slipway.agent;
 
+import io.slipway.agent.lending.Lender;
 import io.slipway.resources.Attributes;
 import io.slipway.resources.Resources;
 import io.slipway.runtime.config.Problems;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param sandboxMaxNumber how many sandboxes of ended tasks are kept
  * @param docker how tasks with images are run
  * @param executorTokens whether executors must show their token
+ * @param lending whether and when it lends idle resources
  */
 public record AgentConfig(
         Path work,
@@ -36,7 +38,8 @@ public record AgentConfig(
         Duration sandboxMaxAge,
         int sandboxMaxNumber,
         Docker docker,
-        boolean executorTokens) {
+        boolean executorTokens,
+        Lender.Settings lending) {
     /** A week, as in Mesos ({@code --gc_delay}). */
     public static final Duration DEFAULT_SANDBOX_MAX_AGE = Duration.ofDays(7);
 
@@ -113,6 +116,7 @@ public record AgentConfig(
                 DEFAULT_SANDBOX_MAX_AGE,
                 DEFAULT_SANDBOX_MAX_NUMBER,
                 Docker.NONE,
-                false);
+                false,
+                Lender.Settings.DEFAULT);
     }
 }

@@ -3,6 +3,7 @@ package io.slipway.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slipway.agent.lending.Lender;
 import io.slipway.resources.Attributes;
 import io.slipway.runtime.config.ConfigException;
 import java.nio.file.Path;
@@ -35,7 +36,8 @@ class AgentConfigTest {
                         Duration.ofDays(-1),
                         -1,
                         AgentConfig.Docker.NONE,
-                        false))
+                        false,
+                        Lender.Settings.DEFAULT))
                 .isInstanceOfSatisfying(
                         ConfigException.class, e -> assertThat(e.problems()).hasSize(7));
     }

@@ -2,6 +2,7 @@ package io.slipway.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.agent.lending.Lender;
 import io.slipway.agent.testing.RecordingMaster;
 import io.slipway.agent.testing.SwitchedFetcher;
 import io.slipway.agent.testing.TestTasks;
@@ -65,7 +66,8 @@ class AgentSecretsTest {
                 Duration.ofDays(7),
                 10,
                 AgentConfig.Docker.NONE,
-                false);
+                false,
+                Lender.Settings.DEFAULT);
         agent = Agent.start(
                 config,
                 new ComponentContext(loop, Ids.secure(), new Metrics()),

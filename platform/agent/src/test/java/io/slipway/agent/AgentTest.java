@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
+import io.slipway.agent.lending.Lender;
 import io.slipway.agent.testing.RecordingMaster;
 import io.slipway.agent.testing.SwitchedFetcher;
 import io.slipway.agent.testing.TestTasks;
@@ -19,6 +20,7 @@ import io.slipway.mesosapi.agent.FromAgent;
 import io.slipway.mesosapi.agent.ToAgent;
 import io.slipway.resources.Attributes;
 import io.slipway.resources.Resources;
+import io.slipway.resources.Revocable;
 import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.loop.ThreadEventLoop;
@@ -71,7 +73,8 @@ class AgentTest {
                 Duration.ofDays(7),
                 10,
                 AgentConfig.Docker.NONE,
-                false);
+                false,
+                new Lender.Settings(true, Duration.ofHours(1)));
         agent = Agent.start(
                 config,
                 new ComponentContext(
@@ -520,5 +523,27 @@ class AgentTest {
                 .contains("\"state\":\"TASK_RUNNING\"")
                 .contains("\"directory\":\"" + sandbox(task) + "\"")
                 .contains("\"isolation\":\"");
+    }
+
+    @Test
+    void evictsABorrowerWithoutAMasterAndKeepsTheReasonOverARestart() throws Exception {
+        Await.until("an estimate", () -> master.usage().lendable().amount(Revocable.CPUS) == 2);
+        TaskId borrower =
+                run(TestTasks.shell("borrower", "exec sleep 600").withResources(Revocable.of(Resources.of(1, 512, 0))));
+        master.report(borrower, TaskState.TASK_RUNNING);
+        master.answers(false);
+        TaskId owner = run(TestTasks.shell("owner", "exec sleep 600").withResources(Resources.of(1, 1024, 0)));
+        master.drop("the master has failed");
+
+        Await.until(
+                "the eviction", () -> events.stream().anyMatch(event -> event.startsWith("task-ended task borrower")));
+        master.answers(true);
+        restart();
+
+        TaskStatus end = master.report(borrower, TaskState.TASK_KILLED);
+        assertThat(end.reason()).isEqualTo(TaskStatus.Reason.REASON_CONTAINER_PREEMPTED);
+        assertThat(end.message()).contains("ordinary tasks need 1024 of its 1024 MiB (most: owner)");
+        assertThat(events).filteredOn(event -> event.startsWith("task-evicted")).hasSize(1);
+        master.report(owner, TaskState.TASK_RUNNING);
     }
 }

@@ -2,6 +2,7 @@ package io.slipway.agent.container;
 
 import io.slipway.mesosapi.TaskOptions;
 import io.slipway.resources.Resources;
+import io.slipway.resources.Revocable;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -12,9 +13,10 @@ import org.jspecify.annotations.Nullable;
  * @param memoryBytes bytes of memory; 0 for no limit
  * @param cpuCapMilli the most that it may use of the processors, 0 for any amount; null for what the agent's settings
  *     say
+ * @param borrowed whether it only gets processor time that nobody else wants, and is the first that the kernel kills
  */
 public record ContainerLimits(
-        long cpuMilli, long memoryBytes, @Nullable Long cpuCapMilli) {
+        long cpuMilli, long memoryBytes, @Nullable Long cpuCapMilli, boolean borrowed) {
     private static final long MIN_MEMORY_MIB = 32;
     private static final long MIB = 1 << 20;
     private static final long MIN_QUOTA_US = 1000;
@@ -24,18 +26,20 @@ public record ContainerLimits(
 
     /** Limits that follow from the resources alone. */
     public ContainerLimits(long cpuMilli, long memoryBytes) {
-        this(cpuMilli, memoryBytes, null);
+        this(cpuMilli, memoryBytes, null, false);
     }
 
     /** Those of a task. */
-    public static ContainerLimits of(Resources resources, TaskOptions options) {
+    public static ContainerLimits of(Resources given, TaskOptions options) {
+        Resources resources = Revocable.plain(given);
         Double mem = options.memLimit();
         Double cpus = options.cpuLimit();
         long memoryMib = mem == null ? resources.milli(Resources.MEM) / 1000 : finite(mem, 1);
         return new ContainerLimits(
                 resources.milli(Resources.CPUS),
                 memoryMib == 0 ? 0 : Math.max(MIN_MEMORY_MIB, memoryMib) * MIB,
-                cpus == null ? null : finite(cpus, 1000));
+                cpus == null ? null : finite(cpus, 1000),
+                Revocable.isIn(given));
     }
 
     /** More than any machine has is no limit, and the kernel would refuse it. */

@@ -14,6 +14,7 @@ import io.slipway.mesosapi.json.MesosJson;
 import io.slipway.resources.Attributes;
 import io.slipway.resources.Resource;
 import io.slipway.resources.Resources;
+import io.slipway.resources.Revocable;
 import io.slipway.resources.Value;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -91,7 +92,7 @@ final class StateJson {
 
     /** The statistics of a container. */
     static ObjectNode statistics(ContainerUsage usage, Instant now, AgentSnapshot.Task task) {
-        Resources resources = task.record().task().resources();
+        Resources resources = Revocable.plain(task.record().task().resources());
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         json.put("timestamp", seconds(now));
         json.put("cpus_limit", resources.amount(Resources.CPUS));

@@ -8,6 +8,7 @@ import io.slipway.agent.task.TaskOrders;
 import io.slipway.agent.task.TaskRegistry;
 import io.slipway.agent.task.TaskRun;
 import io.slipway.agent.task.VolumeDeletion;
+import io.slipway.agent.usage.UsageMonitor;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.FrameworkInfo;
@@ -36,6 +37,7 @@ public final class MasterMessages implements MasterConnection.Listener {
     private final TaskOrders orders;
     private final VolumeDeletion volumes;
     private final PressureMonitor pressure;
+    private final UsageMonitor usage;
 
     /** The parts that handle the messages. */
     public MasterMessages(
@@ -45,7 +47,8 @@ public final class MasterMessages implements MasterConnection.Listener {
             TaskRegistry tasks,
             TaskOrders orders,
             VolumeDeletion volumes,
-            PressureMonitor pressure) {
+            PressureMonitor pressure,
+            UsageMonitor usage) {
         this.identity = identity;
         this.events = events;
         this.metrics = metrics;
@@ -53,6 +56,7 @@ public final class MasterMessages implements MasterConnection.Listener {
         this.orders = orders;
         this.volumes = volumes;
         this.pressure = pressure;
+        this.usage = usage;
     }
 
     @Override
@@ -80,6 +84,7 @@ public final class MasterMessages implements MasterConnection.Listener {
         events.record("session-opened");
         pressure.connected();
         tasks.connected();
+        usage.connected();
     }
 
     @Override

@@ -55,6 +55,7 @@ final class TaskMachine {
     private boolean unhealthy;
     private @Nullable Instant lastProgress;
     private String warning = "";
+    private @Nullable String eviction;
 
     /**
      * @param hasSecrets whether it needs secrets from the master
@@ -159,6 +160,17 @@ final class TaskMachine {
     /** Whatever ends it from now on counts as a kill. */
     void markKilled() {
         killGrace = Duration.ZERO;
+    }
+
+    /** The kill that follows is an eviction. */
+    void markEvicted(String message) {
+        eviction = message;
+    }
+
+    /** The message for a report of this state if an eviction is its cause; else null. */
+    @Nullable
+    String eviction(TaskState state) {
+        return state == TaskState.TASK_KILLING || state == TaskState.TASK_KILLED ? eviction : null;
     }
 
     /** Null unless it is being killed. */
@@ -308,6 +320,17 @@ final class TaskMachine {
         return List.of(new TaskAction.StopChecks(), lastReport(exit, ExitMessage.of(exit)));
     }
 
+    /** As {@link #exited}. When the machine has no memory left, the kernel kills borrowers first: that is an eviction. */
+    List<TaskAction> borrowerExited(ContainerExit exit) {
+        if (killGrace == null
+                && exit.outOfMemory() != null
+                && exit.outOfMemory().ofMachine()) {
+            markEvicted("Evicted by the kernel, because the machine had no memory left");
+            markKilled();
+        }
+        return exited(exit);
+    }
+
     /** Its container ended with the machine, and how it ended is not known. */
     List<TaskAction> gone(String message) {
         phase = Phase.ENDED;
@@ -339,7 +362,7 @@ final class TaskMachine {
     }
 
     private TaskAction.Report end(TaskState state, @Nullable Reason reason, String message, ContainerExit exit) {
-        return new TaskAction.Report(state, reason, message, exit.code(), health, true);
+        return withEviction(new TaskAction.Report(state, reason, message, exit.code(), health, true));
     }
 
     private List<TaskAction> killedBeforeStart() {
@@ -349,7 +372,15 @@ final class TaskMachine {
     }
 
     private TaskAction.Report report(TaskState state, @Nullable Reason reason, String message, boolean acknowledged) {
-        return new TaskAction.Report(state, reason, message, null, health, acknowledged);
+        return withEviction(new TaskAction.Report(state, reason, message, null, health, acknowledged));
+    }
+
+    private TaskAction.Report withEviction(TaskAction.Report report) {
+        String message = eviction(report.state());
+        return message == null
+                ? report
+                : new TaskAction.Report(
+                        report.state(), Reason.REASON_CONTAINER_PREEMPTED, message, report.exitCode(), health, true);
     }
 
     private static String describe(HealthReport report) {

@@ -24,6 +24,7 @@ import io.slipway.mesosapi.TaskStatus;
 import io.slipway.mesosapi.TaskStatus.Reason;
 import io.slipway.mesosapi.agent.FromAgent;
 import io.slipway.mesosapi.agent.ToAgent;
+import io.slipway.resources.Revocable;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -128,6 +129,9 @@ public final class TaskRun {
         container.resume(found);
         @Nullable TaskStatus latest = reports.latest();
         boolean killing = latest != null && latest.state() == TaskState.TASK_KILLING;
+        if (killing && latest != null && latest.reason() == Reason.REASON_CONTAINER_PREEMPTED) {
+            machine.markEvicted(latest.message());
+        }
         boolean reported = killing || (latest != null && latest.state() == TaskState.TASK_RUNNING);
         perform(machine.recovered(reported, killing, grace(null), latest == null ? null : latest.check()));
         ownExecutor().ifPresent(ExecutorLink::started);
@@ -146,7 +150,11 @@ public final class TaskRun {
      * @param saved runs when the update is on disk
      */
     void reportOfExecutor(TaskStatus status, ContainerId container, Runnable saved) {
-        reports.forward(status, container, saved);
+        String eviction = machine.eviction(status.state());
+        reports.forward(
+                eviction == null ? status : status.because(Reason.REASON_CONTAINER_PREEMPTED, eviction),
+                container,
+                saved);
         if (status.state().terminal()) {
             machine.endedByExecutor();
             events.ended();
@@ -161,6 +169,16 @@ public final class TaskRun {
     /** Whatever ends it from now on counts as a kill. */
     void markKilled() {
         machine.markKilled();
+    }
+
+    /** Whether it is being killed. */
+    public boolean isEnding() {
+        return machine.killing();
+    }
+
+    /** Its end from now on is an eviction, for this reason. */
+    public void markEvicted(String message) {
+        machine.markEvicted(message);
     }
 
     /** Empty unless it is being killed. */
@@ -183,7 +201,7 @@ public final class TaskRun {
     }
 
     /** Kills it. The grace is that of {@code policy}, else the task's own, else 3 s. */
-    void kill(@Nullable KillPolicy policy) {
+    public void kill(@Nullable KillPolicy policy) {
         perform(machine.kill(grace(policy)));
     }
 
@@ -446,7 +464,7 @@ public final class TaskRun {
 
         @Override
         public void exited(ContainerExit exit) {
-            perform(machine.exited(exit));
+            perform(Revocable.isIn(record.task().resources()) ? machine.borrowerExited(exit) : machine.exited(exit));
         }
 
         @Override

@@ -7,6 +7,7 @@ import io.slipway.mesosapi.TaskStatus;
 import io.slipway.mesosapi.agent.AgentGateway;
 import io.slipway.mesosapi.agent.FromAgent;
 import io.slipway.mesosapi.agent.ToAgent;
+import io.slipway.resources.Resources;
 import io.slipway.testing.Await;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,6 +105,14 @@ public final class RecordingMaster implements AgentGateway {
                 .filter(FromAgent.Register.class::isInstance)
                 .map(FromAgent.Register.class::cast)
                 .toList();
+    }
+
+    /** The latest report of usage; an empty one before the first. */
+    public FromAgent.Usage usage() {
+        return received.stream()
+                .filter(FromAgent.Usage.class::isInstance)
+                .map(FromAgent.Usage.class::cast)
+                .reduce(new FromAgent.Usage(Resources.EMPTY, List.of()), (before, later) -> later);
     }
 
     /** The reported resource pressures. */

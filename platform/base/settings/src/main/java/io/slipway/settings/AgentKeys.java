@@ -93,6 +93,12 @@ public final class AgentKeys {
     public static final Setting<Boolean> CAP_CPU = Setting.flag(
                     "cap-cpu", "Whether a task is limited to its cpus even if other CPUs are idle.")
             .or("false");
+    public static final Setting<Boolean> LEND = Setting.flag(
+                    "lend", "Whether idle CPUs and memory are lent to revocable tasks.")
+            .or("true");
+    public static final Setting<Duration> LEND_AFTER = Setting.duration(
+                    "lend-after", "Time for which a new task is measured before what it leaves idle is lent.")
+            .or("30s");
     public static final Setting<Integer> MAX_PROCESSES = Setting.number(
                     "max-processes", 1, 4_000_000, "Maximum number of processes and threads of a task.")
             .or("10000");
@@ -146,6 +152,8 @@ public final class AgentKeys {
             JAVA_SOURCE,
             CONTROL_GROUPS,
             CAP_CPU,
+            LEND,
+            LEND_AFTER,
             MAX_PROCESSES,
             DOCKER,
             DOCKER_CONFIG,

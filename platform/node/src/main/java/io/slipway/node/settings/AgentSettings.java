@@ -1,6 +1,7 @@
 package io.slipway.node.settings;
 
 import io.slipway.agent.AgentConfig;
+import io.slipway.agent.lending.Lender;
 import io.slipway.artifacts.cache.CacheLimits;
 import io.slipway.http.BearerToken;
 import io.slipway.node.process.Home;
@@ -112,7 +113,8 @@ public record AgentSettings(
                 values.get(AgentKeys.SANDBOX_MAX_AGE),
                 values.get(AgentKeys.SANDBOX_MAX_NUMBER),
                 docker(),
-                tls.isPresent());
+                tls.isPresent(),
+                new Lender.Settings(values.get(AgentKeys.LEND), values.get(AgentKeys.LEND_AFTER)));
     }
 
     private AgentConfig.Docker docker() {

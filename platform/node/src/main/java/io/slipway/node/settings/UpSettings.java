@@ -1,6 +1,7 @@
 package io.slipway.node.settings;
 
 import io.slipway.agent.AgentConfig;
+import io.slipway.agent.lending.Lender;
 import io.slipway.http.CrossOrigin;
 import io.slipway.node.process.Home;
 import io.slipway.node.process.Logging;
@@ -207,6 +208,7 @@ public record UpSettings(
                 AgentConfig.DEFAULT_SANDBOX_MAX_AGE,
                 AgentConfig.DEFAULT_SANDBOX_MAX_NUMBER,
                 AgentConfig.Docker.DEFAULT,
-                auth);
+                auth,
+                Lender.Settings.DEFAULT);
     }
 }

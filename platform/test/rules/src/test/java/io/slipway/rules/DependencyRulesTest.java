@@ -108,6 +108,7 @@ class DependencyRulesTest {
 
     /** Packages that hold decisions only: no sockets, files, threads or clocks. */
     private static final List<String> PURE = List.of(
+            "io.slipway.agent.lending..",
             "io.slipway.json..",
             "io.slipway.resources..",
             "io.slipway.allocator..",

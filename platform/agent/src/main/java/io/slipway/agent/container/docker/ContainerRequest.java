@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.agent.container.ContainerLimits;
 import io.slipway.agent.container.ContainerSpec;
 import io.slipway.agent.container.ImageSpec;
+import io.slipway.agent.container.process.CpuWeights;
 import io.slipway.json.Json;
 import io.slipway.mesosapi.ContainerId;
 import io.slipway.mesosapi.ContainerInfo;
@@ -137,7 +138,7 @@ record ContainerRequest(
                         "MemorySwap",
                         limits.memoryBytes(),
                         "CpuShares",
-                        limits.cpuMilli() * 1024 / 1000,
+                        limits.borrowed() ? 0 : limits.cpuMilli() * 1024 / 1000,
                         "CpuQuota",
                         limits.cpuQuotaUs(true).orElse(0))
                 .forEach((name, wanted) -> {
@@ -251,6 +252,16 @@ record ContainerRequest(
         }
     }
 
+    /** Below the parent of borrowers its weight only counts among these. Without a parent it gets the lowest. */
+    private void yieldToOwners(ObjectNode host) {
+        host.put("OomScoreAdj", 1000).remove("OomKillDisable");
+        if (!machine.cgroupParent().isEmpty()) {
+            host.put("CgroupParent", CpuWeights.parentOfBorrowers(machine.cgroupParent()));
+        } else if (settings.limits().enforced()) {
+            host.put("CpuShares", 2);
+        }
+    }
+
     /** Adds what depends on the parameters, and what they must not change. */
     private void complete(ObjectNode request) {
         request.withObject("/Labels")
@@ -258,6 +269,9 @@ record ContainerRequest(
                 .put(CONTAINER_LABEL, spec.id().value())
                 .put("MESOS_TASK_ID", image.task().value());
         ObjectNode host = request.withObject("/HostConfig");
+        if (spec.limits().borrowed()) {
+            yieldToOwners(host);
+        }
         if (host.has("Memory") && !host.has("MemorySwap")) {
             host.set("MemorySwap", host.get("Memory"));
         }

@@ -81,7 +81,7 @@ final class DockerContainer implements Container {
 
     /** Its share of the processors. */
     long cpuMilli() {
-        return cpuMilli.get();
+        return spec.limits().borrowed() ? 0 : cpuMilli.get();
     }
 
     @Override

@@ -14,6 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,6 +27,12 @@ import org.slf4j.LoggerFactory;
 final class Cgroups {
     /** The parent cgroup of all agents of a machine. */
     static final String TOP = "slipway";
+
+    /**
+     * The same for borrowers. Weights only count among siblings, so below {@link #TOP} they would take time from
+     * containers, the agent and the machine's services. It has no dash, which in a slice's name means a parent.
+     */
+    static final String LENT = "slipway_lent";
 
     private static final Logger LOG = LoggerFactory.getLogger(Cgroups.class);
     private static final List<String> CONTROLLERS = List.of("memory", "cpu", "cpuacct", "pids", "freezer");
@@ -77,6 +85,38 @@ final class Cgroups {
     /** The cgroups of a container, whether they exist or not; null when the agent has none. */
     @Nullable
     Cgroup of(ContainerId id) {
+        Cgroups lent = lent();
+        boolean borrows = lent.bases().stream().anyMatch(base -> Files.isDirectory(base.resolve(id.value())));
+        return borrows ? borrower(id) : group(id);
+    }
+
+    private Cgroup borrower(ContainerId id) {
+        return new BorrowerCgroup(Objects.requireNonNull(lent().group(id)), Objects.requireNonNull(group(id)));
+    }
+
+    /** The agent's part of {@link #LENT}, which is created with its first borrower. */
+    private Cgroups lent() {
+        UnaryOperator<Path> beside =
+                base -> base.resolve("../..").normalize().resolve(LENT).resolve(base.getFileName());
+        Map<String, Path> folders = new TreeMap<>(v1);
+        folders.replaceAll((controller, base) -> beside.apply(base));
+        return new Cgroups(folders, v2 == null ? null : beside.apply(v2), notes);
+    }
+
+    private List<Path> bases() {
+        return v2 == null ? List.copyOf(v1.values()) : List.of(v2);
+    }
+
+    /** The agent's parts for ordinary tasks, and for borrowers if the machine has had any. */
+    private List<Path> allBases() {
+        return Stream.concat(
+                        bases().stream(),
+                        lent().bases().stream()
+                                .filter(base -> Files.isDirectory(Objects.requireNonNull(base.getParent()))))
+                .toList();
+    }
+
+    private @Nullable Cgroup group(ContainerId id) {
         if (v2 != null) {
             return new CgroupV2(v2.resolve(id.value()));
         }
@@ -86,6 +126,20 @@ final class Cgroups {
     /** Creates the cgroups of a container; null when the agent has none. */
     @Nullable
     Cgroup create(ContainerId id, ContainerLimits limits, boolean capCpu, long maxProcesses) throws IOException {
+        if (!limits.borrowed() || bases().isEmpty()) {
+            return createHere(id, limits, capCpu, maxProcesses);
+        }
+        Cgroups lent = lent();
+        lent.createHere(id, limits, capCpu, maxProcesses);
+        @Nullable Path cpu = lent.v2 == null ? lent.v1.get("cpu") : lent.v2;
+        if (cpu != null) {
+            CpuWeights.makeIdle(Objects.requireNonNull(cpu.getParent()));
+        }
+        return borrower(id);
+    }
+
+    private @Nullable Cgroup createHere(ContainerId id, ContainerLimits limits, boolean capCpu, long maxProcesses)
+            throws IOException {
         if (v2 != null) {
             if (!Files.isDirectory(v2)) {
                 prepareV2(v2); // another agent has removed it as an orphan
@@ -125,15 +179,11 @@ final class Cgroups {
 
     /** Removes the cgroups of containers other than {@code known}, unless they still have a process. */
     void removeOrphans(Set<ContainerId> known) {
-        for (Path base : v2 == null ? v1.values() : List.of(v2)) {
-            try (DirectoryStream<Path> groups = Files.newDirectoryStream(base, Files::isDirectory)) {
-                for (Path group : groups) {
-                    if (!known.contains(new ContainerId(group.getFileName().toString()))) {
-                        removeQuietly(group);
-                    }
+        for (Path base : allBases()) {
+            for (Path group : below(base)) {
+                if (!known.contains(new ContainerId(group.getFileName().toString()))) {
+                    removeQuietly(group);
                 }
-            } catch (IOException e) {
-                LOG.warn("cannot list the control groups in {}: {}", base, e.getMessage());
             }
         }
     }
@@ -144,7 +194,7 @@ final class Cgroups {
      */
     Set<Path> emptyOfOtherAgents() {
         Set<Path> empty = new TreeSet<>();
-        for (Path base : v2 == null ? v1.values() : List.of(v2)) {
+        for (Path base : allBases()) {
             for (Path other : below(Objects.requireNonNull(base.getParent()))) {
                 List<Path> groups = other.equals(base) ? List.of() : below(other);
                 groups.stream().filter(Cgroups::isEmpty).forEach(empty::add);
@@ -192,10 +242,10 @@ final class Cgroups {
 
     /** Removes the agent's part unless it has containers. */
     void removeIfUnused() {
-        for (Path base : v2 == null ? v1.values() : List.of(v2)) {
+        for (Path base : allBases()) {
             CgroupFiles.removeIfUnused(base);
             @Nullable Path top = base.getParent();
-            if (top != null && top.endsWith(TOP)) {
+            if (top != null && (top.endsWith(TOP) || top.endsWith(LENT))) {
                 CgroupFiles.removeIfUnused(top);
             }
         }

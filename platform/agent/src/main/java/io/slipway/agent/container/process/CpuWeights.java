@@ -1,6 +1,7 @@
 package io.slipway.agent.container.process;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -11,6 +12,8 @@ import java.util.List;
  */
 public final class CpuWeights {
     private static final String SLICE = Cgroups.TOP + ".slice";
+    private static final String LENT_SLICE = Cgroups.LENT + ".slice";
+    private static final String IDLE = "cpu.idle";
 
     /** By at most this factor, or the number of processors, tasks outweigh the services of the machine. */
     private static final int LEAD = 4;
@@ -46,9 +49,10 @@ public final class CpuWeights {
     /**
      * Call it regularly: tasks come and go, and systemd resets the weights of slices when it reloads.
      *
-     * @param cpuMilli of all containers of this agent
+     * @param cpuMilli of all containers of this agent that do not borrow
      */
     public void balance(long cpuMilli) throws IOException {
+        makeIdle(root.resolve(LENT_SLICE));
         Path slice = root.resolve(SLICE);
         double own = cpuMilli == 0 ? 1 : cpuMilli / 1000.0; // the next container must be able to start
         set(slice.resolve(agent), own);
@@ -69,6 +73,22 @@ public final class CpuWeights {
         set(slice, containers / unit);
     }
 
+    /** The parent of borrowers' containers, given that of the others. */
+    public static String parentOfBorrowers(String parent) {
+        return parent.replaceFirst(Cgroups.TOP, Cgroups.LENT);
+    }
+
+    /** Gives a cgroup only the time that its siblings leave; before Linux 5.15, the lowest weight. */
+    static void makeIdle(Path group) throws IOException {
+        if (!Files.exists(group.resolve(IDLE))) {
+            for (Scale scale : List.of(Scale.V1, Scale.V2)) {
+                CgroupFiles.writeIfThere(group, scale.file(), Long.toString(scale.least()));
+            }
+        } else if (CgroupFiles.number(group.resolve(IDLE)) != 1) {
+            CgroupFiles.write(group, IDLE, "1");
+        }
+    }
+
     private long sumBelow(Path parent) {
         return Cgroups.below(parent).stream()
                 .filter(group -> !Cgroups.isEmpty(group))
@@ -87,6 +107,8 @@ public final class CpuWeights {
     public void removeIfUnused() {
         for (Path hierarchy : scale.equals(Scale.V2) ? List.of(root) : Cgroups.below(root.resolve(".."))) {
             CgroupFiles.removeIfUnused(hierarchy.resolve(SLICE).resolve(agent));
+            CgroupFiles.removeIfUnused(hierarchy.resolve(LENT_SLICE).resolve(agent));
+            CgroupFiles.removeIfUnused(hierarchy.resolve(LENT_SLICE));
         }
     }
 }

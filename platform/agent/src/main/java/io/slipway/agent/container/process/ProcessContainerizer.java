@@ -170,6 +170,9 @@ public final class ProcessContainerizer implements Containerizer {
             if (spec.confinement() != null && !asUser.isEmpty()) {
                 records.closeNewFilesToOthers();
             }
+            if (spec.limits().borrowed()) {
+                records.markBorrower();
+            }
             List<String> command = terminal ? PseudoTerminal.around(spec.command(), FIRST_SIZE) : spec.command();
             SecretVariables secrets = SecretVariables.of(spec);
             Process process = secrets.openInput(runtime.supervisor().builder("supervise", spec.records(), command))

@@ -56,6 +56,11 @@ record SupervisorFiles(Path folder) {
         Files.writeString(folder.resolve("environment"), "umask 027\n", StandardOpenOption.APPEND);
     }
 
+    /** Makes the task a borrower. */
+    void markBorrower() throws IOException {
+        Files.writeString(folder.resolve("borrower"), "");
+    }
+
     /** The input of the task's terminal; it only exists if the task has one. */
     Path keys() {
         return folder.resolve("in");

@@ -9,6 +9,7 @@
 #   environment  a shell script that exports the task's variables, and may set its umask
 #   view         for a confined task, a script that makes its mounts before this one runs; it uses passwd and group
 #   exit.new     a file with content, so that the exit code can be written when the disk is full
+#   borrower     an empty file, if the task runs on lent resources
 #   abandoned    when a restarted agent finds no running task and has given up this launch
 # The supervisor writes to it:
 #   in           the task's stdin if terminal is set, a named pipe
@@ -81,7 +82,22 @@ pump() { # NAME BYTES FILES: copies stdin to the file NAME until it ends
     done
 }
 
+yield_to_owners() { # as far as the system can; the cgroup may lack the controller for processors
+    printf 1000 >"/proc/$$/oom_score_adj"
+    for procs in $cgroups; do
+        [ -e "${procs%/*}/cpu.weight" ] || [ -e "${procs%/*}/cpu.shares" ] && return
+    done
+    chrt --idle --pid 0 "$$" || renice -n 19 -p "$$"
+    # Sessions may be weighed against each other first. Without root the kernel takes one change in 0.1 s.
+    [ -n "$new_session" ] && [ -e "/proc/$$/autogroup" ] || return
+    for attempt in 1 2 3 4 5 6 7 8 9 10; do
+        printf 19 >"/proc/$$/autogroup" && return
+        sleep 0.1
+    done
+}
+
 join_cgroups() {
+    [ ! -e "$control/borrower" ] || yield_to_owners </dev/null >/dev/null 2>&1
     for procs in $cgroups; do
         printf '%s\n' "$$" >"$procs" || return 1
     done
@@ -132,7 +148,7 @@ fail() {
 }
 
 start() { # PROGRAM...: runs in the task's session
-    join_cgroups 2>/dev/null || fail "cannot enter the cgroup $procs"
+    [ -e "$control/borrower" ] || join_cgroups 2>/dev/null || fail "cannot enter the cgroup $procs"
     cd "$sandbox" || fail "cannot enter the sandbox $sandbox"
     read_start "$PPID"
     supervisor="$PPID $started"
@@ -144,6 +160,8 @@ start() { # PROGRAM...: runs in the task's session
     [ -e "$control/abandoned" ] && exit 125
     (printf 'started %s\n' "$$" >&3) 2>/dev/null
     exec 3>&-
+    # A borrower joins last: on a busy machine it would not get the time to report its start.
+    [ ! -e "$control/borrower" ] || join_cgroups || exit 125
     become "$@"
 }
 
