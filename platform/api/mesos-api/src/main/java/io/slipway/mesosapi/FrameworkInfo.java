@@ -1,6 +1,7 @@
 package io.slipway.mesosapi;
 
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -67,5 +68,13 @@ public record FrameworkInfo(
                 webuiUrl,
                 capabilities,
                 labels);
+    }
+
+    /** A copy that is also offered revocable resources. */
+    public FrameworkInfo borrowing() {
+        Set<Capability> all = new HashSet<>(capabilities);
+        all.add(Capability.REVOCABLE_RESOURCES);
+        return new FrameworkInfo(
+                id, name, user, roles, failoverTimeout, checkpoint, hostname, principal, webuiUrl, all, labels);
     }
 }

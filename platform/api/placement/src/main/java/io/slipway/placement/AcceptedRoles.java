@@ -46,13 +46,14 @@ public record AcceptedRoles(String role, Set<String> resources, boolean borrows)
     public static AcceptedRoles of(RunSpec app, Set<String> defaults) {
         List<String> accepted = app.acceptedResourceRoles();
         if (accepted != null && !accepted.isEmpty()) {
-            return new AcceptedRoles(app.role(), Set.copyOf(accepted));
+            return new AcceptedRoles(
+                    app.role(), Set.copyOf(accepted), app.scheduling().revocable());
         }
         Set<String> all = new TreeSet<>(defaults);
         if (!app.role().equals(PUBLIC)) {
             all.add(app.role());
         }
-        return new AcceptedRoles(app.role(), all);
+        return new AcceptedRoles(app.role(), all, app.scheduling().revocable());
     }
 
     /** The roles whose offers the app can use. */

@@ -82,6 +82,7 @@ final class Engine implements Shell.LeadershipListener<JobsCore>, MasterConnecti
     private final Set<TaskId> unconfirmed = new HashSet<>();
 
     private boolean opened;
+    private boolean registeredBorrowing;
 
     /** The runs for which the master was asked for offers, with their roles. */
     private Map<String, String> requested = Map.of();
@@ -258,7 +259,7 @@ final class Engine implements Shell.LeadershipListener<JobsCore>, MasterConnecti
     private void askForOffers() {
         Map<String, String> before = requested;
         requested = ready();
-        if (!registered.containsAll(requested.values())) {
+        if (!registered.containsAll(requested.values()) || (!requested.isEmpty() && registeredBorrowing != borrows())) {
             MasterConnection.Registration next = registration();
             master.call(new Call.UpdateFramework(next.framework(), next.suppressedRoles()));
         } else if (!idleRoles(before).containsAll(idleRoles(requested))) {
@@ -267,6 +268,11 @@ final class Engine implements Shell.LeadershipListener<JobsCore>, MasterConnecti
         if (!before.entrySet().containsAll(requested.entrySet())) {
             master.call(new Call.Revive(new TreeSet<>(requested.values())));
         }
+    }
+
+    private boolean borrows() {
+        return core.state().jobs().values().stream()
+                .anyMatch(entry -> entry.job().run().scheduling().revocable());
     }
 
     private Set<String> idleRoles(Map<String, String> runs) {
@@ -316,7 +322,9 @@ final class Engine implements Shell.LeadershipListener<JobsCore>, MasterConnecti
                         FrameworkInfo.Capability.MULTI_ROLE,
                         FrameworkInfo.Capability.GPU_RESOURCES),
                 Map.of());
-        return new MasterConnection.Registration(framework, idleRoles(requested));
+        registeredBorrowing = borrows();
+        return new MasterConnection.Registration(
+                registeredBorrowing ? framework.borrowing() : framework, idleRoles(requested));
     }
 
     @Override

@@ -402,7 +402,8 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
                         FrameworkInfo.Capability.MULTI_ROLE,
                         FrameworkInfo.Capability.GPU_RESOURCES),
                 Map.of());
-        return new MasterConnection.Registration(framework, roles.suppressed());
+        return new MasterConnection.Registration(
+                roles.borrows() ? framework.borrowing() : framework, roles.suppressed());
     }
 
     // The master

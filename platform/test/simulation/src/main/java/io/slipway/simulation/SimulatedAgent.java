@@ -14,6 +14,7 @@ import io.slipway.mesosapi.agent.ToAgent;
 import io.slipway.resources.Attributes;
 import io.slipway.resources.Resource;
 import io.slipway.resources.Resources;
+import io.slipway.resources.Revocable;
 import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.loop.EventLoop;
 import io.slipway.runtime.testing.SimulatedLoop;
@@ -56,6 +57,7 @@ public final class SimulatedAgent {
     private Duration backoff = MIN_BACKOFF;
     private Duration spread = Duration.ZERO;
     private boolean rebooted;
+    private @Nullable SimulatedLending lending;
 
     private record TaskKey(FrameworkId framework, TaskId task) {}
 
@@ -84,6 +86,31 @@ public final class SimulatedAgent {
         crashChance = chance;
     }
 
+    /** From now on it measures its tasks in this period, lends what they leave idle, and evicts. Call it once. */
+    public SimulatedLending lend(SimulatedLending.Load load, Duration period) {
+        SimulatedLending started = new SimulatedLending(total, load, period, time.nanoTime());
+        lending = started;
+        startMeasuring();
+        return started;
+    }
+
+    private void startMeasuring() {
+        if (lending != null && loop != null) {
+            lending.restarted();
+            EventLoop.Timer unused = loop.every(lending.period(), this::measure);
+        }
+    }
+
+    private void measure() {
+        Map<SimulatedTask, FrameworkId> alive = new LinkedHashMap<>();
+        tasks.forEach((key, task) -> {
+            if (task.isAlive()) {
+                alive.put(task, key.framework);
+            }
+        });
+        Objects.requireNonNull(lending).measure(alive, time.nanoTime(), this::send);
+    }
+
     /** Starts the agent's process. */
     public void start() {
         if (loop == null) {
@@ -97,6 +124,7 @@ public final class SimulatedAgent {
                 }
             }
             rebooted = false;
+            startMeasuring();
             open();
         }
     }
@@ -276,6 +304,10 @@ public final class SimulatedAgent {
             backoff = MIN_BACKOFF;
             schedule(PING_TIMEOUT, this::close);
             tasks.values().forEach(SimulatedTask::sendNow);
+            if (lending != null) {
+                lending.connected();
+                measure();
+            }
         } else if (message instanceof ToAgent.Refused) {
             backoff = MAX_BACKOFF;
             close();
@@ -337,7 +369,7 @@ public final class SimulatedAgent {
                 history.observer(framework, run.task().taskId()),
                 update(framework, run.task().group()));
         tasks.put(key, task);
-        if (!total().contains(used())) {
+        if (!total().contains(Revocable.ordinary(used()))) {
             throw new AssertionError(this + " has [" + total() + "], its tasks use [" + used() + "]");
         }
         task.start(Objects.requireNonNull(loop), faults.chance(crashChance));

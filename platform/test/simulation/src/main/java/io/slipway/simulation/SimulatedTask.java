@@ -34,6 +34,8 @@ public final class SimulatedTask {
     private @Nullable TaskState unseen;
 
     private boolean killing;
+    private @Nullable String eviction;
+    private final long startNanos;
     private Duration resend = FIRST_RESEND;
     private @Nullable SimulatedLoop loop;
     private EventLoop.@Nullable Timer timer;
@@ -64,6 +66,7 @@ public final class SimulatedTask {
             Observer observer,
             Outlet outlet) {
         this.time = time;
+        this.startNanos = time.nanoTime();
         this.faults = faults;
         this.ids = ids;
         this.info = info;
@@ -132,6 +135,26 @@ public final class SimulatedTask {
         } else if (alive && latest.state() == TaskState.TASK_STARTING) {
             report(TaskState.TASK_RUNNING);
         }
+    }
+
+    long startNanos() {
+        return startNanos;
+    }
+
+    boolean isEnding() {
+        return killing;
+    }
+
+    /** Its process has done its work. */
+    void finish() {
+        end(TaskState.TASK_FINISHED);
+    }
+
+    /** The agent ends it; nobody has ordered that. */
+    void evict(String message) {
+        eviction = message;
+        killing = true;
+        endSoon();
     }
 
     /** Its process fails. */
@@ -226,6 +249,9 @@ public final class SimulatedTask {
         latest = TaskStatus.of(info.taskId(), state, TaskStatus.Source.SOURCE_EXECUTOR, time.now())
                 .withUuid(ids.uuid())
                 .on(agent);
+        if (eviction != null && state == TaskState.TASK_KILLED) {
+            latest = latest.because(TaskStatus.Reason.REASON_CONTAINER_PREEMPTED, eviction);
+        }
         observer.made(latest);
         reports.add(latest);
         if (reports.size() == 1) {

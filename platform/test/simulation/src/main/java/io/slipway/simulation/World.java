@@ -7,6 +7,7 @@ import io.slipway.mesosapi.FrameworkInfo;
 import io.slipway.mesosapi.FrameworkInfo.Capability;
 import io.slipway.resources.Attributes;
 import io.slipway.resources.Resources;
+import io.slipway.resources.Revocable;
 import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.testing.ClockError;
 import io.slipway.runtime.testing.SimulatedTime;
@@ -373,7 +374,8 @@ public final class World {
             lostAgents(masters, view);
         }
         for (AgentView agent : view.agents()) {
-            Resources sum = agent.used().plus(agent.offered()).plus(agent.free());
+            Resources sum =
+                    Revocable.ordinary(agent.used().plus(agent.offered()).plus(agent.free()));
             if (!sum.equals(agent.info().resources())) {
                 violations.add(agent.id() + ": used [" + agent.used() + "] + offered [" + agent.offered() + "] + free ["
                         + agent.free() + "] is not [" + agent.info().resources() + "]");

@@ -18,6 +18,7 @@ import io.slipway.mesosapi.TaskGroup;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.resources.Resources;
+import io.slipway.resources.Revocable;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.instance.PodTask;
 import java.time.Duration;
@@ -69,7 +70,8 @@ final class PodTaskFactory {
         Resources left = spec.resources();
         List<Resources> shares = new ArrayList<>();
         for (PodContainer container : pod.containers().subList(1, ids.size())) {
-            Resources share = left.take(container.resources());
+            Resources share = left.take(
+                    pod.scheduling().revocable() ? Revocable.of(container.resources()) : container.resources());
             left = left.minus(share);
             shares.add(share);
         }

@@ -35,6 +35,7 @@ public final class OfferDemand {
     /** The roles to revive with the next call. */
     private final Set<String> revived = new TreeSet<>();
 
+    private boolean registeredBorrowing;
     private long lastNanos;
     private boolean everCalled;
     private EventLoop.@Nullable Timer pending;
@@ -54,14 +55,15 @@ public final class OfferDemand {
     /** Returns the roles for a registration, which is about to be sent. */
     public RegisteredRoles registerRoles() {
         registered = roles.all();
+        registeredBorrowing = roles.borrows();
         suppressed.clear();
         suppressed.addAll(registered);
         suppressed.removeAll(roles.wanted());
-        return new RegisteredRoles(registered, Set.copyOf(suppressed));
+        return new RegisteredRoles(registered, Set.copyOf(suppressed), registeredBorrowing);
     }
 
     /** The roles of a registration with the master. */
-    public record RegisteredRoles(Set<String> roles, Set<String> suppressed) {}
+    public record RegisteredRoles(Set<String> roles, Set<String> suppressed, boolean borrows) {}
 
     /** The scheduler has subscribed to the master. */
     public void begin() {
@@ -76,7 +78,7 @@ public final class OfferDemand {
         }
         suppressIdle();
         revived.addAll(more);
-        if (revived.isEmpty() && registered.equals(roles.all())) {
+        if (revived.isEmpty() && isRegistrationCurrent()) {
             cancel();
         } else if (pending == null) {
             long since = loop.clock().nanoTime() - lastNanos;
@@ -86,6 +88,10 @@ public final class OfferDemand {
                 pending = loop.schedule(PAUSE.minusNanos(since), this::updateMaster);
             }
         }
+    }
+
+    private boolean isRegistrationCurrent() {
+        return registered.equals(roles.all()) && registeredBorrowing == roles.borrows();
     }
 
     private void suppressIdle() {
@@ -103,7 +109,7 @@ public final class OfferDemand {
         pending = null;
         everCalled = true;
         lastNanos = loop.clock().nanoTime();
-        if (!registered.equals(roles.all())) {
+        if (!isRegistrationCurrent()) {
             MasterConnection.Registration now = registration.get();
             link.call(new Call.UpdateFramework(now.framework(), now.suppressedRoles()));
         }

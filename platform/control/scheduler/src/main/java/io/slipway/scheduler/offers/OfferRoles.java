@@ -5,6 +5,7 @@ import io.slipway.marathonapi.RunSpec;
 import io.slipway.placement.AcceptedRoles;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,6 +25,7 @@ public final class OfferRoles {
     private final Map<PathId, String> ofApps = new HashMap<>();
 
     private final Map<PathId, Set<String>> ofWaiting = new HashMap<>();
+    private final Set<PathId> borrowers = new HashSet<>();
     private final Count had;
     private final Count wanted = new Count();
 
@@ -60,6 +62,7 @@ public final class OfferRoles {
 
     /** Removes all apps. */
     public void clear() {
+        borrowers.clear();
         List.copyOf(ofApps.keySet()).forEach(app -> note(app, null, false));
         List.copyOf(ofWaiting.keySet()).forEach(app -> note(app, null, false));
     }
@@ -71,6 +74,11 @@ public final class OfferRoles {
      * @param waits whether instances of it wait to be launched
      */
     public void note(PathId id, @Nullable RunSpec app, boolean waits) {
+        if (app != null && app.scheduling().revocable()) {
+            borrowers.add(id);
+        } else {
+            borrowers.remove(id);
+        }
         String role = app == null || always.contains(app.role()) ? null : app.role();
         String before = role == null ? ofApps.remove(id) : ofApps.put(id, role);
         if (role != null) {
@@ -85,6 +93,11 @@ public final class OfferRoles {
         Set<String> earlier = offers == null ? ofWaiting.remove(id) : ofWaiting.put(id, offers);
         (offers == null ? Set.<String>of() : offers).forEach(one -> wanted.add(one, 1));
         (earlier == null ? Set.<String>of() : earlier).forEach(one -> wanted.add(one, -1));
+    }
+
+    /** Whether an app runs on revocable resources. */
+    boolean borrows() {
+        return !borrowers.isEmpty();
     }
 
     /** All roles of the scheduler. */
