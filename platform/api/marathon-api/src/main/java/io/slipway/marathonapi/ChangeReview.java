@@ -44,4 +44,19 @@ public interface ChangeReview {
      * @throws ApiError if it is not allowed
      */
     default void checkCommand(Set<String> secrets) {}
+
+    /** As {@link #checkCommand}, for the checks of a release in the new tasks of an app. */
+    default void checkCommandIn(RunSpec spec) {
+        checkCommand(Set.copyOf(spec.secrets().values()));
+    }
+
+    /** As {@link #check}, for a change that is not made. */
+    default void checkDryRun(Group before, Group after) {
+        check(before, after);
+    }
+
+    /** As {@link #check}, for trees that have a job as their only app. */
+    default void checkJob(Group before, Group after) {
+        check(before, after);
+    }
 }

@@ -77,4 +77,20 @@ public record FrameworkInfo(
         return new FrameworkInfo(
                 id, name, user, roles, failoverTimeout, checkpoint, hostname, principal, webuiUrl, all, labels);
     }
+
+    /** A copy with other labels. */
+    public FrameworkInfo withLabels(Map<String, String> others) {
+        return new FrameworkInfo(
+                id,
+                name,
+                user,
+                roles,
+                failoverTimeout,
+                checkpoint,
+                hostname,
+                principal,
+                webuiUrl,
+                capabilities,
+                others);
+    }
 }

@@ -3,6 +3,7 @@ package io.slipway.mesosapi;
 import io.slipway.resources.Resources;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -201,6 +202,17 @@ public record TaskInfo(
                 options,
                 other,
                 given);
+    }
+
+    /** The paths of its secrets, and of those of its executor. */
+    public List<String> secretPaths() {
+        return Stream.of(
+                        command.secrets(),
+                        executor == null
+                                ? CommandSecrets.NONE
+                                : executor.command().secrets())
+                .flatMap(used -> Stream.concat(used.variables().values().stream(), used.files().values().stream()))
+                .toList();
     }
 
     /** Whether it is the task that runs an executor, see {@link ExecutorId}. */

@@ -27,6 +27,7 @@ import io.slipway.cli.node.NodeCommand;
 import io.slipway.cli.packages.PackageCommand;
 import io.slipway.cli.pipeline.PipelineCommand;
 import io.slipway.cli.pod.PodCommand;
+import io.slipway.cli.policy.PolicyCommand;
 import io.slipway.cli.quota.QuotaCommand;
 import io.slipway.cli.release.ReleaseCommand;
 import io.slipway.cli.secret.SecretCommand;
@@ -107,6 +108,7 @@ public final class CommandTree {
         nouns.put("vip", VipCommand.class);
         nouns.put("edge", EdgeCommand.class);
         nouns.put("quota", QuotaCommand.class);
+        nouns.put("policy", PolicyCommand.class);
         nouns.put("secret", SecretCommand.class);
         nouns.put("auth", AuthCommand.class);
         nouns.put("cluster", ClusterCommand.class);

@@ -161,6 +161,11 @@ public final class SlipwayClient {
         return new Accounts(api);
     }
 
+    /** What the workloads of each path may ask for. */
+    public Policies policies() {
+        return new Policies(api);
+    }
+
     /** The secret store. */
     public Secrets secrets() {
         return new Secrets(api);

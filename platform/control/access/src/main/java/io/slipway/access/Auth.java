@@ -12,11 +12,14 @@ import io.slipway.access.http.Requesters;
 import io.slipway.access.http.Visitors;
 import io.slipway.access.login.Login;
 import io.slipway.access.passwords.Passwords;
+import io.slipway.access.permissions.Grant;
+import io.slipway.access.permissions.Role;
 import io.slipway.access.tokens.Sessions;
 import io.slipway.access.tokens.Tokens;
 import io.slipway.access.users.Directory;
 import io.slipway.access.users.SigningKey;
 import io.slipway.http.HttpHandler;
+import io.slipway.marathonapi.PathId;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.events.EventLog;
@@ -26,6 +29,7 @@ import io.slipway.runtime.loop.EventLoop;
 import io.slipway.runtime.metrics.Metrics;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -33,6 +37,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 
 /** Authentication and authorization at the front door of a master. Thread-safe. */
 public final class Auth implements AutoCloseable {
@@ -165,6 +170,15 @@ public final class Auth implements AutoCloseable {
         return config.on()
                 ? new OnBehalf(callers, config.paths(), new Requesters(callers, events, inside), prefix)
                 : inside;
+    }
+
+    /** The paths of which somebody is a developer. */
+    public Set<PathId> pathsOfDevelopers() {
+        return directory.accounts().users().stream()
+                .flatMap(user -> user.grants().stream())
+                .filter(grant -> grant.role() == Role.DEVELOPER)
+                .map(Grant::path)
+                .collect(Collectors.toSet());
     }
 
     /** Authorizes requests to the services of apps. */

@@ -9,23 +9,27 @@ import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.ChangeReview;
 import io.slipway.membership.RetryResponses;
 import io.slipway.mesosapi.AgentId;
+import io.slipway.mesosapi.CallerRights;
 import io.slipway.mesosapi.TaskId;
+import io.slipway.mesosapi.TaskInfo;
+import io.slipway.mesosapi.Unauthorized;
 import io.slipway.output.NestedContainers;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 
 /**
  * {@code /agent/<id>/...}: the APIs of agents, through the front door. Thread-safe.
  *
- * @param secrets the paths of the secrets that a command in a task could print; empty if the agent is not registered
+ * @param tasks a task and the others of its group; empty if the agent is not registered
  */
 public record AgentsApi(
         AgentRoutes agents,
         NestedContainers nested,
-        BiFunction<AgentId, TaskId, CompletableFuture<Optional<Set<String>>>> secrets)
+        BiFunction<AgentId, TaskId, CompletableFuture<Optional<List<TaskInfo>>>> tasks)
         implements HttpHandler {
     /** What it serves. */
     public static final Component COMPONENT = Component.of("agents", "/agent")
@@ -66,7 +70,7 @@ public record AgentsApi(
                         .thenApply(response -> response));
     }
 
-    /** A task is judged by the secrets that it started with, which its app may no longer have. */
+    /** A task is judged by the secrets and powers that it started with, which its app may no longer have. */
     private HttpHandler reviewed(AgentId agent, HttpHandler inside) {
         return request -> {
             ChangeReview review = request.attached(ChangeReview.class).orElse(null);
@@ -74,7 +78,7 @@ public record AgentsApi(
             if (review == null || task.isEmpty()) {
                 return inside.handle(request);
             }
-            return secrets.apply(agent, new TaskId(task))
+            return tasks.apply(agent, new TaskId(task))
                     .exceptionally(notLeading -> Optional.empty())
                     .<HttpResponse>thenCompose(used -> {
                         if (used.isEmpty()) {
@@ -82,7 +86,13 @@ public record AgentsApi(
                                     "agent " + agent + " has not registered with this master yet"));
                         }
                         try {
-                            review.checkCommand(used.get());
+                            review.checkCommand(used.get().stream()
+                                    .flatMap(one -> one.secretPaths().stream())
+                                    .collect(Collectors.toSet()));
+                            request.attached(CallerRights.class).ifPresent(rights -> rights.checkExec(used.get()));
+                        } catch (Unauthorized refused) {
+                            return CompletableFuture.completedStage(
+                                    HttpResponse.message(403, String.valueOf(refused.getMessage())));
                         } catch (ApiError refused) {
                             return CompletableFuture.completedStage(
                                     HttpResponse.message(refused.status(), String.valueOf(refused.getMessage())));

@@ -97,8 +97,10 @@ final class FrameworkSubscriptions {
                 return "FrameworkInfo.roles: '" + role + "' is not a valid role name: " + RoleName.RULE;
             }
         }
+        List<FrameworkInfo> known =
+                state.frameworks.all().stream().map(Framework::info).toList();
         return info.roles().containsAll(suppressed)
-                ? null
+                ? state.guard.refusal(info, known).orElse(null)
                 : "suppressed_roles " + suppressed + " are not all among the roles " + info.roles();
     }
 

@@ -21,8 +21,10 @@ import io.slipway.mesosapi.Fleet;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.FrameworkInfo;
 import io.slipway.mesosapi.Headroom;
+import io.slipway.mesosapi.LaunchGuard;
 import io.slipway.mesosapi.SchedulerGateway;
 import io.slipway.mesosapi.TaskId;
+import io.slipway.mesosapi.TaskInfo;
 import io.slipway.mesosapi.agent.AgentGateway;
 import io.slipway.mesosapi.agent.AgentInfo;
 import io.slipway.replication.LogException;
@@ -79,6 +81,7 @@ public final class Master implements MasterAccess, AutoCloseable {
     private final Metrics metrics;
     private final EventLog events;
     private final Function<String, Optional<String>> secrets;
+    private final LaunchGuard guard;
     private final Gauges gauges;
     private final AgentUrls agentUrls = new AgentUrls();
     private final Connections connections = new Connections();
@@ -101,8 +104,10 @@ public final class Master implements MasterAccess, AutoCloseable {
             MasterConfig config,
             ComponentContext context,
             ReplicatedLog log,
-            Function<String, Optional<String>> secrets) {
+            Function<String, Optional<String>> secrets,
+            LaunchGuard guard) {
         this.secrets = secrets;
+        this.guard = guard;
         this.config = config;
         this.loop = context.loop();
         this.ids = context.ids();
@@ -120,20 +125,22 @@ public final class Master implements MasterAccess, AutoCloseable {
      * @param context has the master's own event loop
      */
     public static Master start(MasterConfig config, ComponentContext context, ReplicatedLog log) {
-        return start(config, context, log, path -> Optional.empty());
+        return start(config, context, log, path -> Optional.empty(), LaunchGuard.NONE);
     }
 
     /**
      * As {@link #start(MasterConfig, ComponentContext, ReplicatedLog)}.
      *
      * @param secrets returns the value of a secret by its path, for agents that start tasks with it; must not block
+     * @param guard judges every task before it is sent to its agent
      */
     public static Master start(
             MasterConfig config,
             ComponentContext context,
             ReplicatedLog log,
-            Function<String, Optional<String>> secrets) {
-        return new Master(config, context, log, secrets);
+            Function<String, Optional<String>> secrets,
+            LaunchGuard guard) {
+        return new Master(config, context, log, secrets, guard);
     }
 
     private void release(Effect effect) {
@@ -225,11 +232,9 @@ public final class Master implements MasterAccess, AutoCloseable {
         return query((present, moment) -> present.runs(hostname, task));
     }
 
-    /**
-     * The paths of the secrets of a task, and of the other tasks of its group; empty if its agent is not registered.
-     */
-    public CompletableFuture<Optional<Set<String>>> secrets(AgentId agent, TaskId task) {
-        return query((present, moment) -> present.secrets(agent, task));
+    /** A task and the others of its group; empty if its agent is not registered. */
+    public CompletableFuture<Optional<List<TaskInfo>>> taskGroup(AgentId agent, TaskId task) {
+        return query((present, moment) -> present.taskGroup(agent, task));
     }
 
     /**
@@ -449,7 +454,7 @@ public final class Master implements MasterAccess, AutoCloseable {
                     registry.frameworks().size());
             events.log("leader-elected", "component", LOG_NAME, "master", masterId, "host", config.hostname());
             Moment begin = new Moment(loop.clock().now(), loop.clock().nanoTime());
-            core = new MasterCore(config, metrics, registry, secrets, masterId, begin);
+            core = new MasterCore(config, metrics, registry, secrets, guard, masterId, begin);
             tickedNanos = begin.nanos();
             leads = true;
             ticks = loop.every(TICK, Master.this::tick);

@@ -18,7 +18,9 @@ import io.slipway.mesosapi.Fleet;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.FrameworkInfo;
 import io.slipway.mesosapi.Headroom;
+import io.slipway.mesosapi.LaunchGuard;
 import io.slipway.mesosapi.TaskId;
+import io.slipway.mesosapi.TaskInfo;
 import io.slipway.mesosapi.agent.AgentInfo;
 import io.slipway.mesosapi.agent.FromAgent;
 import io.slipway.replication.Decision;
@@ -31,7 +33,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -56,9 +57,10 @@ final class MasterCore {
             Metrics metrics,
             Registry registry,
             Function<String, Optional<String>> secrets,
+            LaunchGuard guard,
             String masterId,
             Moment begin) {
-        this.state = new State(config, metrics, registry, secrets, masterId, begin);
+        this.state = new State(config, metrics, registry, secrets, guard, masterId, begin);
         TaskFlow taskFlow = new TaskFlow(state);
         this.offering = new Offering(state, taskFlow);
         this.agentMonitor = new AgentMonitor(state, offering, taskFlow);
@@ -296,15 +298,12 @@ final class MasterCore {
         return agent != null && agent.isConnected();
     }
 
-    Optional<Set<String>> secrets(AgentId agent, TaskId id) {
+    Optional<List<TaskInfo>> taskGroup(AgentId agent, TaskId id) {
         return agent(agent)
                 .map(registered -> state.tasks.on(agent).stream()
                         .map(Task::info)
                         .filter(task -> task.taskId().equals(id)
                                 || (task.group() != null && task.group().tasks().contains(id)))
-                        .map(task -> task.command().secrets())
-                        .flatMap(used ->
-                                Stream.concat(used.variables().values().stream(), used.files().values().stream()))
-                        .collect(Collectors.toSet()));
+                        .toList());
     }
 }

@@ -16,6 +16,7 @@ import io.slipway.master.tasks.TaskTable;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.FrameworkInfo;
+import io.slipway.mesosapi.LaunchGuard;
 import io.slipway.mesosapi.OfferId;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.agent.AgentInfo;
@@ -68,6 +69,7 @@ final class State {
     /** Returns the value of a secret by its path. */
     final Function<String, Optional<String>> secrets;
 
+    final LaunchGuard guard;
     final Outbox out = new Outbox();
     final Map<TaskState, Long> tasksEnded = new EnumMap<>(TaskState.class);
     private long offersMade;
@@ -80,9 +82,11 @@ final class State {
             Metrics metrics,
             Registry registry,
             Function<String, Optional<String>> secrets,
+            LaunchGuard guard,
             String masterId,
             Moment begin) {
         this.secrets = secrets;
+        this.guard = guard;
         this.config = config;
         this.metrics = metrics;
         this.registry = registry;

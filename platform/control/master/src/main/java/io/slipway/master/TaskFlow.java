@@ -10,6 +10,7 @@ import io.slipway.mesosapi.Bytes;
 import io.slipway.mesosapi.Call;
 import io.slipway.mesosapi.CheckResults;
 import io.slipway.mesosapi.CommandSecrets;
+import io.slipway.mesosapi.Confinement;
 import io.slipway.mesosapi.Event;
 import io.slipway.mesosapi.ExecutorId;
 import io.slipway.mesosapi.ExecutorInfo;
@@ -19,6 +20,7 @@ import io.slipway.mesosapi.TaskInfo;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.TaskStatus;
 import io.slipway.mesosapi.TaskStatus.Reason;
+import io.slipway.mesosapi.Unauthorized;
 import io.slipway.mesosapi.agent.FromAgent;
 import io.slipway.mesosapi.agent.ToAgent;
 import io.slipway.resources.Resources;
@@ -68,7 +70,7 @@ final class TaskFlow {
             TaskInfo task = resolved(asked, left);
             String problem = problem(framework, agent, task, left);
             if (problem == null) {
-                launched |= launchValid(framework, agent, task, left, moment);
+                launched |= launchAllowed(framework, agent, List.of(task), left, moment);
             } else {
                 refuse(framework, agent, task, Reason.REASON_TASK_INVALID, problem, moment);
             }
@@ -98,11 +100,53 @@ final class TaskFlow {
             }
             rest.computeIfPresent(task.role(), (role, free) -> free.minus(task.resources()));
         }
+        return !tasks.isEmpty() && launchAllowed(framework, agent, tasks, left, moment);
+    }
+
+    /** Launches one valid task or all of a group, confined as the guard says, unless it refuses them. */
+    private boolean launchAllowed(
+            Framework framework, Agent agent, List<TaskInfo> tasks, Map<String, Resources> left, Moment moment) {
+        Optional<Confinement> confinement;
+        try {
+            confinement = state.guard.admit(framework.info(), tasks);
+            if (confinement.isPresent()) {
+                checkConfinable(framework, agent, tasks, confinement.get());
+            }
+        } catch (Unauthorized refused) {
+            Reason reason = tasks.get(0).group() == null
+                    ? Reason.REASON_TASK_UNAUTHORIZED
+                    : Reason.REASON_TASK_GROUP_UNAUTHORIZED;
+            String why = String.valueOf(refused.getMessage());
+            state.out.note("task-refused", "task", tasks.get(0).taskId().value(), "reason", why);
+            tasks.forEach(task -> refuse(framework, agent, task, reason, why, moment));
+            return false;
+        }
         boolean launched = false;
         for (TaskInfo task : tasks) {
-            launched |= launchValid(framework, agent, task, left, moment);
+            launched |= launchValid(framework, agent, stamped(task, confinement), left, moment);
         }
         return launched;
+    }
+
+    private void checkConfinable(Framework framework, Agent agent, List<TaskInfo> tasks, Confinement confinement) {
+        if (!Confinement.isKnownTo(agent.info().attributes())) {
+            throw new Unauthorized(
+                    "agent " + agent.info().hostname() + " runs a release that cannot isolate tasks; upgrade it");
+        }
+        for (TaskInfo task : tasks) {
+            Task executor = executors.running(framework.id(), task);
+            if (executor != null
+                    && Confinement.of(executor.info())
+                            .filter(its -> its.uid() == confinement.uid())
+                            .isEmpty()) {
+                throw new Unauthorized("its executor was not started as " + confinement.user()
+                        + "; shut it down, or use another executor id");
+            }
+        }
+    }
+
+    private static TaskInfo stamped(TaskInfo task, Optional<Confinement> confinement) {
+        return confinement.isPresent() ? confinement.get().stamp(task) : Confinement.strip(task);
     }
 
     /** Launches a task, after its executor if that does not run yet. Returns false if the executor has just ended. */
@@ -117,7 +161,7 @@ final class TaskFlow {
             return false;
         }
         Optional.ofNullable(executors.toStart(framework.id(), task))
-                .ifPresent(first -> launch(framework, agent, first, left));
+                .ifPresent(first -> launch(framework, agent, stamped(first, Confinement.of(task)), left));
         launch(framework, agent, task, left);
         return true;
     }

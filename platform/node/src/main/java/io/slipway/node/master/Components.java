@@ -1,5 +1,6 @@
 package io.slipway.node.master;
 
+import io.slipway.access.enforcement.PolicyApi;
 import io.slipway.access.http.AuthApi;
 import io.slipway.access.secrets.Secrets;
 import io.slipway.admission.JoinApi;
@@ -89,6 +90,11 @@ public final class Components {
                             context.shared().secrets().api())),
             Wiring.serving(AuthApi.COMPONENT, context -> context.shared().auth().api()),
             Wiring.serving(MastersApi.COMPONENT, Components::masters),
+            Wiring.serving(
+                    PolicyApi.COMPONENT,
+                    context -> PolicyApi.routes(
+                            context.shared().enforcement(),
+                            context.shared().auth().isOn())),
             Wiring.serving(FormatApi.COMPONENT, Components::format),
             Wiring.serving(JoinApi.COMPONENT, Components::join),
             Wiring.serving(DiagnosticsApi.COMPONENT, Components::diagnostics).withoutPrefix(),
@@ -101,7 +107,7 @@ public final class Components {
                     context -> new AgentsApi(
                             context.agents(),
                             new NestedContainers(),
-                            context.shared().master()::secrets)),
+                            context.shared().master()::taskGroup)),
             Wiring.serving(LogsApi.COMPONENT, Components::logs),
             Wiring.running(MesosDnsApi.COMPONENT, Components::dns).withoutPrefix(),
             Wiring.serving(
@@ -174,9 +180,9 @@ public final class Components {
                         base.config().scheduler().frameworkName()),
                 base.process().component("packages"),
                 base.log(),
-                new LoopbackTransport(shared.auth().onBehalf(shared.marathon(), "")),
+                shared.onBehalf(shared.marathon(), ""),
                 new LoopbackTransport(shared.marathon().whileLeading()),
-                new LoopbackTransport(shared.auth().onBehalf(shared.master().handler(), "/mesos")));
+                shared.onBehalf(shared.master().handler(), "/mesos"));
         // Not before the log is read: it deletes the files of bundles that it does not know.
         context.opened().thenRun(() -> packages.copyBundlesFrom(context.leader()));
         return Started.serving(packages.handler()).withHealth(packages::health).withClose(packages::close);

@@ -133,7 +133,7 @@ public final class ControlPlane {
             process.closers().onClose("leadership", base.leadership()::close);
             process.closers().add("network", shared.network());
         }
-        local = writes.inFrontOf(running.router());
+        local = writes.inFrontOf(shared.enforcement().inFrontOf(running.router()));
     }
 
     /**

@@ -2,12 +2,16 @@ package io.slipway.node.master;
 
 import io.slipway.access.Auth;
 import io.slipway.access.AuthConfig;
+import io.slipway.access.enforcement.Enforcement;
+import io.slipway.access.enforcement.LaunchPolicy;
 import io.slipway.access.policy.Policies;
 import io.slipway.access.secrets.Secrets;
 import io.slipway.access.teams.Teams;
 import io.slipway.admission.Admission;
 import io.slipway.events.EventFile;
+import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpTransport;
+import io.slipway.http.LoopbackTransport;
 import io.slipway.http.paths.Started;
 import io.slipway.jobs.Jobs;
 import io.slipway.jobs.JobsConfig;
@@ -51,6 +55,7 @@ record SharedComponents(
         MarathonApi marathon,
         Jobs jobs,
         Auth auth,
+        Enforcement enforcement,
         Started plans,
         ClusterNames names,
         NodeNetwork network) {
@@ -63,7 +68,8 @@ record SharedComponents(
         Secrets secrets = Secrets.start(base.shared(), log);
         Teams teams = Teams.start(base.shared(), log);
         Policies policies = Policies.start(base.shared(), log, config.auth().on(), base.raft()::isFounding);
-        Master master = Master.start(config.master(), base.component("master"), log, secrets::find);
+        Master master = Master.start(
+                config.master(), base.component("master"), log, secrets::find, new LaunchPolicy(policies, teams));
         EventHub hub = eventHub(process);
         Scheduler scheduler = Scheduler.start(
                 config.scheduler(), base.component("scheduler"), log, master.schedulerGateway(), hub::publish);
@@ -94,9 +100,19 @@ record SharedComponents(
                 marathon,
                 jobs,
                 auth,
+                new Enforcement(
+                        new ComponentContext(base.shared().loop(), process.ids(), process.metrics(), base.events()),
+                        policies,
+                        teams,
+                        new Inventories(master, scheduler, jobs, auth)),
                 plans,
                 names,
                 network(base, names, leader));
+    }
+
+    /** An API for components that call it for a user, with the checks of the front door. */
+    HttpTransport onBehalf(HttpHandler api, String prefix) {
+        return new LoopbackTransport(auth.onBehalf(enforcement.inFrontOf(api), prefix));
     }
 
     private static NodeNetwork network(Foundation base, ClusterNames names, HttpTransport leader) {

@@ -2,6 +2,7 @@ package io.slipway.node.master;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.access.enforcement.Enforcement;
 import io.slipway.access.http.Gate;
 import io.slipway.access.login.Login;
 import io.slipway.agent.AgentMeters;
@@ -50,6 +51,7 @@ class MetricsTest {
                     AgentMeters.ALL,
                     EventFile.METERS,
                     Gate.METERS,
+                    Enforcement.METERS,
                     Login.METERS)
             .flatMap(List::stream)
             .toList();

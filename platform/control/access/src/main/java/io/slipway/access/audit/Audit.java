@@ -65,6 +65,11 @@ public final class Audit {
         if (paths.need(request) == Need.CHANGE) {
             add(fields, "concerns", targets(request));
         }
+        Command.of(request).ifPresent(command -> {
+            add(fields, "concerns", clean(command.target()));
+            add(fields, "program", clean(command.program()));
+            add(fields, "as", clean(command.user()));
+        });
         fields.addAll(List.of("status", String.valueOf(status), "outcome", outcome(status)));
         lines.log("call", fields.toArray(String[]::new));
     }

@@ -1,6 +1,7 @@
 package io.slipway.access.http;
 
 import io.slipway.access.permissions.Identity;
+import io.slipway.access.permissions.Requester;
 import io.slipway.access.tokens.Sessions;
 import java.time.Instant;
 import java.util.Optional;
@@ -26,6 +27,10 @@ sealed interface Caller {
             boolean cookie,
             Supplier<Optional<Identity>> present)
             implements Caller {
+        Requester requester() {
+            return new Requester(identity, present);
+        }
+
         static Known node(Identity identity) {
             return new Known(identity, "", Instant.MAX, false, false, () -> Optional.of(identity));
         }

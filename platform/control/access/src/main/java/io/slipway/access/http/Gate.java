@@ -3,6 +3,7 @@ package io.slipway.access.http;
 import io.slipway.access.audit.Audit;
 import io.slipway.access.login.Login;
 import io.slipway.access.permissions.Identity;
+import io.slipway.access.permissions.Requester;
 import io.slipway.access.permissions.ResultReview;
 import io.slipway.access.permissions.Verdict;
 import io.slipway.access.tokens.Sessions;
@@ -113,7 +114,7 @@ public final class Gate implements HttpHandler {
         if (!verdict.allows()) {
             return refuse(request, known, verdict.status(), verdict.why());
         }
-        HttpRequest passed = withoutCookie(request, known);
+        HttpRequest passed = withoutCookie(request, known).with(Requester.class, known.requester());
         return inside.handle(need == Need.CHANGE || need == Need.EXEC ? reviewed(passed, known) : passed)
                 .thenApply(answer -> responses.watched(answer, () -> isStillAllowed(known, need, request)));
     }

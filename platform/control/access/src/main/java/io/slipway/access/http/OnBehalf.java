@@ -1,5 +1,6 @@
 package io.slipway.access.http;
 
+import io.slipway.access.permissions.Requester;
 import io.slipway.access.permissions.Verdict;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
@@ -30,7 +31,7 @@ public record OnBehalf(Callers callers, PathTable paths, HttpHandler inside, Str
         HttpRequest absolute = request.withPath(prefix + request.path());
         Verdict verdict = Verdict.of(known.identity(), paths.need(absolute), absolute);
         return verdict.allows()
-                ? inside.handle(Gate.reviewed(request, known))
+                ? inside.handle(Gate.reviewed(request, known).with(Requester.class, known.requester()))
                 : CompletableFuture.completedStage(HttpResponse.message(verdict.status(), verdict.why()));
     }
 }

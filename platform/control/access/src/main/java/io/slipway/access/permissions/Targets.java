@@ -23,6 +23,9 @@ public final class Targets {
     private static final Pattern JOB_TASK =
             Pattern.compile("([a-z0-9.-]+)_(?:[0-9]{14}[A-Za-z0-9]{5}|[a-z0-9-]+-[0-9]{12})\\.[0-9]+");
 
+    /** A task id with which another framework names its path: {@code shop_spark@driver-1}. */
+    private static final Pattern NAMED_TASK = Pattern.compile("([a-z0-9][a-z0-9._-]*)@[^/]*");
+
     private static final Pattern VIRTUAL = Pattern.compile("/framework/[^/]+/executor/([^/]+)/latest(?:/.*)?");
     private static final Pattern SANDBOX = Pattern.compile(".*?/frameworks/[^/]+/executors/([^/]+)(?:/.*)?");
 
@@ -100,7 +103,7 @@ public final class Targets {
      * Converts the path of a secret to that of an app with the same permissions. Invalid paths become the root, which
      * developers cannot change.
      */
-    static PathId secret(String path) {
+    public static PathId secret(String path) {
         List<String> segments = PathSegments.of(path);
         return segments.contains("..") || segments.contains(".") ? PathId.ROOT : new PathId(segments, true);
     }
@@ -187,8 +190,12 @@ public final class Targets {
         return id.isTextual() ? PathId.parse(id.textValue()).resolve(base) : PathId.ROOT;
     }
 
-    /** The app or job of a task; the root for tasks of other frameworks. */
-    static PathId ofTask(String task) {
+    /** The app or job of a task; the root for tasks of other frameworks that name no path. */
+    public static PathId ofTask(String task) {
+        Matcher named = NAMED_TASK.matcher(task);
+        if (named.matches()) {
+            return PathId.fromSafe(named.group(1));
+        }
         Matcher matcher = TASK.matcher(task);
         if (matcher.matches()) {
             return PathId.fromSafe(matcher.group(1));

@@ -17,7 +17,7 @@ public final class Baseline {
     public static final List<Permit> PERMITS = Stream.of(
                     each("", "process no-priority priority=100 registry network host-namespace=network unlimited=cpus"),
                     each("seccomp=", "default.json"),
-                    each("capability=", "AUDIT_WRITE CHOWN DAC_OVERRIDE FOWNER FSETID KILL MKNOD NET_BIND_SERVICE"),
+                    each("capability=", "AUDIT_WRITE CHOWN DAC_OVERRIDE FOWNER FSETID KILL NET_BIND_SERVICE"),
                     each("capability=", "SETFCAP SETGID SETPCAP SETUID SYS_CHROOT"),
                     each("parameter=", "add-host cap-drop dns dns-option dns-search domainname entrypoint env expose"),
                     each("parameter=", "group-add hostname init interactive label log-opt read-only rm shm-size"),

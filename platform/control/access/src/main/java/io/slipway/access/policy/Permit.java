@@ -84,10 +84,15 @@ public record Permit(Power power, String value) {
         return user.strip().matches("root|\\+?0+");
     }
 
-    /** Whether all of {@code other} is part of this one. */
+    /**
+     * Whether all of {@code other} is part of this one. A writable folder does not cover those in it: one task could
+     * replace them by links while the engine mounts them for another.
+     */
     boolean covers(Permit other) {
-        return (power == other.power || (power == Power.HOST_PATH && other.power == Power.HOST_PATH_RO))
-                && includes(other.value);
+        if (power == Power.HOST_PATH) {
+            return other.isHostPath() && (value.isEmpty() || value.equals("/") || value.equals(other.value));
+        }
+        return power == other.power && includes(other.value);
     }
 
     /** Whether they have something in common. A folder has with the folders above it, whatever the mode. */

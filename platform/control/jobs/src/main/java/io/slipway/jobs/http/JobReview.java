@@ -32,7 +32,7 @@ record JobReview(ChangeReview review) {
      * @throws io.slipway.marathonapi.ApiError if not
      */
     void checkChange(@Nullable Job before, Job after) {
-        review.check(tree(before), tree(after));
+        review.checkJob(tree(before), tree(after));
     }
 
     /**

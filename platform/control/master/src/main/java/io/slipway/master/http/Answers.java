@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.http.HttpResponse;
 import io.slipway.json.Json;
 import io.slipway.json.JsonException;
+import io.slipway.mesosapi.Unauthorized;
 import io.slipway.mesoswire.Refusal;
 import io.slipway.replication.NotLeadingException;
 import io.slipway.runtime.loop.Failures;
@@ -32,7 +33,7 @@ final class Answers {
     static CompletionStage<HttpResponse> guarded(java.util.function.Supplier<CompletionStage<HttpResponse>> handling) {
         try {
             return handling.get();
-        } catch (Refusal refusal) {
+        } catch (Refusal | Unauthorized refusal) {
             return CompletableFuture.completedStage(problem(refusal));
         } catch (JsonException invalid) {
             return CompletableFuture.completedStage(
@@ -44,6 +45,9 @@ final class Answers {
         Throwable cause = Failures.cause(failure);
         if (cause instanceof Refusal refusal) {
             return refusal.response();
+        }
+        if (cause instanceof Unauthorized) {
+            return HttpResponse.text(403, String.valueOf(cause.getMessage()));
         }
         if (cause instanceof NotLeadingException) {
             return HttpResponse.text(503, "No leading master here: " + cause.getMessage());

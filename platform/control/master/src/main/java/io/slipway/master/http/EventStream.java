@@ -5,6 +5,7 @@ import io.slipway.http.RecordIo;
 import io.slipway.mesosapi.Call;
 import io.slipway.mesosapi.Event;
 import io.slipway.mesosapi.FrameworkId;
+import io.slipway.mesosapi.FrameworkInfo;
 import io.slipway.mesosapi.FrameworkInfo.Capability;
 import io.slipway.mesosapi.SchedulerGateway;
 import io.slipway.mesosapi.json.MesosJson;
@@ -26,7 +27,7 @@ final class EventStream implements SchedulerGateway.Listener {
     private final Encoder encoder;
     private final CompletableFuture<SchedulerGateway.Subscription> subscription = new CompletableFuture<>();
     private volatile @Nullable FrameworkId framework;
-    private volatile Set<Capability> capabilities;
+    private volatile FrameworkInfo info;
 
     /** Writes one event. */
     interface Encoder {
@@ -46,7 +47,7 @@ final class EventStream implements SchedulerGateway.Listener {
         this.sink = sink;
         this.streams = streams;
         this.encoder = encoder;
-        this.capabilities = subscribe.framework().capabilities();
+        this.info = subscribe.framework();
     }
 
     String id() {
@@ -59,9 +60,13 @@ final class EventStream implements SchedulerGateway.Listener {
         sink.endWithClient(); // or a framework that has exited keeps its offers for two heartbeats
     }
 
-    /** The framework has changed its capabilities. */
-    void understands(Set<Capability> newCapabilities) {
-        capabilities = newCapabilities;
+    FrameworkInfo info() {
+        return info;
+    }
+
+    /** The framework has changed its description. */
+    void updated(FrameworkInfo changed) {
+        info = changed;
     }
 
     void call(Call call) {
@@ -74,7 +79,7 @@ final class EventStream implements SchedulerGateway.Listener {
             framework = subscribed.frameworkId();
             streams.put(subscribed.frameworkId(), this);
         }
-        if (!sink.send(RecordIo.frame(encoder.encode(event, capabilities)))) {
+        if (!sink.send(RecordIo.frame(encoder.encode(event, info.capabilities())))) {
             ended();
         }
     }

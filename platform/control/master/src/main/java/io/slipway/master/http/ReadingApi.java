@@ -14,6 +14,7 @@ import io.slipway.master.offers.OpenOffer;
 import io.slipway.master.tasks.Task;
 import io.slipway.master.view.FrameworkView;
 import io.slipway.master.view.MasterView;
+import io.slipway.mesosapi.CallerRights;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.TaskStatus;
 import io.slipway.mesoswire.Refusal;
@@ -109,10 +110,20 @@ final class ReadingApi {
             throw new Refusal(400, "'frameworkId' in the request body is empty");
         }
         return Answers.answer(
-                access.teardown(new FrameworkId(id)),
+                access.view().thenCompose(view -> teardown(request, view, new FrameworkId(id))),
                 done -> done
                         ? HttpResponse.empty(200)
                         : HttpResponse.text(400, "No framework found with specified ID '" + id + "'"));
+    }
+
+    private CompletableFuture<Boolean> teardown(HttpRequest request, MasterView view, FrameworkId id) {
+        for (FrameworkView framework : view.frameworks()) {
+            if (framework.id().equals(id)) {
+                request.attached(CallerRights.class).ifPresent(rights -> rights.checkControl(framework.info()));
+                return access.teardown(id);
+            }
+        }
+        return CompletableFuture.completedFuture(false);
     }
 
     private JsonNode slaves(MasterView view, Query query) {

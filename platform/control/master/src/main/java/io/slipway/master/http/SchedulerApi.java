@@ -9,8 +9,10 @@ import io.slipway.http.Router;
 import io.slipway.json.JsonException;
 import io.slipway.master.view.Presence;
 import io.slipway.mesosapi.Call;
+import io.slipway.mesosapi.CallerRights;
 import io.slipway.mesosapi.Event;
 import io.slipway.mesosapi.FrameworkId;
+import io.slipway.mesosapi.FrameworkInfo;
 import io.slipway.mesosapi.FrameworkInfo.Capability;
 import io.slipway.mesosapi.json.MesosJson;
 import io.slipway.mesoswire.Format;
@@ -72,7 +74,10 @@ final class SchedulerApi {
                     && !body.path("request").hasNonNull("preemption_terms");
             Call call = ignored ? new Call.Revive(Set.of()) : MesosJson.call(body);
             if (call instanceof Call.UpdateFramework update) {
-                return update(request, caller, update);
+                return update(
+                        request,
+                        caller,
+                        new Call.UpdateFramework(registered(request, update.framework()), update.suppressedRoles()));
             }
             return Answers.answer(access.presence(caller), presence -> {
                 EventStream stream = check(request, caller, presence);
@@ -97,7 +102,7 @@ final class SchedulerApi {
                 .thenCompose(stream -> access.updateFramework(caller, update.framework(), update.suppressedRoles())
                         .whenComplete((problem, failure) -> {
                             if (failure == null && problem.isEmpty()) {
-                                stream.understands(update.framework().capabilities());
+                                stream.updated(update.framework());
                             }
                         }))
                 .<HttpResponse>thenApply(
@@ -123,11 +128,20 @@ final class SchedulerApi {
                     "The stream ID '" + streamId + "' included in this request didn't match the stream ID"
                             + " currently associated with framework ID " + caller);
         }
+        request.attached(CallerRights.class).ifPresent(rights -> rights.checkControl(stream.info()));
         return stream;
     }
 
+    private static FrameworkInfo registered(HttpRequest request, FrameworkInfo asked) {
+        return request.attached(CallerRights.class)
+                .map(rights -> rights.register(asked))
+                .orElse(asked);
+    }
+
     private CompletionStage<HttpResponse> subscribe(HttpRequest request, JsonNode body) {
-        MesosJson.Subscribe subscribe = MesosJson.subscribe(body);
+        MesosJson.Subscribe sent = MesosJson.subscribe(body);
+        MesosJson.Subscribe subscribe =
+                new MesosJson.Subscribe(registered(request, sent.framework()), sent.suppressedRoles());
         FrameworkId outer = MesosJson.caller(body);
         FrameworkId inner = subscribe.framework().id();
         if (outer != null && !outer.equals(inner)) {

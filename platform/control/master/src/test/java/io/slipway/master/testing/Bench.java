@@ -4,6 +4,7 @@ import io.slipway.master.Master;
 import io.slipway.master.MasterConfig;
 import io.slipway.mesosapi.FrameworkInfo;
 import io.slipway.mesosapi.FrameworkInfo.Capability;
+import io.slipway.mesosapi.LaunchGuard;
 import io.slipway.replication.memory.MemoryDisk;
 import io.slipway.replication.memory.MemoryLog;
 import io.slipway.resources.Attributes;
@@ -23,6 +24,9 @@ import java.util.Set;
 
 /** A master on simulated time. It can crash and restart with the same disk. */
 public final class Bench {
+    /** Judges the tasks that are launched. */
+    public LaunchGuard guard = LaunchGuard.NONE;
+
     private static final MasterConfig USUAL = MasterConfig.of("test", "localhost", 7070, "0.1.0");
     /** The default configuration with a shorter {@code goneAfter}, because simulating two weeks takes too long. */
     public static final MasterConfig CONFIG = new MasterConfig(
@@ -79,7 +83,8 @@ public final class Bench {
                 new ComponentContext(
                         loop, ids, new Metrics(), (kind, fields) -> decisions.add(kind + " " + List.of(fields))),
                 log,
-                path -> Optional.ofNullable(secrets.get(path)));
+                path -> Optional.ofNullable(secrets.get(path)),
+                (framework, tasks) -> guard.admit(framework, tasks));
         log.start();
         time.settle();
         return started;

@@ -37,6 +37,16 @@ record ExpectedVersion(PathId id, List<String> versions, ChangeReview next) impl
     @Override
     public void check(Group before, Group after) {
         next.check(before, after);
+        checkVersion(before);
+    }
+
+    @Override
+    public void checkDryRun(Group before, Group after) {
+        next.checkDryRun(before, after);
+        checkVersion(before);
+    }
+
+    private void checkVersion(Group before) {
         String present = before.runSpec(id)
                 .map(spec -> Timestamps.format(spec.version()))
                 .orElse(null);

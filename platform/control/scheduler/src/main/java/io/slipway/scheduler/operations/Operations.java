@@ -133,8 +133,16 @@ public final class Operations {
     GroupChanges changesOf(ReleaseRequest request, Options options) {
         Group target = RestoredImages.of(core, withApps(request), version).target();
         Proposal proposal = Proposal.complete(core.trees().index(), target, version);
-        options.review().check(core.root(), proposal.root());
+        options.review().checkDryRun(core.root(), proposal.root());
         return proposal.changes();
+    }
+
+    private void review(Group after, Options options) {
+        if (options.dryRun()) {
+            options.review().checkDryRun(core.root(), after);
+        } else {
+            options.review().check(core.root(), after);
+        }
     }
 
     private ChangeScope scopeOf(List<AppUpdate> updates) {
@@ -470,7 +478,7 @@ public final class Operations {
     private Decision<Entry, Effect, SchedulerApi.Deployment> deploy(Group target, Options options, ChangeScope scope) {
         RestoredImages restored = RestoredImages.of(core, target, version);
         Proposal proposal = Proposal.complete(core.trees().index(), restored.target(), version);
-        options.review().check(core.root(), proposal.root());
+        review(proposal.root(), options);
         builder.inPlace().check(proposal.changes());
         Planner.Order order = new Planner.Order(ids.uuid().toString(), version, scope.killed(), scope.wipe());
         Deployment plan = plan(proposal, order);

@@ -82,6 +82,7 @@ public final class Releases {
         }
         GroupChanges changes = operations.changesOf(request, options);
         ReleasePolicy policy = StagedRequests.checked(request, changes, core);
+        StagedRequests.enteredUnchanged(policy, changes).forEach(options.review()::checkCommandIn);
         SchedulerApi.Deployment deployment =
                 operations.release(request, options).reply();
         String deploymentId = deployment.id();

@@ -78,6 +78,20 @@ final class StagedRequests {
         return request.policy();
     }
 
+    /** The apps in whose tasks the checks of a release run commands, although it does not change their definition. */
+    static List<RunSpec> enteredUnchanged(ReleasePolicy policy, GroupChanges changes) {
+        Staging staging = policy.staging();
+        if (staging == null
+                || staging.checks().stream().noneMatch(check -> check.type() == ReleaseCheck.Type.COMMAND)) {
+            return List.of();
+        }
+        return changes.apps().stream()
+                .filter(StagedRequests::restarts)
+                .flatMap(app ->
+                        Stream.ofNullable(app.after()).filter(Objects.requireNonNull(app.before())::hasSameConfigAs))
+                .toList();
+    }
+
     private static void refuseWithoutInstances(GroupChanges.OfApp app) {
         if (Objects.requireNonNull(app.before()).instances() > 0
                 && Objects.requireNonNull(app.after()).instances() == 0) {

@@ -1,0 +1,56 @@
+package io.slipway.cli.policy;
+
+import io.slipway.cli.terminal.Table;
+import io.slipway.cli.terminal.Terminal;
+import io.slipway.client.PolicyReport;
+import io.slipway.client.json.Json;
+import java.util.stream.Collectors;
+
+/** What several commands print. */
+final class PolicyOutput {
+    private PolicyOutput() {}
+
+    static String mode(boolean enforces) {
+        return enforces
+                ? "Policies are enforced."
+                : "Policies are only reported; 'slipway policy enforce' enforces them.";
+    }
+
+    static void rules(Json policies, Terminal terminal) {
+        if (policies.items().isEmpty()) {
+            terminal.line("There are no rules, so the baseline holds for teams and for the paths of developers.");
+            return;
+        }
+        Table table = new Table("PATH", "CONFINED", "STORAGE", "RULES (FIRST MATCH COUNTS)");
+        for (Json policy : policies.items()) {
+            String rules = policy.get("rules").items().stream()
+                    .map(rule -> (rule.get("allow").flag(false) ? "allow " : "deny ")
+                            + rule.get("permit").text(""))
+                    .collect(Collectors.joining(", "));
+            table.row(
+                    policy.get("path").text(""),
+                    policy.get("confined").flag(false) ? "yes" : "no",
+                    policy.get("storageMb").number(0) + " MB",
+                    rules.isEmpty() ? "-" : rules);
+        }
+        table.print(terminal);
+    }
+
+    /** @param heading of the refused workloads */
+    static void report(PolicyReport report, String heading, Terminal terminal) {
+        if (!report.refused().isEmpty()) {
+            terminal.line(heading);
+        }
+        for (PolicyReport.Refused workload : report.refused()) {
+            terminal.line(
+                    "  " + workload.kind() + " " + workload.path() + " (" + String.join(", ", workload.wishes()) + ")");
+            terminal.line("    " + workload.command());
+        }
+        if (!report.isolated().isEmpty()) {
+            terminal.line(
+                    "Under enforced policies the next tasks of these are isolated, and their processes are not root:");
+            report.isolated().forEach(workload -> terminal.line("  " + workload));
+            terminal.line("Running tasks stay as they are. Restart them while you watch, with 'slipway app restart'.");
+        }
+    }
+}

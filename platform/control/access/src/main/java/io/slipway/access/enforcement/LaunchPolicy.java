@@ -1,0 +1,116 @@
+package io.slipway.access.enforcement;
+
+import io.slipway.access.permissions.Targets;
+import io.slipway.access.policy.Permit;
+import io.slipway.access.policy.Policies;
+import io.slipway.access.policy.Power;
+import io.slipway.access.policy.TaskWishes;
+import io.slipway.access.policy.Wish;
+import io.slipway.access.teams.Teams;
+import io.slipway.access.teams.TeamsView;
+import io.slipway.access.teams.UnixUser;
+import io.slipway.marathonapi.PathId;
+import io.slipway.mesosapi.Confinement;
+import io.slipway.mesosapi.ExecutorInfo;
+import io.slipway.mesosapi.FrameworkInfo;
+import io.slipway.mesosapi.LaunchGuard;
+import io.slipway.mesosapi.TaskInfo;
+import io.slipway.mesosapi.Unauthorized;
+import java.util.List;
+import java.util.Optional;
+
+/** Judges every task in the master, and says as whom it runs. Thread-safe. */
+public final class LaunchPolicy implements LaunchGuard {
+    private static final Permit LOW_PORTS = new Permit(Power.CAPABILITY, "NET_BIND_SERVICE");
+    private static final String EDGE = "edge";
+
+    private final Policies policies;
+    private final Teams teams;
+
+    public LaunchPolicy(Policies policies, Teams teams) {
+        this.policies = policies;
+        this.teams = teams;
+    }
+
+    @Override
+    public Optional<Confinement> admit(FrameworkInfo framework, List<TaskInfo> tasks) {
+        if (!policies.isCurrent()) {
+            throw new Unauthorized("this master has not read all policies yet; launch the task again");
+        }
+        FrameworkPaths.scope(framework).ifPresent(scope -> tasks.forEach(task -> checkWithin(scope, task)));
+        Judge judge = new Judge(policies.state(), teams.view());
+        if (!judge.policies().enforces()) {
+            return Optional.empty();
+        }
+        TaskInfo first = tasks.get(0);
+        boolean builtIn = FrameworkPaths.isBuiltIn(framework);
+        PathId path = builtIn ? Targets.ofTask(first.taskId().value()) : FrameworkPaths.of(framework);
+        if (builtIn && path.isRoot()) {
+            throw new Unauthorized("the task id " + first.taskId() + " names no app, pod or job");
+        }
+        Workload.Origin origin = builtIn ? Workload.Origin.of(first.labels()) : FrameworkPaths.origin(framework);
+        if (judge.standing(path, origin) == Judge.Standing.FREE) {
+            return Optional.empty();
+        }
+        List<Wish> refused = judge.refused(new Workload(path, "task", origin, TaskWishes.of(tasks)));
+        if (!refused.isEmpty()) {
+            throw new Unauthorized(Wish.refusal(path, refused));
+        }
+        UnixUser user = judge.teams().unixUser(path).orElseThrow(() -> withoutUser(path));
+        boolean balances = EDGE.equals(first.labels().get(Workload.PACKAGE_LABEL))
+                && (judge.standing(path, origin) == Judge.Standing.UNPRIVILEGED
+                        || TeamsView.topLevel(path).equals(EDGE));
+        return Optional.of(new Confinement(
+                user.name(),
+                user.uid(),
+                judge.policies().ruling(path, LOW_PORTS).orElse(balances)));
+    }
+
+    /** Requests assign the user before they store a workload, but a change of policies can overtake one. */
+    private Unauthorized withoutUser(PathId path) {
+        var unused = teams.assignUser(path);
+        return new Unauthorized(path + " has no Unix user yet; launch the task again");
+    }
+
+    /** The API takes a task for one of the app that its id names, and gives it that app's secrets. */
+    private static void checkWithin(PathId scope, TaskInfo task) {
+        ExecutorInfo executor = task.executor();
+        List<String> ids = executor == null
+                ? List.of(task.taskId().value())
+                : List.of(
+                        task.taskId().value(),
+                        executor.id().value(),
+                        executor.id().task(task.agentId()).value());
+        for (String id : ids) {
+            PathId named = Targets.ofTask(id);
+            if (!named.isRoot() && !named.isWithin(scope)) {
+                throw new Unauthorized("the id " + id + " is one of " + named + ", but the framework belongs to "
+                        + scope + "; use one such as " + scope.safe() + "@worker-1");
+            }
+        }
+        for (String secret : task.secretPaths()) {
+            if (!Targets.secret(secret).isWithin(scope)) {
+                throw new Unauthorized("a framework of " + scope + " may not use the secret '" + secret
+                        + "'; store it below " + scope);
+            }
+        }
+    }
+
+    @Override
+    public Optional<String> refusal(FrameworkInfo framework, List<FrameworkInfo> known) {
+        return FrameworkPaths.scope(framework)
+                .flatMap(scope -> FrameworkPaths.conflict(framework, scope, known, teams.view()));
+    }
+
+    @Override
+    public boolean mayPreempt(FrameworkInfo framework, String workload, int priority) {
+        Judge judge = new Judge(policies.state(), teams.view());
+        PathId path = FrameworkPaths.isBuiltIn(framework)
+                ? PathId.absolute(workload.startsWith("/") ? workload : workload.replace('.', '/'))
+                : FrameworkPaths.of(framework);
+        Wish wish = new Wish("priority", new Permit(Power.PRIORITY, String.valueOf(priority)));
+        return !judge.policies().enforces()
+                || judge.refused(new Workload(path, "task", FrameworkPaths.origin(framework), List.of(wish)))
+                        .isEmpty();
+    }
+}

@@ -1,0 +1,135 @@
+package io.slipway.access.enforcement;
+
+import io.slipway.access.policy.Permit;
+import io.slipway.access.policy.Policies;
+import io.slipway.access.policy.Policy;
+import io.slipway.access.policy.PolicyState;
+import io.slipway.access.policy.Rule;
+import io.slipway.access.policy.Wish;
+import io.slipway.marathonapi.ApiError;
+import io.slipway.marathonapi.PathId;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What an admin changes with one request. Rules are applied in the order reset, deny, allow.
+ *
+ * @param allowExisting whether each workload that would be refused gets rules for what it asks for
+ * @param force whether the change is made although workloads would be refused
+ */
+record PolicyChange(
+        Optional<String> path,
+        boolean reset,
+        List<String> deny,
+        List<String> allow,
+        Optional<Integer> storageMb,
+        Optional<Boolean> enforce,
+        Optional<Boolean> hideDefinitions,
+        boolean allowExisting,
+        boolean force,
+        boolean dryRun) {
+    private static final int RULES_MAX = 1000;
+    private static final int STORAGE_MAX_MB = 1 << 16;
+    private static final int PATH_MAX = 1024;
+
+    /** @throws ApiError 400 unless it is a path of apps */
+    static PathId path(String text) {
+        PathId path = PathId.parse(text);
+        if (text.isEmpty()
+                || text.length() > PATH_MAX
+                || !path.segments().stream().allMatch(part -> part.matches("[a-z0-9][a-z0-9.-]*"))) {
+            throw ApiError.badRequest(
+                    "path '" + text
+                            + "': expected that of a group, app or pod, such as /shop/api. The job shop.report has the path /shop/report");
+        }
+        return path.resolve(PathId.ROOT);
+    }
+
+    /** @throws ApiError if it is not valid, or would refuse workloads */
+    Policies.Changed<Report> applyTo(Judge before, Inventory inventory) {
+        PolicyState next = enforce.orElse(false) ? inventory.enforced(before.policies()) : before.policies();
+        next = next.withSwitches(enforce.orElse(next.enforces()), hideDefinitions.orElse(next.hidesDefinitions()));
+        if (reset || storageMb.isPresent() || !deny.isEmpty() || !allow.isEmpty()) {
+            next = next.with(path(path.orElse("")), this::applyTo);
+        }
+        List<Workload> workloads = inventory.workloads();
+        next = keepingConfined(before, next, workloads, inventory.developed());
+        Report report = Report.ofChange(workloads, before, before.with(next));
+        if (allowExisting) {
+            for (Report.Refused workload : report.refused()) {
+                for (Wish wish : workload.wishes()) {
+                    next = next.allows(workload.path(), wish.permit())
+                            ? next
+                            : next.with(workload.path(), policy -> policy.with(new Rule(true, wish.permit())));
+                }
+            }
+        } else if (!force && !dryRun) {
+            report.requireNoneRefused(
+                    "Change them first, or repeat this with --allow-existing to let them keep what they have, or with --force.");
+        }
+        return new Policies.Changed<>(next, report);
+    }
+
+    /** While a rule decides whether a path is confined, developers leave no mark there. So they get it when it goes. */
+    private static PolicyState keepingConfined(
+            Judge before, PolicyState after, List<Workload> workloads, Set<PathId> developed) {
+        PolicyState next = after;
+        for (Workload workload : workloads) {
+            PathId at = workload.path();
+            if (before.policies().ruling(at, Judge.UNCONFINED).isPresent()
+                    && after.ruling(at, Judge.UNCONFINED).isEmpty()
+                    && !before.with(after).confines(at)
+                    && developed.stream().anyMatch(at::isWithin)) {
+                next = next.with(at, Policy::asConfined);
+            }
+        }
+        return next;
+    }
+
+    private Policy applyTo(Policy present) {
+        Policy policy = reset ? present.cleared() : present;
+        if (policy.rules().size() + deny.size() + allow.size() > RULES_MAX) {
+            throw ApiError.badRequest("a path can have " + RULES_MAX + " rules; reset its policy, and use wider ones");
+        }
+        for (String text : deny) {
+            policy = policy.with(new Rule(false, permit(text)));
+        }
+        for (String text : allow) {
+            policy = policy.with(new Rule(true, permit(text)));
+        }
+        if (storageMb.isPresent()
+                && (storageMb.get() < 1
+                        || storageMb.get() > STORAGE_MAX_MB
+                        || path(path.orElse("")).segments().size() > 1)) {
+            throw ApiError.badRequest("a storage budget of " + storageMb.get() + " MB for " + path.orElse("")
+                    + ": expected 1 to " + STORAGE_MAX_MB + ", for / or a top-level path");
+        }
+        return policy.withStorage(storageMb.orElse(policy.storageMb()));
+    }
+
+    private static Permit permit(@Nullable String text) {
+        try {
+            return Permit.parse(String.valueOf(text));
+        } catch (IllegalArgumentException e) {
+            throw ApiError.badRequest(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** For the event log. */
+    String summary() {
+        return Stream.of(
+                        Stream.of("reset").filter(any -> reset),
+                        deny.stream().map(text -> "deny " + text),
+                        allow.stream().map(text -> "allow " + text),
+                        storageMb.stream().map(size -> "storage " + size + " MB"),
+                        enforce.stream().map(on -> on ? "enforce" : "report only"),
+                        hideDefinitions.stream().map(on -> on ? "hide definitions" : "show definitions"),
+                        Stream.of("allow existing").filter(any -> allowExisting))
+                .flatMap(words -> words)
+                .collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,214 @@
+package io.slipway.access.enforcement;
+
+import io.slipway.access.permissions.Identity;
+import io.slipway.access.permissions.Requester;
+import io.slipway.access.permissions.Targets;
+import io.slipway.access.policy.TaskWishes;
+import io.slipway.access.policy.Wish;
+import io.slipway.marathonapi.ApiError;
+import io.slipway.marathonapi.ChangeReview;
+import io.slipway.marathonapi.Group;
+import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.RunSpec;
+import io.slipway.mesosapi.CallerRights;
+import io.slipway.mesosapi.Confinement;
+import io.slipway.mesosapi.FrameworkInfo;
+import io.slipway.mesosapi.TaskInfo;
+import io.slipway.mesosapi.Unauthorized;
+import io.slipway.runtime.collections.PersistentMap;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Judges what one request would start, after the permissions of its caller were checked.
+ *
+ * <p>A path may have to be confined, or to get its Unix user, before a workload is stored there. A review cannot wait
+ * for the log. So it notes that in {@link #unprepared} and fails, and {@link Enforcement} repeats the request.
+ */
+final class PolicyReview implements ChangeReview, CallerRights {
+    private static final String UNPREPARED = "the policy of this path is being set up. Nothing was changed; try again";
+
+    private final ChangeReview permissions;
+    private final Requester requester;
+    private final Supplier<Judge> judges;
+    private final Consumer<String> onRefusal;
+    private final Set<Workload> unprepared = ConcurrentHashMap.newKeySet();
+
+    /** @param onRefusal gets the kind of each workload that is refused */
+    PolicyReview(ChangeReview permissions, Requester requester, Supplier<Judge> judges, Consumer<String> onRefusal) {
+        this.permissions = permissions;
+        this.requester = requester;
+        this.judges = judges;
+        this.onRefusal = onRefusal;
+    }
+
+    List<Workload> unprepared() {
+        return List.copyOf(unprepared);
+    }
+
+    @Override
+    public void check(Group before, Group after) {
+        permissions.check(before, after);
+        requirePrepared(judged(before, after, Workload::of));
+    }
+
+    @Override
+    public void checkDryRun(Group before, Group after) {
+        permissions.checkDryRun(before, after);
+        var unused = judged(before, after, Workload::of);
+    }
+
+    @Override
+    public void checkJob(Group before, Group after) {
+        permissions.checkJob(before, after);
+        requirePrepared(judged(before, after, Workload::ofJob));
+    }
+
+    /** The workloads that get new tasks. One that breaks its policy can still be scaled down and removed. */
+    private List<Workload> judged(Group before, Group after, Function<RunSpec, Workload> reader) {
+        Judge judge = judges.get();
+        List<Workload> started = new ArrayList<>();
+        if (judge.policies().enforces()) {
+            boolean developer = !requester.identity().mayOperate();
+            eachChange(before, after, (was, is) -> {
+                if (was == null || !was.hasSameConfigAs(is)) {
+                    started.add(developer ? reader.apply(is).byDeveloper() : reader.apply(is));
+                } else if (is.instances() > was.instances()
+                        || !is.versionInfo()
+                                .lastConfigChangeAt()
+                                .equals(was.versionInfo().lastConfigChangeAt())) {
+                    started.add(reader.apply(is));
+                }
+            });
+        }
+        refuse(judge, started, why -> new ApiError(403, why));
+        return started;
+    }
+
+    private static void eachChange(Group before, Group after, BiConsumer<@Nullable RunSpec, RunSpec> change) {
+        eachNew(before.apps(), after.apps(), change::accept);
+        eachNew(before.pods(), after.pods(), change::accept);
+        eachNew(
+                before.groups(),
+                after.groups(),
+                (was, is) -> eachChange(was == null ? Group.empty(is.id(), is.version()) : was, is, change));
+    }
+
+    private static <T> void eachNew(Map<PathId, T> before, Map<PathId, T> after, BiConsumer<@Nullable T, T> change) {
+        PersistentMap.copyOf(before).changesTo(PersistentMap.copyOf(after), (id, was, is) -> {
+            if (is != null) {
+                change.accept(was, is);
+            }
+        });
+    }
+
+    private void refuse(Judge judge, List<Workload> workloads, Function<String, RuntimeException> error) {
+        List<String> refusals = new ArrayList<>();
+        for (Workload workload : workloads) {
+            List<Wish> refused = judge.refused(workload);
+            if (!refused.isEmpty() && refusals.size() < Report.SHOWN_MAX) {
+                onRefusal.accept(workload.kind());
+                refusals.add(Wish.refusal(workload.path(), refused));
+            }
+        }
+        if (!refusals.isEmpty()) {
+            throw error.apply(String.join("\n", refusals));
+        }
+    }
+
+    private void requirePrepared(List<Workload> workloads) {
+        Judge judge = judges.get();
+        workloads.stream()
+                .filter(judge::isolates)
+                .filter(workload -> judge.teams().unixUser(workload.path()).isEmpty()
+                        || (workload.origin() == Workload.Origin.DEVELOPER && !judge.confines(workload.path())))
+                .forEach(unprepared::add);
+        if (!unprepared.isEmpty()) {
+            throw new ApiError(503, UNPREPARED);
+        }
+    }
+
+    @Override
+    public void checkGrowth(PathId id, String what, LongSupplier size) {
+        permissions.checkGrowth(id, what, size);
+    }
+
+    @Override
+    public void checkEnding(Set<PathId> apps) {
+        permissions.checkEnding(apps);
+    }
+
+    @Override
+    public void checkCommand(Set<String> secrets) {
+        permissions.checkCommand(secrets);
+    }
+
+    @Override
+    public void checkCommandIn(RunSpec spec) {
+        permissions.checkCommandIn(spec);
+        Workload workload = Workload.of(spec);
+        checkEntering(workload, judges.get().isolates(workload), "checks", why -> new ApiError(403, why));
+    }
+
+    @Override
+    public void checkExec(List<TaskInfo> tasks) {
+        for (TaskInfo task : tasks) {
+            Workload running = new Workload(
+                    Targets.ofTask(task.taskId().value()), "exec", Workload.Origin.ANYBODY, TaskWishes.of(tasks));
+            checkEntering(
+                    running,
+                    Confinement.of(task).isPresent(),
+                    "exec in a task that was started without isolation",
+                    Unauthorized::new);
+        }
+    }
+
+    /** A command has the powers of the task that it runs in, whoever has started that, and whenever. */
+    private void checkEntering(
+            Workload workload, boolean isolated, String field, Function<String, RuntimeException> error) {
+        Judge judge = judges.get();
+        if (judge.policies().enforces() && !requester.identity().mayOperate()) {
+            List<Wish> wishes = isolated ? workload.wishes() : List.of(new Wish(field, Judge.UNCONFINED));
+            refuse(
+                    judge,
+                    List.of(new Workload(workload.path(), workload.kind(), Workload.Origin.DEVELOPER, wishes)),
+                    error);
+        }
+    }
+
+    @Override
+    public FrameworkInfo register(FrameworkInfo asked) {
+        FrameworkInfo framework = FrameworkPaths.register(requester.identity(), asked);
+        Judge judge = judges.get();
+        Workload workload =
+                new Workload(FrameworkPaths.of(framework), "framework", FrameworkPaths.origin(framework), List.of());
+        if (judge.policies().enforces()
+                && judge.isolates(workload)
+                && judge.teams().unixUser(workload.path()).isEmpty()) {
+            unprepared.add(new Workload(workload.path(), workload.kind(), Workload.Origin.ANYBODY, List.of()));
+            throw new Unauthorized(UNPREPARED);
+        }
+        return framework;
+    }
+
+    @Override
+    public void checkControl(FrameworkInfo framework) {
+        Identity who = requester.identity();
+        PathId path = FrameworkPaths.of(framework);
+        if (!who.mayOperate()
+                && (path.isRoot()
+                        || !who.mayChange(FrameworkPaths.scope(framework).orElse(path)))) {
+            throw new Unauthorized(who.name() + " may not control the framework '" + framework.name()
+                    + "', only those within " + who.paths());
+        }
+    }
+}
