@@ -5,6 +5,7 @@ import io.slipway.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -32,9 +33,11 @@ public final class UpProcess implements AutoCloseable {
      *
      * @throws IllegalStateException if it ends instead; with its output
      */
-    static UpProcess start(Path home) throws IOException {
-        return start(
-                home, new ProcessBuilder(LAUNCHER, "up", "--port", "0", "--home", home.toString(), "--stop-tasks"));
+    static UpProcess start(Path home, String... options) throws IOException {
+        ProcessBuilder up =
+                new ProcessBuilder(LAUNCHER, "up", "--port", "0", "--home", home.toString(), "--stop-tasks");
+        up.command().addAll(List.of(options));
+        return start(home, up);
     }
 
     private static UpProcess start(Path home, ProcessBuilder command) throws IOException {
