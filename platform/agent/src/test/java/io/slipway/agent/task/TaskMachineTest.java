@@ -7,6 +7,7 @@ import io.slipway.agent.task.TaskAction.Report;
 import io.slipway.mesosapi.HealthReport;
 import io.slipway.mesosapi.KillPolicy;
 import io.slipway.mesosapi.TaskState;
+import io.slipway.mesosapi.TaskStatus;
 import io.slipway.mesosapi.TaskStatus.Reason;
 import java.time.Duration;
 import java.time.Instant;
@@ -233,5 +234,19 @@ class TaskMachineTest {
         Report failed = last(machine.exited(new ContainerExit(null, null, "exit code not known")));
         assertThat(failed.state()).isEqualTo(TaskState.TASK_FAILED);
         assertThat(failed.reason()).isEqualTo(Reason.REASON_EXECUTOR_TERMINATED);
+    }
+
+    @Test
+    void aBorrowerThatTheKernelKillsIsEvictedUnlessItHasReachedItsOwnLimit() {
+        for (boolean ofMachine : List.of(true, false)) {
+            ContainerExit exit =
+                    new ContainerExit(137, new ContainerExit.OutOfMemory(1 << 26, 1 << 26, 1, ofMachine), "");
+            TaskAction.Report end = (TaskAction.Report) new TaskMachine(false, false, true, false)
+                    .borrowerExited(exit)
+                    .get(1);
+            assertThat(end.state()).isEqualTo(ofMachine ? TaskState.TASK_KILLED : TaskState.TASK_FAILED);
+            assertThat(end.reason() == TaskStatus.Reason.REASON_CONTAINER_PREEMPTED)
+                    .isEqualTo(ofMachine);
+        }
     }
 }

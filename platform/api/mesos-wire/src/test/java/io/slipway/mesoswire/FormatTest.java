@@ -104,4 +104,24 @@ class FormatTest {
         }
         assertThat(refused).isBetween(1, 19_999);
     }
+
+    @Test
+    void theEmptyMessageThatMakesAResourceRevocableIsKept() {
+        Protos.Resource lent = Protos.Resource.newBuilder()
+                .setName("cpus")
+                .setType(Protos.Value.Type.SCALAR)
+                .setRevocable(Protos.Resource.RevocableInfo.getDefaultInstance())
+                .build();
+        Call call = Call.newBuilder()
+                .setType(Call.Type.REQUEST)
+                .setRequest(Call.Request.newBuilder()
+                        .addRequests(Protos.Request.newBuilder().addResources(lent)))
+                .build();
+
+        JsonNode json = Format.body(post("application/x-protobuf", call.toByteArray()), MessageType.SCHEDULER_CALL);
+
+        assertThat(json.at("/request/requests/0/resources/0/revocable").toString())
+                .isEqualTo("{}");
+        assertThat(ToProtobuf.message(Call.getDescriptor(), json).toByteArray()).isEqualTo(call.toByteArray());
+    }
 }

@@ -88,4 +88,19 @@ public record Node(Json json) {
     public boolean isPublic() {
         return json.at("reserved_resources", "slave_public").isObject();
     }
+
+    /** The {@code cpus} or {@code mem} that the agent lends to revocable tasks, borrowed or not. */
+    public double lendable(String resource) {
+        return json.at("lendable_resources", resource).decimal(0);
+    }
+
+    /** The {@code cpus} or {@code mem} of revocable tasks. They are no part of {@link #used}. */
+    public double borrowed(String resource) {
+        return used(resource + "_revocable");
+    }
+
+    /** Whether tasks have CPUs or memory here, booked or borrowed. */
+    public boolean isInUse() {
+        return used("cpus") + used("mem") + borrowed("cpus") + borrowed("mem") > 0;
+    }
 }

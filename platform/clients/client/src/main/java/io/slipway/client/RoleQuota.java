@@ -28,6 +28,17 @@ public record RoleQuota(Json json) {
         return json.at("quota", "consumed", resource).decimal(0);
     }
 
+    /** The {@code cpus} or {@code mem} of the role's revocable tasks. They are no part of {@link #used}. */
+    public double borrowed(String resource) {
+        return used(resource + "_revocable");
+    }
+
+    /** How much the role may borrow: its limit for that, or else as much as it may book. */
+    public OptionalDouble borrowingLimit(String resource) {
+        OptionalDouble own = limit(resource + "_revocable");
+        return own.isPresent() ? own : limit(resource);
+    }
+
     /** Whether the role has a limit or a guarantee. */
     public boolean isSet() {
         return !json.at("quota", "limit").fields().isEmpty()

@@ -7,6 +7,7 @@ import io.slipway.master.view.Consumption;
 import io.slipway.master.view.ResourceSum;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.resources.Resources;
+import io.slipway.resources.Revocable;
 import io.slipway.resources.Value;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,6 +44,11 @@ final class RoleQuotas {
      * @return the problem; empty on success
      */
     String change(Map<String, Quota> changes, boolean force) {
+        if (changes.values().stream()
+                .flatMap(quota -> quota.guarantees().keySet().stream())
+                .anyMatch(Revocable::is)) {
+            return "revocable resources cannot be guaranteed; guarantee cpus and mem instead";
+        }
         Map<String, Quota> all = new TreeMap<>(state.quotas);
         all.putAll(changes);
         all.values().removeIf(Quota::isNone);

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ContainerRequestTest {
     private final ObjectNode engine = Json.object();
     private final ObjectNode inspected = Json.object();
+    private boolean borrows;
 
     private JsonNode request(String hostname, ContainerInfo.Type type, List<Mount> mounts, Parameter... options) {
         ContainerInfo info = new ContainerInfo(
@@ -51,7 +52,7 @@ class ContainerRequestTest {
                 List.of(),
                 Map.of("A", "b"),
                 "alice",
-                new ContainerLimits(500, 64 << 20),
+                new ContainerLimits(500, 64 << 20, null, borrows),
                 Set.of(),
                 image,
                 false,
@@ -194,5 +195,15 @@ class ContainerRequestTest {
         assertThat(with().at("/HostConfig/Init").asBoolean()).isEqualTo(supervised);
         assertThat(with().at("/Cmd/2").asText()).isEqualTo(supervised ? script : "");
         assertThat(with(new Parameter("init", "false")).has("Entrypoint")).isFalse();
+    }
+
+    @Test
+    void aBorrowerYieldsWhateverItsParametersSay() {
+        borrows = true;
+        assertThat(text(with(new Parameter("cpu-shares", "4096")))).contains("'CpuShares':2,", "'OomScoreAdj':1000");
+        engine.put("CgroupDriver", "systemd");
+        assertThat(text(with())).contains("'CgroupParent':'slipway_lent-agent1.slice'");
+        engine.put("CgroupDriver", "cgroupfs");
+        assertThat(text(with())).contains("'CgroupParent':'/slipway_lent.slice/agent1'");
     }
 }

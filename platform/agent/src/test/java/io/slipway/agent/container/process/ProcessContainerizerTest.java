@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.slipway.agent.container.CommandOutcome;
 import io.slipway.agent.container.Container;
 import io.slipway.agent.container.ContainerExit;
+import io.slipway.agent.container.ContainerLimits;
 import io.slipway.agent.container.ContainerSpec;
 import io.slipway.agent.container.Exec;
 import io.slipway.agent.container.LaunchException;
@@ -398,5 +399,56 @@ class ProcessContainerizerTest {
             full.close();
             new ProcessBuilder("umount", small.toString()).start().waitFor();
         }
+    }
+
+    @Test
+    @Needs(Need.CGROUPS)
+    void aBorrowerRunsBelowAnIdleCgroupAndIsFoundThereAfterARestart() throws Exception {
+        ContainerSpec spec = borrower();
+        Path process = Path.of("/proc/" + fixture.launch(spec).pid());
+        Path v1 = Path.of("/sys/fs/cgroup/cpu", Cgroups.LENT);
+        Path top = Files.isDirectory(v1) ? v1 : Path.of("/sys/fs/cgroup", Cgroups.LENT);
+        Path own = top.resolve(fixture.settings.name()).resolve(spec.id().value());
+        Await.until("it has joined", () -> !CgroupFiles.processes(own).isEmpty());
+
+        assertThat(process.resolve("oom_score_adj")).hasContent("1000");
+        assertThat(CgroupFiles.number(top.resolve(top.equals(v1) ? "cpu.shares" : "cpu.weight")))
+                .isLessThan(4);
+
+        fixture.restart();
+        fixture.launched.clear();
+        Container found = Await.get(fixture.containers.recover(spec)).orElseThrow();
+        fixture.launched.add(found);
+        found.stop(Duration.ZERO);
+        Await.get(found.exited());
+        assertThat(own).doesNotExist();
+    }
+
+    @Test
+    @Needs(Need.LINUX)
+    void withoutCgroupsABorrowerHasTheIdlePolicy() throws Exception {
+        fixture.close();
+        fixture = new ContainerFixture(work, false, 1 << 20);
+        Path process = Path.of("/proc/" + fixture.launch(borrower()).pid());
+
+        Await.until(
+                "SCHED_IDLE",
+                () -> Files.readString(process.resolve("stat"))
+                        .split(" ", -1)[40]
+                        .equals("5"));
+        assertThat(process.resolve("oom_score_adj")).hasContent("1000");
+    }
+
+    private ContainerSpec borrower() throws Exception {
+        ContainerSpec plain = fixture.shell("exec sleep 1000");
+        return new ContainerSpec(
+                plain.id(),
+                plain.records(),
+                plain.sandbox(),
+                List.of(),
+                plain.command(),
+                plain.environment(),
+                null,
+                new ContainerLimits(500, 64 << 20, null, true));
     }
 }

@@ -32,11 +32,13 @@ import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.TaskStatus;
 import io.slipway.mesosapi.agent.AgentInfo;
 import io.slipway.mesosapi.agent.FromAgent;
+import io.slipway.mesosapi.agent.TaskUsage;
 import io.slipway.mesosapi.agent.ToAgent;
 import io.slipway.resources.Attributes;
 import io.slipway.resources.PortRange;
 import io.slipway.resources.Resource;
 import io.slipway.resources.Resources;
+import io.slipway.resources.Revocable;
 import io.slipway.resources.Value;
 import java.time.Duration;
 import java.time.Instant;
@@ -97,6 +99,10 @@ final class RandomMessages {
                         list(this::framework)),
                 new FromAgent.Update(frameworkId(), status(), choice(TaskState.values())),
                 new FromAgent.Pong(),
+                new FromAgent.Usage(
+                        Revocable.of(Resources.of(1.5, 512, 0)),
+                        List.of(new TaskUsage(
+                                new FrameworkId("f"), new TaskId("t"), 0.25, 1.5, 100.5, 200, Duration.ofMinutes(3)))),
                 new FromAgent.Conditions(
                         list(() -> new FromAgent.Pressure(choice(FromAgent.Pressure.Kind.values()), text()))),
                 new FromAgent.AskSecrets(frameworkId(), taskId()),

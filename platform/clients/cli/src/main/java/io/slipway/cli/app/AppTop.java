@@ -83,7 +83,7 @@ final class AppTop extends ApiCommand {
                 wanted == null ? Set.of() : wanted.stream().map(Task::agentId).collect(Collectors.toSet());
         Map<Node, Map<String, TaskUsage>> before = new LinkedHashMap<>();
         for (Node node : client().nodes().list()) {
-            if (wanted == null ? node.used("cpus") + node.used("mem") > 0 : agents.contains(node.id())) {
+            if (wanted == null ? node.isInUse() : agents.contains(node.id())) {
                 usage(node).ifPresent(usage -> before.put(node, usage));
             }
         }

@@ -112,8 +112,8 @@ final class NodeDrain extends ApiCommand {
         }
         return node.get().state().equals("drained")
                 ? Poller.Status.done("drained")
-                : Poller.Status.pending(
-                        "CPUs still used: " + Format.decimal(node.get().used("cpus")));
+                : Poller.Status.pending("CPUs still used: "
+                        + Format.decimal(node.get().used("cpus") + node.get().borrowed("cpus")));
     }
 
     private String remaining(Node drained) {

@@ -49,10 +49,18 @@ final class NodeList extends ApiCommand {
         }
         table.print(terminal());
         for (Node node : nodes) {
+            if (node.borrowed("cpus") + node.borrowed("mem") > 0) {
+                terminal().line(node.hostname() + " has lent " + lent(node, "cpus") + " CPUs and " + lent(node, "mem"));
+            }
             if (node.active() && !node.notOffered().isEmpty()) {
                 terminal().line(node.hostname() + " gets no new tasks: " + node.notOffered());
             }
         }
+    }
+
+    private static String lent(Node node, String resource) {
+        return Format.amount(resource, node.borrowed(resource)) + "/"
+                + Format.amount(resource, node.lendable(resource));
     }
 
     private static State state(Node node) {

@@ -87,9 +87,10 @@ final class NodeRemove extends ApiCommand {
                     .findFirst();
         }
         Node node = NodeLookup.get(client(), name);
-        if (!force && node.used("cpus") + node.used("mem") > 0) {
+        if (!force && node.isInUse()) {
             throw new CommandException("node " + NodeLookup.name(node) + " still has tasks with "
-                    + Format.decimal(node.used("cpus")) + " CPUs; move them with 'slipway node drain " + name
+                    + Format.decimal(node.used("cpus") + node.borrowed("cpus"))
+                    + " CPUs; move them with 'slipway node drain " + name
                     + "', or use --force to remove it anyway");
         }
         return Optional.of(node);

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 /** Parses and formats amounts of resources. */
 final class Amounts {
     /** The resources that can be limited. */
-    static final List<String> RESOURCES = List.of("cpus", "mem", "disk", "gpus");
+    static final List<String> RESOURCES = List.of("cpus", "mem", "disk", "gpus", "cpus_revocable", "mem_revocable");
 
     /** Removes a limit or guarantee. */
     private static final String NONE = "none";
@@ -39,8 +39,8 @@ final class Amounts {
         Map<String, BigDecimal> amounts = new TreeMap<>(before);
         given.forEach((resource, text) -> {
             if (!RESOURCES.contains(resource)) {
-                throw CommandException.usage("'" + resource + "' is not a resource; expected one of "
-                        + String.join(", ", RESOURCES) + ", such as cpus=2");
+                throw CommandException.usage(
+                        "'" + resource + "' is not a resource; expected one of cpus, mem, disk, gpus, such as cpus=2");
             }
             if (text.equals(NONE)) {
                 amounts.remove(resource);
@@ -52,7 +52,7 @@ final class Amounts {
     }
 
     private static BigDecimal read(String resource, String text) {
-        boolean size = resource.equals("mem") || resource.equals("disk");
+        boolean size = resource.startsWith("mem") || resource.equals("disk");
         Matcher matcher = SIZE.matcher(text.toLowerCase(Locale.ROOT));
         if (size && matcher.matches()) {
             return new BigDecimal(matcher.group(1)).multiply(UNITS.get(matcher.group(2)));
@@ -80,7 +80,15 @@ final class Amounts {
 
     private static String use(RoleQuota quota, String resource) {
         OptionalDouble limit = quota.limit(resource);
-        return Format.amount(resource, quota.used(resource))
+        OptionalDouble borrowing = quota.borrowingLimit(resource);
+        String booked = use(resource, quota.used(resource), limit);
+        return quota.borrowed(resource) == 0 && borrowing.equals(limit)
+                ? booked
+                : booked + " + " + use(resource, quota.borrowed(resource), borrowing) + " borrowed";
+    }
+
+    private static String use(String resource, double used, OptionalDouble limit) {
+        return Format.amount(resource, used)
                 + (limit.isPresent() ? "/" + Format.amount(resource, limit.getAsDouble()) : "");
     }
 

@@ -29,6 +29,7 @@ import picocli.CommandLine.Parameters;
             "%nExamples:",
             "  slipway quota set jenkins --cpus 8 --mem 16g",
             "  slipway quota set jenkins --guarantee cpus=2,mem=4g   reserve resources for builds",
+            "  slipway quota set jenkins --borrow-cpus 32            let builds borrow idle CPUs",
             "  slipway quota set jenkins --mem none                  remove the memory limit"
         })
 final class QuotaSet extends ApiCommand {
@@ -46,6 +47,18 @@ final class QuotaSet extends ApiCommand {
 
     @Option(names = "--gpus", paramLabel = "NUMBER", description = "Maximum GPUs.")
     private @Nullable String gpus;
+
+    @Option(
+            names = "--borrow-cpus",
+            paramLabel = "NUMBER",
+            description = "Maximum CPUs of revocable tasks, in addition. Default, and with 'none': as --cpus.")
+    private @Nullable String borrowCpus;
+
+    @Option(
+            names = "--borrow-mem",
+            paramLabel = "SIZE",
+            description = "Maximum memory of revocable tasks, in addition. Default, and with 'none': as --mem.")
+    private @Nullable String borrowMem;
 
     @Option(
             names = "--guarantee",
@@ -71,6 +84,8 @@ final class QuotaSet extends ApiCommand {
         give(limits, "mem", mem);
         give(limits, "disk", disk);
         give(limits, "gpus", gpus);
+        give(limits, "cpus_revocable", borrowCpus);
+        give(limits, "mem_revocable", borrowMem);
         if (limits.isEmpty() && guarantee.isEmpty()) {
             throw CommandException.usage("nothing to set: give --cpus, --mem, --disk, --gpus or --guarantee");
         }

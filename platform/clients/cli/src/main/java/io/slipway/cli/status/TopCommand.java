@@ -63,8 +63,8 @@ public final class TopCommand extends ApiCommand {
                     framework.role(),
                     share(framework),
                     Format.number(framework.tasks()),
-                    Format.amount("cpus", framework.allocated("cpus")),
-                    Format.amount("mem", framework.allocated("mem")),
+                    Format.amount("cpus", framework.allocated("cpus")) + borrowed(framework, "cpus"),
+                    Format.amount("mem", framework.allocated("mem")) + borrowed(framework, "mem"),
                     offered(framework));
         }
         frameworks.print(terminal());
@@ -99,7 +99,13 @@ public final class TopCommand extends ApiCommand {
         double total = shares.total(resource);
         return total == 0
                 ? "-"
-                : Format.amount(resource, use.allocated(resource)) + "/" + Format.amount(resource, total);
+                : Format.amount(resource, use.allocated(resource)) + "/" + Format.amount(resource, total)
+                        + borrowed(use, resource);
+    }
+
+    private static String borrowed(Shares.Use use, String resource) {
+        double amount = use.allocated(resource + "_revocable");
+        return amount == 0 ? "" : " + " + Format.amount(resource, amount) + " borrowed";
     }
 
     private static String offered(Shares.Use use) {
@@ -107,6 +113,10 @@ public final class TopCommand extends ApiCommand {
         for (String resource : List.of("cpus", "mem")) {
             if (use.offered(resource) > 0) {
                 parts.add(resource + " " + Format.amount(resource, use.offered(resource)));
+            }
+            double lent = use.offered(resource + "_revocable");
+            if (lent > 0) {
+                parts.add("lent " + resource + " " + Format.amount(resource, lent));
             }
         }
         return parts.isEmpty() ? "-" : String.join(", ", parts);

@@ -19,7 +19,9 @@ const meter = (resource, minor) => ({
   name: RESOURCES[resource],
   sort: `-${resource}Used`,
   minor,
-  cell: row => html`<${Meter} resource=${resource} used=${row.used[resource]} total=${row.total[resource]} />`,
+  cell: row => html`
+    <${Meter} resource=${resource} used=${row.used[resource]} total=${row.total[resource]} />
+    ${row.borrowed?.[resource] > 0 && html`<small>${amount(resource, row.borrowed[resource])} lent</small>`}`,
 });
 
 const COLUMNS = [
@@ -100,7 +102,7 @@ function Tasks({ node }) {
       </span>`;
   const columns = [
     { name: 'Task', sort: 'name', cell: name },
-    { name: 'Status', cell: task => html`<${Status} is=${task.status} />` },
+    { name: 'Status', cell: task => html`<${Status} is=${task.status} />${task.borrows && html`<small>Borrows</small>`}` },
     { name: 'Framework', sort: 'framework', minor: true, cell: task => task.framework },
     { name: 'Role', sort: 'role', minor: true, cell: task => task.role },
     { name: 'CPUs', sort: '-cpus', numeric: true, minor: true, cell: task => number(task.cpus) },
@@ -146,6 +148,8 @@ function Images({ node }) {
 
 function About({ node }) {
   const hasEngine = (node.attributes['container-engine'] ?? 'none') !== 'none';
+  const lent = name => node.lendable[name] + node.borrowed[name] > 0
+    && `${amount(name, node.borrowed[name])} of ${amount(name, node.lendable[name])} idle`;
   const roles = [
     { name: 'Role', cell: row => (row.role === '*' ? 'Not reserved' : row.role) },
     meter('cpus'), meter('mem'), meter('disk', true),
@@ -155,6 +159,7 @@ function About({ node }) {
       <${Table} label="Resources by role" columns=${roles} rows=${node.roles} />
       <${Facts} of=${[
         ['GPUs', node.total.gpus > 0 && `${amount('gpus', node.used.gpus)} of ${amount('gpus', node.total.gpus)}`],
+        ['Lent CPUs', lent('cpus')], ['Lent memory', lent('mem')],
         ['Sandboxes', html`<${DiskUse} agent=${node.id} />`], ['Images', hasEngine && html`<${Images} node=${node} />`],
         ['DNS', html`<a href=${withQuery('/ui/networking/dns', { node: node.id })}>Resolve a name on this node</a>`],
         ['Attributes', attributes(node)], ['Version', node.version], ['Commit', node.commit],

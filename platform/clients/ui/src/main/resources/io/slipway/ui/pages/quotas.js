@@ -40,8 +40,11 @@ function SetQuota({ role }) {
 
 function Use({ role: { quota }, resource }) {
   const [used = 0, limit, guarantee] = [quota.consumed, quota.limit, quota.guarantee].map(one => one[resource]);
+  const [borrowed = 0, most = limit] = [quota.consumed, quota.limit].map(one => one[`${resource}_revocable`]);
   return html`
     ${limit === undefined ? amount(resource, used) : html`<${Meter} resource=${resource} used=${used} total=${limit} />`}
+    ${(borrowed > 0 || most !== limit)
+      && html`<small>${amount(resource, borrowed)}${most !== undefined && ` of ${amount(resource, most)}`} borrowed</small>`}
     ${guarantee > 0 && html`<small>${amount(resource, guarantee)} guaranteed</small>`}`;
 }
 

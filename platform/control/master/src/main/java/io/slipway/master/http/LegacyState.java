@@ -17,6 +17,7 @@ import io.slipway.mesosapi.TaskStatus;
 import io.slipway.mesosapi.agent.AgentInfo;
 import io.slipway.mesosapi.json.MesosJson;
 import io.slipway.resources.Resources;
+import io.slipway.resources.Revocable;
 import io.slipway.resources.Value;
 import java.time.Instant;
 import java.util.Collection;
@@ -202,6 +203,9 @@ final class LegacyState {
         slave.set("resources", LegacyResources.of(total));
         slave.set("used_resources", LegacyResources.of(agent.used()));
         slave.set("offered_resources", LegacyResources.of(agent.offered()));
+        if (!agent.lendable().isEmpty()) {
+            slave.set("lendable_resources", LegacyResources.of(Revocable.plain(agent.lendable())));
+        }
         slave.set("reserved_resources", LegacyResources.reserved(total));
         slave.set("unreserved_resources", LegacyResources.of(total.ofRole(Resources.UNRESERVED)));
         slave.put("active", agent.active());

@@ -8,7 +8,9 @@ import io.slipway.master.view.MasterView;
 import io.slipway.master.view.Shares;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.resources.Resources;
+import io.slipway.resources.Revocable;
 import io.slipway.runtime.metrics.MachineFigures;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -71,11 +73,16 @@ final class MetricsSnapshot {
     }
 
     private static void resources(MasterView view, Map<String, Double> numbers) {
-        for (String name : new String[] {Resources.CPUS, Resources.GPUS, Resources.MEM, Resources.DISK}) {
+        List<String> names = new ArrayList<>(List.of(Resources.CPUS, Resources.GPUS, Resources.MEM, Resources.DISK));
+        if (view.agents().stream().anyMatch(agent -> agent.usage() != null)) {
+            names.addAll(List.of(Revocable.CPUS, Revocable.MEM));
+        }
+        for (String name : names) {
             double total = 0;
             double used = 0;
             for (AgentView agent : view.agents()) {
-                total += agent.info().resources().amount(name);
+                total +=
+                        agent.info().resources().amount(name) + agent.lendable().amount(name);
                 used += agent.used().amount(name);
             }
             numbers.put("master/" + name + "_total", total);

@@ -11,6 +11,8 @@ import io.slipway.master.view.MasterView;
 import io.slipway.mesosapi.FrameworkInfo.Capability;
 import io.slipway.mesosapi.json.MesosJson;
 import io.slipway.mesosapi.json.OperatorJson;
+import io.slipway.resources.Resources;
+import io.slipway.resources.Revocable;
 import java.util.Collection;
 import java.util.Set;
 import java.util.TreeMap;
@@ -132,7 +134,10 @@ final class OperatorViews {
         if (agent.reregisteredAt() != null) {
             entry.set("reregistered_time", OperatorJson.time(agent.reregisteredAt()));
         }
-        entry.set("total_resources", MesosJson.resources(agent.info().resources()));
+        // Clients that know nothing of lending would count CPUs twice, so they only see it where it is used.
+        Resources lent = Revocable.isIn(agent.used().plus(agent.offered())) ? agent.lendable() : Resources.EMPTY;
+        entry.set(
+                "total_resources", MesosJson.resources(agent.info().resources().plus(lent)));
         entry.set("allocated_resources", MesosJson.resources(agent.used()));
         entry.set("offered_resources", MesosJson.resources(agent.offered()));
         entry.putArray("capabilities");

@@ -2,6 +2,7 @@ package io.slipway.master.view;
 
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.resources.Resources;
+import io.slipway.resources.Revocable;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -16,7 +17,8 @@ import java.util.TreeMap;
  * @param frameworks by share, the largest first
  */
 public record Shares(Resources total, List<OfRole> roles, List<OfFramework> frameworks) {
-    private static final List<String> COUNTED = List.of(Resources.CPUS, Resources.MEM, Resources.DISK, Resources.GPUS);
+    private static final List<String> COUNTED =
+            List.of(Resources.CPUS, Resources.MEM, Resources.DISK, Resources.GPUS, Revocable.CPUS, Revocable.MEM);
 
     /** Copies the lists. */
     public Shares {
@@ -35,10 +37,10 @@ public record Shares(Resources total, List<OfRole> roles, List<OfFramework> fram
             String dominant = Resources.CPUS;
             double share = 0;
             for (String name : COUNTED) {
-                double all = total.amount(name);
+                double all = total.amount(Revocable.plainName(name));
                 double part = all == 0 ? 0 : (allocated.amount(name) + offered.amount(name)) / all;
                 if (part > share) {
-                    dominant = name;
+                    dominant = Revocable.plainName(name);
                     share = part;
                 }
             }

@@ -11,6 +11,7 @@ import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.agent.AgentInfo;
 import io.slipway.overview.list.Row;
 import io.slipway.resources.Resources;
+import io.slipway.resources.Revocable;
 import io.slipway.scheduler.instance.InstanceId;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -82,7 +83,7 @@ public final class NodeRows {
                         : String.join("; ", agent.drainWaits());
                 rows.add(row(
                         agent.id().value(),
-                        agent.info(),
+                        agent.info().withResources(agent.info().resources().plus(agent.lendable())),
                         status(agent),
                         agent.used(),
                         tasks.getOrDefault(agent.id(), 0),
@@ -127,6 +128,8 @@ public final class NodeRows {
             info.attributes().values().forEach((name, value) -> attributes.put(name, value.toString()));
             json.set("total", amounts(total::amount));
             json.set("used", amounts(used::amount));
+            json.set("lendable", amounts(Revocable.plain(Revocable.lent(total))::amount));
+            json.set("borrowed", amounts(Revocable.plain(Revocable.lent(used))::amount));
             json.set("reserved", amounts(reserved(total)::amount));
             json.set("roles", Json.array(total.roles(), role -> {
                 ObjectNode each = Json.object().put("role", role);
@@ -191,7 +194,7 @@ public final class NodeRows {
     }
 
     private static Row task(FrameworkView framework, Task task) {
-        Resources resources = task.info().resources();
+        Resources resources = Revocable.plain(task.info().resources());
         Map<String, Object> columns = Map.of(
                 "name", task.info().name(),
                 "framework", framework.info().name(),
@@ -206,6 +209,7 @@ public final class NodeRows {
                 columns,
                 json -> {
                     json.put("frameworkId", framework.id().value());
+                    json.put("borrows", Revocable.isIn(task.info().resources()));
                     InstanceId.ofTask(task.id())
                             .ifPresent(found ->
                                     json.put("service", found.instance().app().toString()));
