@@ -4,13 +4,17 @@ import io.slipway.access.http.Visitors;
 import io.slipway.http.HttpRequest;
 import io.slipway.marathonapi.PathId;
 import io.slipway.routing.ServiceAccess;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Connects access control with the routing of services: who may use a service behind the front door.
  *
  * @param visitors decides
+ * @param secrets finds the value of a secret
  */
-public record ServiceAuthorization(Visitors visitors) implements ServiceAccess {
+public record ServiceAuthorization(Visitors visitors, Function<String, Optional<String>> secrets)
+        implements ServiceAccess {
     @Override
     public Decision check(HttpRequest request, PathId app, boolean ownLogin) {
         Visitors.Decision decision = visitors.judge(request, app, ownLogin);
@@ -22,5 +26,10 @@ public record ServiceAuthorization(Visitors visitors) implements ServiceAccess {
     @Override
     public boolean setsSessionCookie(String name, String value) {
         return Visitors.setsOurCookie(name, value);
+    }
+
+    @Override
+    public Optional<String> secret(String path) {
+        return secrets.apply(path);
     }
 }

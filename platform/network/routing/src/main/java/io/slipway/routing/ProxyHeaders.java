@@ -23,7 +23,8 @@ record ProxyHeaders(Route route, String host) {
             "x-forwarded-host",
             "x-forwarded-prefix",
             "x-real-ip",
-            "sec-slipway-door");
+            "sec-slipway-door",
+            "x-slipway-proof");
 
     /** Scripts in a browser cannot set a field with this name, so a service can rely on it. */
     private static final String CHECKED = SiteGuard.PASSED;

@@ -2,6 +2,7 @@ package io.slipway.routing;
 
 import io.slipway.endpoints.AppEndpoints;
 import io.slipway.endpoints.Endpoint;
+import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.DrainLabels;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.ServiceLabels;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Where requests for a service go.
@@ -17,8 +19,9 @@ import java.util.Map;
  * @param labels the service's name, with slashes between its segments, and its options
  * @param app the app that serves it
  * @param backends the tasks that can respond; none while no task of the app runs
+ * @param proof the path of the secret with which the front door vouches for requests; empty for none
  */
-record Route(ServiceLabels labels, PathId app, List<Backend> backends) {
+record Route(ServiceLabels labels, PathId app, List<Backend> backends, String proof) {
     Route {
         backends = List.copyOf(backends);
     }
@@ -38,12 +41,12 @@ record Route(ServiceLabels labels, PathId app, List<Backend> backends) {
      * alike, so that a failed request can go on to any of their tasks.
      */
     static List<Route> all(String name, AppEndpoints app) {
-        Map<List<Boolean>, Route> routes = new LinkedHashMap<>();
+        Map<List<Object>, Route> routes = new LinkedHashMap<>();
         for (AppEndpoints.Version version : app.versions()) {
             ServiceLabels.of(version.app().labels())
                     .filter(labels -> labels.name().equals(name))
                     .ifPresent(labels -> routes.merge(
-                            List.of(labels.stripped(), labels.ownLogin(), labels.sticky()),
+                            List.of(labels.stripped(), labels.ownLogin(), labels.sticky(), proof(version.app())),
                             of(labels, version),
                             Route::plus));
         }
@@ -51,7 +54,7 @@ record Route(ServiceLabels labels, PathId app, List<Backend> backends) {
     }
 
     private Route plus(Route other) {
-        return new Route(labels, app, backendsOf(List.of(this, other)));
+        return new Route(labels, app, backendsOf(List.of(this, other)), proof);
     }
 
     static List<Backend> backendsOf(List<Route> routes) {
@@ -76,7 +79,14 @@ record Route(ServiceLabels labels, PathId app, List<Backend> backends) {
                                         endpoint.state(),
                                         endpoint.weight(),
                                         responseTime)))
-                        .toList());
+                        .toList(),
+                labels.ownLogin() ? "" : proof(app.app()));
+    }
+
+    private static String proof(AppDefinition app) {
+        return Optional.ofNullable(app.labels().get(ServiceLabels.PROOF))
+                .map(app.secrets()::get)
+                .orElse("");
     }
 
     private static URI address(ServiceLabels labels, Endpoint endpoint, int port) {

@@ -4,6 +4,7 @@ import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.marathonapi.PathId;
+import java.util.Optional;
 
 /** Decides who may use the services of apps. Thread-safe. */
 public interface ServiceAccess {
@@ -26,4 +27,9 @@ public interface ServiceAccess {
 
     /** Whether a header field of a response would set the front door's own session cookie. */
     boolean setsSessionCookie(String name, String value);
+
+    /** The value of a secret of a service, for its {@link io.slipway.http.DoorProof}. */
+    default Optional<String> secret(String path) {
+        return Optional.empty();
+    }
 }

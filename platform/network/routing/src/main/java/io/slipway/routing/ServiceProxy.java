@@ -2,6 +2,7 @@ package io.slipway.routing;
 
 import io.slipway.endpoints.EndpointFeed;
 import io.slipway.endpoints.ProxyKind;
+import io.slipway.http.DoorProof;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
@@ -116,9 +117,17 @@ public final class ServiceProxy implements HttpHandler {
                 Headers.NONE,
                 service.balancer().choose(route.backends(), route.labels().sticky() ? client(request) : null),
                 route.labels().stripped() ? route.segments() : 0,
-                headers.toService(request, allowed, secure),
+                vouched(route, headers.toService(request, allowed, secure)),
                 (name, value) ->
                         access.setsSessionCookie(name, value) ? Optional.empty() : headers.toClient(name, value));
+    }
+
+    private Headers vouched(Route route, Headers fields) {
+        return route.proof().isEmpty()
+                ? fields
+                : access.secret(route.proof())
+                        .map(secret -> fields.with(DoorProof.FIELD, DoorProof.of(secret)))
+                        .orElse(fields);
     }
 
     /** The address of the client, also behind another proxy. */

@@ -32,7 +32,8 @@ class ProxyHeadersTest {
                                         Endpoint.State.READY,
                                         100,
                                         Duration.ofSeconds(10)),
-                                new Route.Backend("t", SERVER, Endpoint.State.READY, 100, Duration.ofSeconds(10)))),
+                                new Route.Backend("t", SERVER, Endpoint.State.READY, 100, Duration.ofSeconds(10))),
+                        ""),
                 "slipway:7070");
     }
 

@@ -3,7 +3,9 @@ package io.slipway.routing;
 import static io.slipway.routing.TestFeed.ready;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.http.DoorProof;
 import io.slipway.http.Headers;
+import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.Query;
@@ -15,7 +17,10 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class ServiceProxyTest {
@@ -27,6 +32,11 @@ class ServiceProxyTest {
 
     /** Decides as the test says. */
     private final class TestAccess implements ServiceAccess {
+        @Override
+        public Optional<String> secret(String path) {
+            return Optional.of("value of " + path);
+        }
+
         @Override
         public Decision check(HttpRequest request, PathId app, boolean ownLogin) {
             checked.add(app + (ownLogin ? " own login" : ""));
@@ -162,5 +172,33 @@ class ServiceProxyTest {
         assertThat(ServiceProxy.serves("/service/marathon/v2/apps")).isFalse();
         assertThat(ServiceProxy.serves("/service/marathons/a")).isTrue();
         assertThat(ServiceProxy.serves("/services")).isFalse();
+    }
+
+    @Test
+    void vouchesOnlyForUsersThatItHasChecked() {
+        HttpHandler service = DoorProof.required(
+                "value of team/key",
+                request -> false,
+                request -> CompletableFuture.completedStage(HttpResponse.empty(204)));
+        decision = new ServiceAccess.Decision.Allowed(Headers.of(DoorProof.FIELD, "of the client"));
+        List<Integer> answers = new ArrayList<>();
+        for (AppDefinition app : List.of(
+                app(ServiceLabels.PROOF, "own"),
+                app(),
+                app(ServiceLabels.PROOF, "other"),
+                app(ServiceLabels.PROOF, "team/key"),
+                app(ServiceLabels.PROOF, "own", ServiceLabels.LOGIN, "own"))) {
+            feed.put(
+                    app.with()
+                            .secrets(Map.of("own", "team/key", "other", "team/other"))
+                            .build(),
+                    ready("h"));
+            answers.add(service.handle(HttpRequest.get("/")
+                            .withHeaders(relay("/service/web/").request()))
+                    .toCompletableFuture()
+                    .join()
+                    .status());
+        }
+        assertThat(answers).containsExactly(204, 403, 403, 403, 403);
     }
 }

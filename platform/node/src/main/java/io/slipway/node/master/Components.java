@@ -225,7 +225,7 @@ public final class Components {
         SharedComponents shared = context.shared();
         ServiceProxy proxy = new ServiceProxy(
                 shared.scheduler().endpoints(),
-                new ServiceAuthorization(shared.auth().visitors()),
+                new ServiceAuthorization(shared.auth().visitors(), shared.secrets()::find),
                 base.process().clock(),
                 base.config().tls().isPresent());
         FeedFollower reporter = TrafficReporter.start(
