@@ -56,6 +56,9 @@ public final class MasterConnection {
 
         /** The master refused to subscribe this framework; another attempt follows. */
         void onRefused(Event.Refused refusal);
+
+        /** An attempt to subscribe has failed, for example for want of a permission; another one follows. */
+        default void onNotSubscribed(String reason) {}
     }
 
     /**
@@ -193,6 +196,8 @@ public final class MasterConnection {
         retry(mine);
         if (wasSubscribed) {
             handler.onDisconnected(reason);
+        } else {
+            handler.onNotSubscribed(reason);
         }
     }
 

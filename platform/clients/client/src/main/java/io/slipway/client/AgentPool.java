@@ -11,7 +11,7 @@ public final class AgentPool {
 
     AgentPool(ApiClient api, String service) {
         this.api = api;
-        this.base = "/service/" + Paths.segment(service) + "/v1";
+        this.base = Paths.below("/service", service) + "/v1";
     }
 
     /** Controllers with their queues, templates, agents, wait reasons and jobs. */

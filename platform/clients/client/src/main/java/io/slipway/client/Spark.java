@@ -17,7 +17,7 @@ public final class Spark {
     /** @param token the service's own token; empty if it needs none */
     Spark(ApiClient api, String service, String token) {
         this.api = api;
-        this.base = "/service/" + Paths.segment(service) + "/v1";
+        this.base = Paths.below("/service", service) + "/v1";
         this.token = token;
     }
 

@@ -7,6 +7,8 @@ import io.slipway.cli.terminal.Table;
 import io.slipway.client.AgentPool;
 import io.slipway.client.json.Json;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 
 /** Lists the build agents. */
@@ -39,7 +41,10 @@ final class CiAgents extends PoolCommand {
                     state(agent.get("state").text("")),
                     Format.since(agent.get("since").text(""), now()),
                     agent.get("node").text("-"),
-                    agent.get("problem").text(agent.get("job").text("")));
+                    Stream.of("job", "problem")
+                            .map(field -> agent.get(field).text(""))
+                            .filter(text -> !text.isEmpty())
+                            .collect(Collectors.joining(": ")));
         }
         table.print(terminal());
     }

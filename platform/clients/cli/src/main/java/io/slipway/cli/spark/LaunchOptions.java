@@ -5,7 +5,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Options of {@code spark-submit} for the libraries and the JVM of a program. */
+/** Options of {@code spark-submit} for the libraries and the JVM of a program, and its priority. */
 final class LaunchOptions {
     @Option(
             names = "--packages",
@@ -43,12 +43,23 @@ final class LaunchOptions {
     @Option(names = "--deploy-mode", paramLabel = "MODE", description = "Only 'cluster', which is the default.")
     private String mode = "cluster";
 
+    @Option(
+            names = "--priority",
+            paramLabel = "N",
+            description = "From 0 to 1000: preempts work below, and gives executors up to work above.")
+    private @Nullable String priority;
+
+    @Option(names = "--revocable", description = "Run the executors on lent resources.")
+    private boolean revocable;
+
     /** Adds the settings of the options that were given. */
     void addTo(Map<String, String> properties) {
         if (!mode.equals("cluster")) {
             throw CommandException.usage("--deploy-mode is '" + mode + "', expected cluster. For a driver on this"
                     + " machine, run spark-submit with --master spark+slipway://HOST:7070.");
         }
+        SizeOptions.add(properties, "spark.slipway.priority", priority);
+        SizeOptions.add(properties, "spark.slipway.revocable", revocable ? "true" : null);
         SizeOptions.add(properties, "spark.jars.packages", packages);
         SizeOptions.add(properties, "spark.jars.excludes", excluded);
         SizeOptions.add(properties, "spark.jars.repositories", repositories);

@@ -35,6 +35,10 @@ abstract class ServiceCommand extends ApiCommand {
         }
     }
 
+    String service() {
+        return service;
+    }
+
     /** Runs the command. */
     abstract void run(Spark spark);
 

@@ -73,12 +73,18 @@ final class SparkStatus extends ServiceCommand {
                                         + Format.count(
                                                 application.get("allowedCores").number(0), "core"))
                         + ".");
+        if (isPresent(application.get("priority"))) {
+            terminal().line("Priority: " + application.get("priority").number(0));
+        }
+        if (application.get("revocable").equals(Json.of(true))) {
+            terminal().line("Its executors run on lent resources.");
+        }
         if (!application.get("reason").text("").isEmpty()) {
             terminal().line(application.get("reason").text(""));
         }
         if (isPresent(application.get("ui"))) {
             terminal()
-                    .line("UI: " + url() + "/service/spark/"
+                    .line("UI: " + url() + "/service/" + service() + "/"
                             + application.get("ui").text(""));
         }
         Table table = new Table("EXECUTOR", "STATE", "FOR", "NODE", "CORES", "MEMORY", "");

@@ -13,7 +13,7 @@ import { Table } from '../parts/table.js';
 const ROWS_MAX = 200;
 
 const AGENTS = [
-  { name: 'Agent', cell: agent => html`${agent.name}<small>${agent.job ?? agent.problem}</small>` },
+  { name: 'Agent', cell: agent => html`${agent.name}<small>${[agent.job, agent.problem].filter(Boolean).join(': ')}</small>` },
   { name: 'Status', cell: agent => html`<${Status} is=${agent.state} />` },
   { name: 'Node', minor: true, cell: agent => agent.node },
   { name: 'Since', numeric: true, cell: agent => html`<${Time} at=${agent.since} />` },
@@ -23,6 +23,11 @@ const QUEUE = [
   { name: 'Job', cell: build => html`${build.job}<small>${build.reason || build.why}</small>` },
   { name: 'Label', cell: build => build.label || 'any' },
   { name: 'Since', numeric: true, cell: build => html`<${Time} at=${build.since} />` },
+];
+
+const BROKEN = [
+  { name: 'Build', cell: agent => html`${agent.builds.join(', ')}<small>${agent.why}</small>` },
+  { name: 'Ended', numeric: true, cell: agent => html`<${Time} at=${agent.when} />` },
 ];
 
 function Limits({ service, template }) {
@@ -49,6 +54,7 @@ function Pool({ service }) {
   };
   const templates = status => [
     { name: 'Template', cell: template => html`${template.name}<small class="bad">${template.problem}</small>` },
+    { name: 'Priority', minor: true, cell: one => `${one.priority ?? 'None'}${one.revocable ? ', borrows' : ''}` },
     { name: 'Agents', cell: template => use(status, template) },
     { name: 'Actions', unnamed: true, cell: template => html`<${Limits} service=${service} template=${template} />` },
   ];
@@ -63,7 +69,10 @@ function Pool({ service }) {
           <h3>Agents</h3>
           <${Table} label="Agents" columns=${AGENTS} rows=${status.agents.slice(0, ROWS_MAX)} />
           <h3>Waiting builds</h3>
-          <${Table} label="Waiting builds" columns=${QUEUE} rows=${status.controllers.flatMap(one => one.queue).slice(0, ROWS_MAX)} />`}
+          <${Table} label="Waiting builds" columns=${QUEUE} rows=${status.controllers.flatMap(one => one.queue).slice(0, ROWS_MAX)} />
+          ${status.broken?.length > 0 && html`
+            <h3>Builds that lost their agent</h3>
+            <${Table} label="Builds that lost their agent" columns=${BROKEN} rows=${status.broken} />`}`}
         <//>`}
     <//>`;
 }

@@ -1,11 +1,11 @@
 package io.slipway.universe.jenkins;
 
 import io.slipway.http.HttpTransport;
+import io.slipway.mesosapi.Call;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.Offer;
 import io.slipway.mesosapi.SchedulerGateway;
 import io.slipway.mesosapi.TaskInfo;
-import io.slipway.resources.Resources;
 import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.loop.EventLoop;
 import io.slipway.universe.framework.Answers;
@@ -35,6 +35,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -103,7 +104,9 @@ final class AgentPool implements Framework.Owner, ControllerPoller.Listener, Poo
         this.state = new StateFormat.State(before.framework(), nodeMark(settings, before), before.pool());
         this.tickets = new Tickets(ids);
         this.tasks = new AgentTasks(
-                settings.task().frontDoor().toString(), settings.task().address());
+                settings.task().frontDoor().toString(),
+                settings.task().address(),
+                settings.task().taskPrefix());
         this.cluster = new ClusterClient(network.frontDoor());
         this.pool = new Pool(
                 settings.templates(),
@@ -121,7 +124,8 @@ final class AgentPool implements Framework.Owner, ControllerPoller.Listener, Poo
                         state.framework(),
                         "jenkins" + app.replace('/', '-'),
                         settings.role(),
-                        settings.task().host()));
+                        settings.task().host(),
+                        app));
         for (ControllerSettings controller : settings.controllers()) {
             controllers.put(
                     controller.name(),
@@ -205,6 +209,10 @@ final class AgentPool implements Framework.Owner, ControllerPoller.Listener, Poo
             framework.pendingChanged();
         } else {
             framework.pendingAdded();
+            if (pool.pendingAgents().stream()
+                    .anyMatch(agent -> agent.template().sharing().preempts())) {
+                checkCapacity(); // the master must know which machines suit it
+            }
         }
         List.copyOf(waiting).forEach(Runnable::run);
     }
@@ -240,7 +248,7 @@ final class AgentPool implements Framework.Owner, ControllerPoller.Listener, Poo
     private void act(Action action) {
         if (action instanceof Action.KillTask kill) {
             LOG.info("killing task {}", kill.node());
-            framework.kill(kill.node());
+            framework.kill(taskId(kill.node()));
             return;
         }
         CompletableFuture<Action.Outcome> answer;
@@ -285,6 +293,10 @@ final class AgentPool implements Framework.Owner, ControllerPoller.Listener, Poo
         return client(delete.controller()).delete(delete.node());
     }
 
+    private String taskId(String agent) {
+        return pool.taskId(agent).orElse(tasks.prefix() + agent);
+    }
+
     private ControllerClient client(String controller) {
         ControllerPoller watch = controllers.get(controller);
         return Optional.ofNullable(watch)
@@ -298,7 +310,7 @@ final class AgentPool implements Framework.Owner, ControllerPoller.Listener, Poo
         if (failed.agentId() == null || id == null) {
             return;
         }
-        cluster.tail(new ClusterClient.Sandbox(failed.agentId(), id, failed.name()), LOG_TAIL_BYTES)
+        cluster.tail(new ClusterClient.Sandbox(failed.agentId(), id, taskId(failed.name())), LOG_TAIL_BYTES)
                 .whenComplete((text, failure) -> loop.execute(() -> {
                     if (failure == null) {
                         pool.log(failed.template(), text);
@@ -314,8 +326,11 @@ final class AgentPool implements Framework.Owner, ControllerPoller.Listener, Poo
                     .collect(Collectors.toSet());
             cluster.capacity(role).whenComplete((capacity, failure) -> {
                 if (failure == null) {
-                    loop.execute(() -> pool.setShortages(
-                            Shortages.oversized(templates, capacity), Shortages.limited(templates, capacity)));
+                    loop.execute(() -> {
+                        pool.setShortages(
+                                Shortages.oversized(templates, capacity), Shortages.limited(templates, capacity));
+                        framework.capacity(capacity);
+                    });
                 }
             });
         }
@@ -365,10 +380,10 @@ final class AgentPool implements Framework.Owner, ControllerPoller.Listener, Poo
 
     @Override
     public List<TaskInfo> launch(Offer offer, List<Framework.Launch> launches) {
-        Map<String, Resources> resources = new HashMap<>();
-        launches.forEach(launch -> resources.put(launch.task().key(), launch.resources()));
+        Map<String, Framework.Launch> byName = new HashMap<>();
+        launches.forEach(launch -> byName.put(launch.task().key(), launch));
         List<PendingAgent> launched = pendingAgents().stream()
-                .filter(agent -> resources.containsKey(agent.name()))
+                .filter(agent -> byName.containsKey(agent.name()))
                 .toList();
         for (PendingAgent agent : launched) {
             LOG.info(
@@ -377,7 +392,12 @@ final class AgentPool implements Framework.Owner, ControllerPoller.Listener, Poo
                     agent.template().name(),
                     offer.hostname());
             String place = offer.agentId().value();
-            pool.launching(agent.name(), place, offer.hostname(), loop.clock().now());
+            pool.launching(
+                    agent.name(),
+                    tasks.prefix() + agent.name(),
+                    place,
+                    offer.hostname(),
+                    loop.clock().now());
             launchedOn.put(agent.name(), place);
         }
         while (launchedOn.size() > MAX_PLACES) {
@@ -386,19 +406,19 @@ final class AgentPool implements Framework.Owner, ControllerPoller.Listener, Poo
         loop.execute(this::step); // creates its node while its files are fetched
         return isSaved()
                 ? launched.stream()
-                        .map(agent -> task(agent, offer, resources.getOrDefault(agent.name(), Resources.EMPTY)))
+                        .map(agent -> task(agent, offer, Objects.requireNonNull(byName.get(agent.name()))))
                         .toList()
                 : List.of();
     }
 
-    private TaskInfo task(PendingAgent pendingAgent, Offer offer, Resources resources) {
-        return tasks.task(
+    private TaskInfo task(PendingAgent pendingAgent, Offer offer, Framework.Launch launch) {
+        return launch.labelled(tasks.task(
                 pendingAgent,
                 offer,
-                resources,
+                launch.resources(),
                 client(pendingAgent.controller()).program(pendingAgent.name()),
                 tickets.issue(pendingAgent.name()),
-                pool.volumeSlot(pendingAgent.name()));
+                pool.volumeSlot(pendingAgent.name())));
     }
 
     @Override
@@ -407,7 +427,15 @@ final class AgentPool implements Framework.Owner, ControllerPoller.Listener, Poo
     }
 
     @Override
+    public Call.PreemptionTerms terms() {
+        return pool.terms(loop.clock().now());
+    }
+
+    @Override
     public void task(TaskReport report) {
+        if (report.cause() != TaskReport.Cause.NONE) {
+            LOG.info("{}: {}", report.task(), report.message());
+        }
         pool.task(report, loop.clock().now());
         step();
     }
@@ -426,7 +454,7 @@ final class AgentPool implements Framework.Owner, ControllerPoller.Listener, Poo
         return onLoop(() -> {
             Map<String, String> addresses = new HashMap<>();
             controllers.forEach((name, watch) -> watch.url().ifPresent(url -> addresses.put(name, url.toString())));
-            PoolStatus status = pool.status(loop.clock().now());
+            PoolStatus status = pool.status(loop.clock().now(), framework::reason);
             return CompletableFuture.completedFuture(new Snapshot(status, addresses));
         });
     }
@@ -530,7 +558,7 @@ final class AgentPool implements Framework.Owner, ControllerPoller.Listener, Poo
             String id = state.framework();
             return place.isEmpty() || id == null
                     ? CompletableFuture.completedFuture(Optional.empty())
-                    : cluster.log(new ClusterClient.Sandbox(place, id, agent), stream, offset);
+                    : cluster.log(new ClusterClient.Sandbox(place, id, taskId(agent)), stream, offset);
         });
     }
 }

@@ -29,8 +29,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param frontDoor the address of the front door, for the tasks
  * @param pool the address of the pool's own API
+ * @param prefix what the ids of the tasks have before the names of the agents
  */
-record AgentTasks(String frontDoor, String pool) {
+record AgentTasks(String frontDoor, String pool, String prefix) {
     private static final String CREDENTIAL = ".credential";
     private static final String LOGIN = ".docker/config.json";
     private static final String SANDBOX_IN_IMAGE = "/mnt/mesos/sandbox";
@@ -82,7 +83,7 @@ record AgentTasks(String frontDoor, String pool) {
                 : List.of(new PersistentVolume(template.name() + "-cache-" + slot, "cache", setup.cacheMb()));
         return new TaskInfo(
                 pendingAgent.name(),
-                new TaskId(pendingAgent.name()),
+                new TaskId(prefix + pendingAgent.name()),
                 offer.agentId(),
                 resources,
                 new CommandInfo(
@@ -133,7 +134,9 @@ record AgentTasks(String frontDoor, String pool) {
                 agent.name(),
                 new Size(size.cpus(), size.memMb(), size.diskMb() + setup.cacheMb()),
                 setup.required(),
-                setup.image().isEmpty() ? setup.jdk() : null); // an image has its own Java
+                setup.image().isEmpty() ? setup.jdk() : null, // an image has its own Java
+                agent.workload(),
+                agent.template().sharing());
     }
 
     private static Map<String, String> labels(PendingAgent pendingAgent) {

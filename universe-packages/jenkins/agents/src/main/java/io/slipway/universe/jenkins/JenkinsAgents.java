@@ -49,7 +49,9 @@ public final class JenkinsAgents {
                 new AgentPool(settings, loop, Ids.secure(), StateFormat.file(settings.data()), network, task::gateway);
         Metrics metrics = new Metrics();
         PoolMetrics.register(metrics, pool, loop.clock());
-        HttpServer.start(HttpServerConfig.on("0.0.0.0", task.port(), Set.of(task.host())), PoolApi.of(pool, metrics));
+        HttpServer.start(
+                HttpServerConfig.on("0.0.0.0", task.port(), Set.of(task.host())),
+                task.guard(PoolApi.of(pool, metrics), PoolApi::isForAgents));
         pool.start();
         Program.onStop(environment, pool::shutDown, "some nodes may not have been deleted at their controller");
     }

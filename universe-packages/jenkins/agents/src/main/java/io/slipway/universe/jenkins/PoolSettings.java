@@ -39,13 +39,14 @@ record PoolSettings(
         Problems problems = new Problems();
         FrameworkTask task = FrameworkTask.of(environment, "/jenkins-agents", problems);
         List<ControllerSettings> controllers = controllers(environment, problems);
-        List<Template> templates = new TemplateReader(problems).read(list(environment, "JENKINS_TEMPLATES", problems));
+        List<Template> templates =
+                new TemplateReader(problems, task.sharing()).read(list(environment, "JENKINS_TEMPLATES", problems));
         problems.throwIfAny();
         return new PoolSettings(
                 task,
                 environment.text("MESOS_FRAMEWORK_ID", ""),
                 Path.of(environment.text("JENKINS_DATA", "data")),
-                environment.text("JENKINS_ROLE", "jenkins"),
+                environment.text("JENKINS_ROLE", task.role("jenkins")),
                 controllers,
                 templates);
     }

@@ -1,7 +1,6 @@
 package io.slipway.universe.jenkins;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.slipway.mesosapi.TaskInfo;
 import io.slipway.universe.framework.Capacity;
 import io.slipway.universe.framework.Machine;
 import io.slipway.universe.jenkins.pool.Template;
@@ -23,7 +22,11 @@ final class Shortages {
 
     /** By template: which quota of the role does not allow another agent. */
     static Map<String, String> limited(Collection<Template> templates, Capacity capacity) {
-        return problems(templates, template -> limit(template, capacity.role(), capacity.quota()));
+        return problems(
+                templates,
+                template -> template.sharing().revocable()
+                        ? "no agent lends " + template.size() + " at present"
+                        : limit(template, capacity.role(), capacity.quota()));
     }
 
     private static Map<String, String> problems(Collection<Template> templates, Function<Template, String> check) {
@@ -69,10 +72,7 @@ final class Shortages {
                             .collect(Collectors.joining(";"))
                     + "; there is none";
         }
-        List<Machine> machines = suitable.stream()
-                .filter(machine -> setup.hasJava(machine.attributes().getOrDefault(TaskInfo.JDK_ATTRIBUTE, ""))
-                        || setup.hasJava(machine.attributes().getOrDefault(TaskInfo.JDK_FETCH_ATTRIBUTE, "")))
-                .toList();
+        List<Machine> machines = suitable.stream().filter(setup::hasJava).toList();
         return machines.isEmpty()
                 ? "needs an agent with Java " + setup.jdk() + "; there is none"
                 : tooLarge(template.size(), template.size().diskMb() + setup.cacheMb(), machines);

@@ -2,6 +2,7 @@ package io.slipway.universe.jenkins;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.runtime.config.Problems;
+import io.slipway.universe.framework.Sharing;
 import io.slipway.universe.jenkins.pool.Template;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 
 /** Reads agent templates and collects all problems. */
 final class TemplateReader {
@@ -33,13 +35,18 @@ final class TemplateReader {
             "one_shot",
             "weight",
             "executors",
-            "exclusive");
+            "exclusive",
+            "priority",
+            "revocable",
+            "notice_seconds");
     private static final int NAME_MAX = 40;
 
     private final Problems problems;
+    private final Sharing defaults;
     private String where = "";
 
-    TemplateReader(Problems problems) {
+    TemplateReader(Problems problems, Sharing defaults) {
+        this.defaults = defaults;
         this.problems = problems;
     }
 
@@ -87,7 +94,25 @@ final class TemplateReader {
                 oneShot,
                 (int) number(json, "weight", 1, 0, 1e6),
                 executors,
-                json.path("exclusive").asBoolean(false));
+                json.path("exclusive").asBoolean(false),
+                sharing(json));
+    }
+
+    private Sharing sharing(JsonNode json) {
+        UnaryOperator<String> text =
+                field -> json.hasNonNull(field) ? json.get(field).toString() : "";
+        try {
+            Sharing sharing = defaults.with(
+                            Sharing.priority("priority", text.apply("priority")),
+                            Sharing.revocable("revocable", text.apply("revocable")))
+                    .withNotice("notice_seconds", text.apply("notice_seconds"));
+            return json.path("cache").asLong() > 0
+                    ? sharing.with(null, false)
+                    : sharing; // tasks with volumes cannot borrow
+        } catch (IllegalArgumentException e) {
+            problems.add(where + e.getMessage());
+            return defaults;
+        }
     }
 
     private Template.Setup setup(JsonNode json) {

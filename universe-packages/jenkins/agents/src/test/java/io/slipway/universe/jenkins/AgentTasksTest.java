@@ -10,6 +10,7 @@ import io.slipway.mesosapi.OfferId;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.resources.Attributes;
 import io.slipway.resources.Resources;
+import io.slipway.universe.framework.Sharing;
 import io.slipway.universe.jenkins.controller.AgentProgram;
 import io.slipway.universe.jenkins.pool.PendingAgent;
 import io.slipway.universe.jenkins.pool.Template;
@@ -62,7 +63,8 @@ class AgentTasksTest {
                 oneShot,
                 1,
                 1,
-                false);
+                false,
+                Sharing.NONE);
         Offer offer = new Offer(
                 new OfferId("o"),
                 new FrameworkId("f"),
@@ -76,7 +78,7 @@ class AgentTasksTest {
                 "agent.jar",
                 List.of("-Dx=y"),
                 List.of("-url", "http://ci/", "-name", "it's", "-secret", "@/dev/fd/3"));
-        return new AgentTasks("http://door:7070", "http://pool:4000")
+        return new AgentTasks("http://door:7070", "http://pool:4000", "")
                 .task(
                         new PendingAgent("slipway-linux-1", "ci", template, Instant.EPOCH),
                         offer,

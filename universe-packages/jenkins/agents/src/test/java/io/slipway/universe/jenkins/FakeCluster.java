@@ -24,6 +24,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -61,6 +62,12 @@ final class FakeCluster implements SchedulerGateway {
 
     /** Whether agents cannot reach their controllers. */
     boolean cutOff;
+
+    /** Why a policy refuses all tasks; empty if it does not. */
+    String refusal = "";
+
+    int refused;
+    Call.PreemptionTerms terms = Call.PreemptionTerms.NONE;
 
     private @Nullable Connection connection;
     /** Whether the framework was removed. */
@@ -114,6 +121,25 @@ final class FakeCluster implements SchedulerGateway {
                 .forEach(task -> connection.send(new Event.Update(
                         TaskStatus.of(task.info.taskId(), task.state, TaskStatus.Source.SOURCE_MASTER, time.now())
                                 .because(TaskStatus.Reason.REASON_AGENT_DRAINING, "Agent is draining"))));
+    }
+
+    /** Gives a task notice, or ends it without one. */
+    void preempt(String name, boolean atOnce) {
+        Running task = Objects.requireNonNull(atOnce ? tasks.remove(name) : tasks.get(name));
+        if (atOnce) {
+            controller(task).disconnect(name);
+        }
+        report(
+                task.info,
+                atOnce ? TaskState.TASK_KILLED : task.state,
+                TaskStatus.Reason.REASON_CONTAINER_PREEMPTED,
+                "Preempted for /web");
+    }
+
+    private void report(TaskInfo task, TaskState state, TaskStatus.Reason reason, String message) {
+        Objects.requireNonNull(connection)
+                .send(new Event.Update(TaskStatus.of(task.taskId(), state, TaskStatus.Source.SOURCE_MASTER, time.now())
+                        .because(reason, message)));
     }
 
     /** An agent's process crashes. */
@@ -218,6 +244,8 @@ final class FakeCluster implements SchedulerGateway {
             if (call instanceof Call.Revive) {
                 suppressed = false;
                 offerAll();
+            } else if (call instanceof Call.PreemptionTerms stated) {
+                terms = stated;
             } else if (call instanceof Call.Suppress) {
                 suppressed = true;
             } else if (call instanceof Call.Accept accept) {
@@ -300,6 +328,9 @@ final class FakeCluster implements SchedulerGateway {
             for (TaskInfo task : ((Call.Operation.Launch) operation).tasks()) {
                 if (offer == null || !machines.containsKey(offer.agentId().value())) {
                     reportLost(task);
+                } else if (!refusal.isEmpty()) {
+                    refused++;
+                    report(task, TaskState.TASK_ERROR, TaskStatus.Reason.REASON_TASK_UNAUTHORIZED, refusal);
                 } else {
                     launch(task);
                 }

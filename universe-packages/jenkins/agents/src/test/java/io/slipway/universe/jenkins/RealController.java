@@ -12,6 +12,7 @@ import io.slipway.mesosapi.Offer;
 import io.slipway.mesosapi.OfferId;
 import io.slipway.resources.Attributes;
 import io.slipway.resources.Resources;
+import io.slipway.universe.framework.Sharing;
 import io.slipway.universe.jenkins.controller.AgentProgram;
 import io.slipway.universe.jenkins.controller.ControllerClient;
 import io.slipway.universe.jenkins.controller.ControllerType;
@@ -114,7 +115,8 @@ final class RealController {
                 false,
                 1,
                 1,
-                true);
+                true,
+                Sharing.NONE);
         client.create(node, template).join();
         AgentProgram program = client.program(node);
         Files.createDirectories(folder);
@@ -123,7 +125,7 @@ final class RealController {
                 folder.resolve(program.jar()),
                 http.send(HttpRequest.get("/jnlpJars/" + program.jar())).join().body());
         build(job);
-        String command = new AgentTasks("", "")
+        String command = new AgentTasks("", "", "")
                 .task(new PendingAgent(node, "", template, Instant.EPOCH), offer(), Resources.EMPTY, program, "", 0)
                 .command()
                 .value();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slipway.json.Json;
 import io.slipway.universe.framework.Capacity;
 import io.slipway.universe.framework.Machine;
+import io.slipway.universe.framework.Sharing;
 import io.slipway.universe.jenkins.pool.Template;
 import java.time.Duration;
 import java.util.List;
@@ -45,7 +46,8 @@ class ShortagesTest {
                 false,
                 1,
                 1,
-                false);
+                false,
+                Sharing.NONE);
 
         assertThat(Shortages.oversized(template, machines(MACHINES))).isEqualTo(expected);
     }
@@ -75,7 +77,8 @@ class ShortagesTest {
                 false,
                 1,
                 1,
-                false);
+                false,
+                Sharing.NONE);
         String quota = "{'limit':" + limit + ",'consumed':{'cpus':0.5,'mem':1536}}";
 
         assertThat(Shortages.limit(template, "ci", Json.parse(quota.replace('\'', '"'))))
@@ -103,7 +106,8 @@ class ShortagesTest {
                 false,
                 1,
                 1,
-                false);
+                false,
+                Sharing.NONE);
         String machines = "[{'resources':{'cpus':8,'mem':4096},'attributes':{'jdk':'{17, 25}'}}]";
 
         assertThat(Shortages.oversized(template.withDefaultJdk(jdk), machines(machines)))
@@ -131,7 +135,8 @@ class ShortagesTest {
                 false,
                 1,
                 1,
-                false);
+                false,
+                Sharing.NONE);
         String machines =
                 "[{'resources':{'cpus':8,'mem':4096},'attributes':{'container-engine':'docker','docker':'yes','jdk':'{17, 25}'}}]";
 

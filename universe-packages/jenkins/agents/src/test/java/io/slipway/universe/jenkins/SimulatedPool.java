@@ -141,7 +141,8 @@ abstract class SimulatedPool {
                     request.path().equals("/mesos/slaves")
                             ? HttpResponse.json(
                                     200,
-                                    "{\"slaves\":[{\"resources\":{\"cpus\":8,\"mem\":16384,\"disk\":100000},"
+                                    "{\"slaves\":[{\"id\":\"machine-0\","
+                                            + "\"resources\":{\"cpus\":8,\"mem\":16384,\"disk\":100000},"
                                             + "\"attributes\":{\"jdk\":\"{17," + " 21}\"}}]}")
                             : HttpResponse.json(200, "{\"data\":\"Connection refused\",\"offset\":18}"));
         }

@@ -33,7 +33,8 @@ class StateFormatTest {
                                     true,
                                     "idle",
                                     null,
-                                    List.of()),
+                                    List.of(),
+                                    null),
                             new SavedState.SavedAgent(
                                     "slipway-a-2",
                                     "ci",
@@ -45,7 +46,8 @@ class StateFormatTest {
                                     false,
                                     null,
                                     null,
-                                    List.of())),
+                                    List.of(),
+                                    null)),
                     Map.of("a", new SavedState.Limits(1, 9)),
                     Map.of("shop", new SavedState.Usage(3, 12.5))));
 

@@ -59,6 +59,9 @@ public record Capacity(List<Machine> machines, String role, JsonNode quota) {
             return "needs " + size + "; the largest agent, " + best.host() + ", has " + best.total()
                     + ". Request less, or add a larger agent";
         }
+        if (task.sharing().revocable()) {
+            return "waits until an agent lends " + size;
+        }
         String limit = limit(size);
         if (!limit.isEmpty()) {
             return limit;

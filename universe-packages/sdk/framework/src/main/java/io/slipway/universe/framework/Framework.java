@@ -11,14 +11,18 @@ import io.slipway.mesosapi.Offer;
 import io.slipway.mesosapi.SchedulerGateway;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskInfo;
+import io.slipway.mesosapi.TaskPriority;
 import io.slipway.mesosapi.TaskStatus;
 import io.slipway.resources.Resources;
 import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.loop.EventLoop;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -58,10 +62,25 @@ public final class Framework implements MasterConnection.Handler {
 
         /** A task has changed its state. */
         void task(TaskReport report);
+
+        /** Which of its tasks with a priority are idle, and which must stay. */
+        default Call.PreemptionTerms terms() {
+            return Call.PreemptionTerms.NONE;
+        }
     }
 
     /** A task and the resources that it uses of an offer. */
-    public record Launch(PendingTask task, Resources resources) {}
+    public record Launch(PendingTask task, Resources resources) {
+        /** Adds the labels of its priority to the description of the task. */
+        public TaskInfo labelled(TaskInfo info) {
+            Sharing sharing = task.sharing();
+            Map<String, String> labels = new LinkedHashMap<>(info.labels());
+            if (sharing.priority() != null) {
+                labels.putAll(new TaskPriority(sharing.priority(), task.workload(), sharing.notice()).labels());
+            }
+            return info.withLabels(labels);
+        }
+    }
 
     private final EventLoop loop;
     private final Owner owner;
@@ -71,6 +90,12 @@ public final class Framework implements MasterConnection.Handler {
     /** Completed when the framework has been removed; null until its removal starts. */
     private @Nullable CompletableFuture<Void> teardown;
 
+    /** What the master takes for waiting; null after a launch, which lowers its counts. */
+    private Call.@Nullable Waiting waiting = Call.Waiting.NONE;
+
+    private Call.PreemptionTerms terms = Call.PreemptionTerms.NONE;
+    private List<Machine> machines = List.of();
+    private Map<String, String> reasons = Map.of();
     private boolean needsOffers;
     private String problem = "not subscribed yet";
 
@@ -79,8 +104,9 @@ public final class Framework implements MasterConnection.Handler {
      *
      * @param id the id of an earlier subscription; null if there was none
      * @param label the name of the service for clients of DC/OS
+     * @param app its app, whose policy and Unix user its tasks get
      */
-    public static FrameworkInfo describe(@Nullable String id, String label, String role, String host) {
+    public static FrameworkInfo describe(@Nullable String id, String label, String role, String host, String app) {
         return new FrameworkInfo(
                 id == null ? null : new FrameworkId(id),
                 label.replace('/', '-'),
@@ -95,7 +121,7 @@ public final class Framework implements MasterConnection.Handler {
                         FrameworkInfo.Capability.MULTI_ROLE,
                         FrameworkInfo.Capability.PARTITION_AWARE,
                         FrameworkInfo.Capability.TASK_KILLING_STATE),
-                Map.of("DCOS_PACKAGE_FRAMEWORK_NAME", label));
+                Map.of("DCOS_PACKAGE_FRAMEWORK_NAME", label, "SLIPWAY_PATH", app, "SLIPWAY_CONFINED", "true"));
     }
 
     /** @param info with the id of an earlier subscription, if there was one */
@@ -122,18 +148,71 @@ public final class Framework implements MasterConnection.Handler {
         return problem;
     }
 
-    /** To be called when tasks no longer wait. */
+    /** Takes over the machines of the cluster, of which tasks with a priority name those that suit them. */
+    public void capacity(Capacity capacity) {
+        machines = capacity.machines();
+    }
+
+    /** What the master does for the waiting tasks of a workload, or why it does nothing; empty if it has not said. */
+    public Optional<String> reason(String workload) {
+        return problem.isEmpty()
+                ? Optional.ofNullable(reasons.get(workload))
+                : Optional.of("the service is not connected to the cluster: " + problem);
+    }
+
+    /** Tells the master what has changed for preemption and lending. Masters without these ignore it. */
+    private void announce(List<PendingTask> pending) {
+        if (!info.capabilities().contains(FrameworkInfo.Capability.REVOCABLE_RESOURCES)
+                && pending.stream().anyMatch(task -> task.sharing().revocable())) {
+            info = borrowing(info);
+            connection.call(new Call.UpdateFramework(info, Set.of()));
+        }
+        Call.PreemptionTerms nextTerms = owner.terms();
+        if (!nextTerms.equals(terms)) {
+            terms = nextTerms;
+            connection.call(nextTerms);
+        }
+        Call.Waiting next = Demands.of(pending, info.roles().get(0), machines);
+        if (!next.equals(waiting)) {
+            waiting = next;
+            connection.call(next);
+        }
+    }
+
+    private static FrameworkInfo borrowing(FrameworkInfo info) {
+        Set<FrameworkInfo.Capability> capabilities = new HashSet<>(info.capabilities());
+        capabilities.add(FrameworkInfo.Capability.REVOCABLE_RESOURCES);
+        return new FrameworkInfo(
+                info.id(),
+                info.name(),
+                info.user(),
+                info.roles(),
+                info.failoverTimeout(),
+                info.checkpoint(),
+                info.hostname(),
+                "",
+                "",
+                capabilities,
+                info.labels());
+    }
+
+    /** To be called when tasks no longer wait, or the owner's terms may have changed. */
     public void pendingChanged() {
-        boolean waiting = !owner.pending().isEmpty();
-        if (connection.isSubscribed() && waiting != needsOffers) {
-            needsOffers = waiting;
-            connection.call(waiting ? new Call.Revive(Set.of()) : new Call.Suppress(Set.of()));
+        if (!connection.isSubscribed()) {
+            return;
+        }
+        List<PendingTask> pending = owner.pending();
+        announce(pending);
+        if (pending.isEmpty() == needsOffers) {
+            needsOffers = !pending.isEmpty();
+            connection.call(needsOffers ? new Call.Revive(Set.of()) : new Call.Suppress(Set.of()));
         }
     }
 
     /** To be called when another task waits: an offer that was declined may fit it. */
     public void pendingAdded() {
         if (connection.isSubscribed()) {
+            announce(owner.pending());
             needsOffers = true;
             connection.call(new Call.Revive(Set.of()));
         }
@@ -174,6 +253,8 @@ public final class Framework implements MasterConnection.Handler {
                 }
             } else if (event instanceof Event.Update update) {
                 report(update.status());
+            } else if (event instanceof Event.WaitingExplained explained) {
+                reasons = explained.reasons();
             }
         }
     }
@@ -187,6 +268,10 @@ public final class Framework implements MasterConnection.Handler {
             return;
         }
         owner.subscribed(subscribed.frameworkId());
+        waiting = Call.Waiting.NONE;
+        terms = Call.PreemptionTerms.NONE;
+        reasons = Map.of();
+        announce(owner.pending());
         reconcile();
     }
 
@@ -194,6 +279,14 @@ public final class Framework implements MasterConnection.Handler {
     public void onDisconnected(String reason) {
         problem = reason;
         LOG.warn("lost the connection to the cluster, reconnecting: {}", reason);
+    }
+
+    @Override
+    public void onNotSubscribed(String reason) {
+        if (!reason.equals(problem)) {
+            LOG.warn("cannot subscribe at the master, retrying: {}", reason);
+        }
+        problem = reason;
     }
 
     @Override
@@ -223,6 +316,9 @@ public final class Framework implements MasterConnection.Handler {
                 unused.add(offer);
                 continue;
             }
+            if (here.stream().anyMatch(launch -> launch.task().sharing().preempts())) {
+                waiting = null;
+            }
             connection.call(
                     new Call.Accept(List.of(offer.id()), List.of(new Call.Operation.Launch(tasks)), SHORT_FILTER));
         }
@@ -245,7 +341,7 @@ public final class Framework implements MasterConnection.Handler {
         owner.task(new TaskReport(
                 status.taskId().value(),
                 state,
-                status.reason() == TaskStatus.Reason.REASON_AGENT_DRAINING,
+                TaskReport.Cause.of(status.reason()),
                 agent == null ? null : agent.value(),
                 status.exitCode(),
                 status.message()));

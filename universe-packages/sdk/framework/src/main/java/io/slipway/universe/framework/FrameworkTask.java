@@ -1,14 +1,20 @@
 package io.slipway.universe.framework;
 
 import io.slipway.framework.HttpSchedulerGateway;
+import io.slipway.http.DoorProof;
+import io.slipway.http.HttpHandler;
+import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpTransport;
 import io.slipway.http.NetworkTransport;
 import io.slipway.http.TaskTransport;
+import io.slipway.marathonapi.PathId;
 import io.slipway.mesosapi.SchedulerGateway;
 import io.slipway.runtime.config.Problems;
 import io.slipway.runtime.loop.EventLoop;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * The task that a framework's program runs in, and its connection to the cluster.
@@ -20,8 +26,19 @@ import java.time.Duration;
  *     there is none
  * @param host the program's address for other tasks: {@code HOST}
  * @param port the port of its API: {@code PORT_API}
+ * @param guarded whether the cluster has logins, and the app's definition makes the front door vouch for requests with
+ *     the account's token: {@code SERVICE_GUARDED}
+ * @param sharing the defaults for the tasks that it starts
  */
-public record FrameworkTask(String app, URI frontDoor, String token, String account, String host, int port) {
+public record FrameworkTask(
+        String app,
+        URI frontDoor,
+        String token,
+        String account,
+        String host,
+        int port,
+        boolean guarded,
+        Sharing sharing) {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(30);
 
@@ -47,12 +64,37 @@ public record FrameworkTask(String app, URI frontDoor, String token, String acco
                 environment.text("SLIPWAY_TOKEN", ""),
                 environment.text("SLIPWAY_ACCOUNT_TOKEN", ""),
                 environment.text("HOST", "127.0.0.1"),
-                isPort ? Integer.parseInt(port) : 0);
+                isPort ? Integer.parseInt(port) : 0,
+                environment.text("SERVICE_GUARDED", "").equals("true"),
+                Sharing.of(environment, problems));
     }
 
     /** The address of the program's API for other tasks. */
     public String address() {
         return "http://" + host + ":" + port;
+    }
+
+    /** The role if none is set: in a group that of the top-level one, so that tasks count for the team's quota. */
+    public String role(String outsideGroups) {
+        List<String> path = PathId.absolute(app).segments();
+        return path.size() > 1 ? path.get(0) : outsideGroups;
+    }
+
+    /** What the ids of its tasks begin with. It names the app, whose team may then read their files. */
+    public String taskPrefix() {
+        return guarded ? String.join("_", PathId.absolute(app).segments()) + "@" : "";
+    }
+
+    /** The id of a task without its {@link #taskPrefix}. */
+    public static String name(String task) {
+        return task.substring(task.indexOf('@') + 1);
+    }
+
+    /** With logins, keeps others from using the API at the program's own port, except for what is {@code open}. */
+    public HttpHandler guard(HttpHandler api, Predicate<HttpRequest> open) {
+        return guarded
+                ? DoorProof.required(account, open.or(request -> request.path().matches("/health|/metrics")), api)
+                : api;
     }
 
     /** Requests to the front door, with the program's tokens. */

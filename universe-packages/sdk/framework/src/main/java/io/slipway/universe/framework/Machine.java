@@ -1,10 +1,13 @@
 package io.slipway.universe.framework;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.marathonapi.JdkRange;
+import io.slipway.mesosapi.TaskInfo;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * An agent of the cluster.
@@ -12,7 +15,7 @@ import java.util.Map;
  * @param total its resources, in use or not
  * @param used the part that tasks use
  */
-public record Machine(String host, Size total, Size used, Map<String, String> attributes) {
+public record Machine(String id, String host, Size total, Size used, Map<String, String> attributes) {
     /** Copies the map. */
     public Machine {
         attributes = Map.copyOf(attributes);
@@ -28,6 +31,7 @@ public record Machine(String host, Size total, Size used, Map<String, String> at
                     .forEach(entry ->
                             attributes.put(entry.getKey(), entry.getValue().asText()));
             machines.add(new Machine(
+                    one.path("id").asText(),
                     one.path("hostname").asText(),
                     size(one.path("resources")),
                     size(one.path("used_resources")),
@@ -47,6 +51,20 @@ public record Machine(String host, Size total, Size used, Map<String, String> at
         return wanted.entrySet().stream()
                 .allMatch(one -> attributes.containsKey(one.getKey())
                         && attributes.get(one.getKey()).matches(Placement.pattern(one.getValue())));
+    }
+
+    /** Whether it has one of these Java versions, or fetches one. */
+    public boolean hasJava(String versions) {
+        JdkRange range = JdkRange.parse(versions);
+        return Stream.of(TaskInfo.JDK_ATTRIBUTE, TaskInfo.JDK_FETCH_ATTRIBUTE)
+                .flatMap(name -> Stream.of(attributes.getOrDefault(name, "").split("[{}, ]+")))
+                .filter(version -> version.matches("[0-9]{1,4}"))
+                .mapToInt(Integer::parseInt)
+                .anyMatch(range::contains);
+    }
+
+    boolean suits(PendingTask task) {
+        return has(task.attributes()) && (task.jdk() == null || hasJava(task.jdk()));
     }
 
     boolean canHold(Size size) {

@@ -1,5 +1,6 @@
 package io.slipway.universe.framework;
 
+import io.slipway.resources.Resources;
 import java.util.Locale;
 
 /** The resources of a task. */
@@ -8,6 +9,10 @@ public record Size(double cpus, long memoryMb, long diskMb) {
     @Override
     public String toString() {
         return cpus(cpus) + " and " + memory(memoryMb) + " of memory";
+    }
+
+    Resources resources() {
+        return Resources.of(cpus, (double) memoryMb, (double) diskMb);
     }
 
     static String cpus(double cpus) {

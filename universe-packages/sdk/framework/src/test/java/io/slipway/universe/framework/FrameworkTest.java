@@ -17,6 +17,7 @@ import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.TaskStatus;
 import io.slipway.resources.Attributes;
 import io.slipway.resources.Resources;
+import io.slipway.resources.Revocable;
 import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.testing.SimulatedLoop;
 import io.slipway.runtime.testing.SimulatedTime;
@@ -43,7 +44,11 @@ class FrameworkTest {
     private final Master master = new Master();
     private final Service service = new Service();
     private final Framework framework = new Framework(
-            master, loop, new Ids(new Random(1)), service, Framework.describe(null, "data/batch", "batch", "host"));
+            master,
+            loop,
+            new Ids(new Random(1)),
+            service,
+            Framework.describe(null, "data/batch", "batch", "host", "/data/batch"));
 
     /** Records calls. */
     private static final class Master implements SchedulerGateway {
@@ -221,7 +226,8 @@ class FrameworkTest {
                         .withUuid(uuid)));
         time.settle();
         assertThat(service.reports)
-                .containsExactly(new TaskReport("a", TaskReport.State.ENDED, false, "agent-1", null, ""));
+                .containsExactly(
+                        new TaskReport("a", TaskReport.State.ENDED, TaskReport.Cause.NONE, "agent-1", null, ""));
         assertThat(master.all(Call.Acknowledge.class))
                 .extracting(Call.Acknowledge::uuid)
                 .containsExactly(uuid);
@@ -242,5 +248,98 @@ class FrameworkTest {
         int attempts = master.subscriptions.size();
         time.advance(Duration.ofMinutes(1));
         assertThat(master.subscriptions).as("it stays away").hasSize(attempts);
+    }
+
+    private void wait(String key, String workload, int priority, boolean revocable) {
+        service.pending.add(new PendingTask(key, new Size(1, 100, 0), Map.of(), null)
+                .of(workload, Sharing.NONE.with(priority, revocable)));
+        onLoop(framework::pendingAdded);
+    }
+
+    @Test
+    void saysNothingAboutPrioritiesOrLendingIfNoTaskUsesThem() {
+        wait("a", 1);
+        offer("one", 4);
+        assertThat(master.calls)
+                .doesNotHaveAnyElementsOfTypes(
+                        Call.Waiting.class, Call.PreemptionTerms.class, Call.UpdateFramework.class);
+    }
+
+    @Test
+    void servesTheHighestPriorityFirstButKeepsPromises() {
+        wait("none", 1);
+        wait("low", "reports", 1, false);
+        wait("middle", "tests", 5, false);
+        wait("high", "release", 9, false);
+        offer("one", 1);
+        master.send(new Event.Offers(List.of(new Offer(
+                new OfferId("two"),
+                ID,
+                AGENT,
+                "node-1",
+                "batch",
+                Resources.of(1, 100, 0),
+                Attributes.NONE,
+                List.of(),
+                null,
+                Set.of(),
+                "reports"))));
+        time.settle();
+        assertThat(service.tasks).containsExactly("high", "low");
+    }
+
+    @Test
+    void tellsEachMasterWhatWaitsAndWhereItCanRun() {
+        Size size = new Size(1, 100, 0);
+        framework.capacity(new Capacity(
+                List.of(
+                        new Machine("right", "a", size, size, Map.of("zone", "{a, b}", "jdk", "{17, 21}")),
+                        new Machine("old-java", "b", size, size, Map.of("zone", "b", "jdk", "{17}")),
+                        new Machine("elsewhere", "c", size, size, Map.of("zone", "c", "jdk", "{21}"))),
+                "batch",
+                Capacity.UNKNOWN.quota()));
+        for (String key : List.of("a", "b")) {
+            service.pending.add(
+                    new PendingTask(key, size, Map.of("zone", "b"), "21-", "tests", Sharing.NONE.with(5, false)));
+        }
+        onLoop(framework::pendingAdded);
+        onLoop(framework::pendingChanged);
+        master.listener.orElseThrow().onClosed("the master is gone");
+        time.settle();
+        assertThat(framework.reason("tests").orElseThrow()).endsWith("the master is gone");
+        time.advance(Duration.ofSeconds(1));
+
+        assertThat(master.all(Call.Waiting.class))
+                .flatMap(Call.Waiting::demands)
+                .hasSize(2)
+                .allSatisfy(demand -> {
+                    assertThat(demand.count()).isEqualTo(2);
+                    assertThat(demand.agents()).containsExactly(new AgentId("right"));
+                });
+        master.send(new Event.WaitingExplained(Map.of("tests", "room is being made")));
+        time.settle();
+        assertThat(framework.reason("tests")).contains("room is being made");
+    }
+
+    @Test
+    void aBorrowerOnlyTakesWhatIsLentAndPreemptsNothing() {
+        wait("a", "spare", 5, true);
+        assertThat(master.all(Call.UpdateFramework.class))
+                .singleElement()
+                .asString()
+                .contains("REVOCABLE_RESOURCES");
+        offer("one", 4);
+        assertThat(service.tasks).isEmpty();
+        master.send(new Event.Offers(List.of(new Offer(
+                new OfferId("two"),
+                ID,
+                AGENT,
+                "node-1",
+                "batch",
+                Revocable.of(Resources.of(2, 500, 0)),
+                Attributes.NONE))));
+        time.settle();
+        assertThat(service.tasks).containsExactly("a");
+        assertThat(master.all(Call.Waiting.class)).isEmpty();
     }
 }

@@ -49,6 +49,10 @@ final class ApplicationJson {
         if (security.isAuthenticationEnabled()) {
             environment.put(SecurityManager.ENV_AUTH_SECRET(), security.getSecretKey());
         }
+        ObjectNode settings = json.putObject("settings");
+        for (String name : new String[] {"spark.slipway.priority", "spark.slipway.revocable"}) {
+            settings.put(name, conf.get(name, ""));
+        }
         json.set("attributes", attributes(conf.get("spark.slipway.executor.attributes", "")));
         return json;
     }

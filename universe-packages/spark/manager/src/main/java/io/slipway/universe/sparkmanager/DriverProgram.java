@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.spark.SparkContext;
@@ -40,6 +41,9 @@ public final class DriverProgram {
         for (Map.Entry<String, JsonNode> one : new ObjectMapper().readTree(json).properties()) {
             System.setProperty(one.getKey(), one.getValue().asText());
         }
+        if (System.getenv().containsKey("SLIPWAY_SPARK_TOKEN")) {
+            authenticate();
+        }
         List<File> jars = new ArrayList<>(files(System.getProperty("spark.jars", "")));
         Stream.ofNullable(new File("packages").listFiles())
                 .flatMap(Stream::of)
@@ -56,6 +60,14 @@ public final class DriverProgram {
         createLogFolder(System.getProperty("spark.eventLog.dir", ""));
         createLogFolder(System.getProperty("spark.history.fs.logDirectory", ""));
         System.exit(run(args[0], Arrays.copyOfRange(args, 1, args.length)));
+    }
+
+    /** Whoever reaches the ports of a driver or an executor could otherwise run code in them, without the token. */
+    private static void authenticate() {
+        if (System.getProperties().putIfAbsent("spark.authenticate", "true") == null) {
+            System.getProperties()
+                    .putIfAbsent("spark.authenticate.secret", UUID.randomUUID().toString());
+        }
     }
 
     /** Spark does not create the folder for event logs. Other file systems have their own tools for that. */

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * reported has ended, too. For one thread.
  */
 final class ExecutorChanges {
-    /** An executor has ended, or its data should move because its machine is taken out of use. */
+    /** An executor has ended, or its data should move because it is preempted or its machine is drained. */
     record Change(
             String id,
             boolean ended,

@@ -10,8 +10,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.apache.spark.SparkContext;
 import org.apache.spark.resource.ResourceProfile;
+import org.apache.spark.rpc.RpcAddress;
 import org.apache.spark.scheduler.ExecutorDecommissionInfo;
 import org.apache.spark.scheduler.ExecutorExited;
 import org.apache.spark.scheduler.ExecutorKilled$;
@@ -40,6 +43,7 @@ final class SlipwayBackend extends CoarseGrainedSchedulerBackend {
     private static final Logger LOG = LoggerFactory.getLogger(SlipwayBackend.class);
     private static final long RETRY_MS = 1000;
     private static final int START_FAILURES_MAX = 4;
+    private static final long LOSS_REASON_SECONDS = 15;
     private static final int GONE = 410;
 
     private final SparkContext context;
@@ -52,6 +56,7 @@ final class SlipwayBackend extends CoarseGrainedSchedulerBackend {
     private final Set<String> released = new HashSet<>();
     private boolean changed = true;
     private volatile boolean stopping;
+    private volatile boolean preemptible;
     private @Nullable ObjectNode description;
     private @Nullable Thread sender;
     private @Nullable Thread watcher;
@@ -66,6 +71,32 @@ final class SlipwayBackend extends CoarseGrainedSchedulerBackend {
     @Override
     public String applicationId() {
         return id;
+    }
+
+    /**
+     * An executor that is ended without notice disconnects before the service tells why, and Spark would count that against
+     * its tasks. So they wait for the reason, for a while.
+     */
+    @Override
+    public DriverEndpoint createDriverEndpoint() {
+        return new DriverEndpoint() {
+            @Override
+            public void onDisconnected(RpcAddress address) {
+                Option<String> executor = addressToExecutorId().get(address);
+                if (!preemptible || executor.isEmpty() || !isExecutorActive(executor.get())) {
+                    super.onDisconnected(address);
+                } else if (disableExecutor(executor.get())) {
+                    CompletableFuture.delayedExecutor(LOSS_REASON_SECONDS, TimeUnit.SECONDS)
+                            .execute(() -> removeIfLeft(executor.get()));
+                }
+            }
+        };
+    }
+
+    private void removeIfLeft(String executor) {
+        if (!stopping && getExecutorIds().contains(executor)) {
+            removeExecutor(executor, new ExecutorProcessLost("it has disconnected", Option.empty(), true));
+        }
     }
 
     @Override
@@ -143,6 +174,8 @@ final class SlipwayBackend extends CoarseGrainedSchedulerBackend {
             try {
                 JsonNode state = service.send("GET", path + "?version=" + version, null);
                 version = state.path("version").asLong();
+                preemptible = state.path("revocable").asBoolean()
+                        || state.path("priority").isInt();
                 if (!state.path("ended").isNull()) {
                     requestAgain();
                     continue;
@@ -198,7 +231,7 @@ final class SlipwayBackend extends CoarseGrainedSchedulerBackend {
     /** Returns whether an executor has failed to start. */
     private boolean apply(ExecutorChanges.Change change) {
         if (!change.ended()) {
-            LOG.info("Executor {} leaves, because its node is taken out of use", change.id());
+            LOG.info("Executor {} is decommissioned: {}", change.id(), change.message());
             ExecutorDecommissionInfo why = new ExecutorDecommissionInfo(change.message(), Option.empty());
             @SuppressWarnings({"unchecked", "rawtypes"}) // an array of a generic type
             Tuple2<String, ExecutorDecommissionInfo>[] all = new Tuple2[] {new Tuple2<>(change.id(), why)};

@@ -13,13 +13,19 @@ final class HistoryServer {
     private static final String MAIN = "io.slipway.universe.sparkmanager.HistoryProgram";
     private static final String FOLDER = "spark.history.fs.logDirectory";
 
+    /** It only fails if a policy refuses it, which an admin may change. */
+    private static final long REFUSED_PAUSE_MS = 600_000;
+
     private HistoryServer() {}
 
     /** @param folder of the event logs; empty for no history server */
     static void keep(Drivers drivers, String folder, long nowMs) {
         Optional<Driver> live =
                 drivers.find(ID).filter(driver -> !driver.state().terminal());
-        if (live.isEmpty() && !folder.isEmpty()) {
+        boolean refused = drivers.find(ID)
+                .filter(driver -> driver.state() == Driver.State.FAILED && nowMs - driver.sinceMs() < REFUSED_PAUSE_MS)
+                .isPresent();
+        if (live.isEmpty() && !refused && !folder.isEmpty()) {
             Driver unused = drivers.submit(ID, submission(folder), nowMs);
         } else if (live.isPresent()
                 && !live.get().killed()

@@ -1,6 +1,7 @@
 package io.slipway.universe.spark;
 
 import io.slipway.http.HttpTransport;
+import io.slipway.mesosapi.Call;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.Offer;
 import io.slipway.mesosapi.SchedulerGateway;
@@ -91,7 +92,9 @@ final class SparkScheduler implements Framework.Owner, SparkAccess {
                         settings.libraries(),
                         settings.tokenSecret(),
                         settings.history()),
-                now());
+                now(),
+                settings.task().taskPrefix(),
+                settings.task().sharing());
         this.neededFiles = workload.drivers().files();
         this.framework = new Framework(
                 gateway.apply(loop),
@@ -102,7 +105,8 @@ final class SparkScheduler implements Framework.Owner, SparkAccess {
                         saved.framework(),
                         settings.name(),
                         settings.role(),
-                        settings.task().host()));
+                        settings.task().host(),
+                        app));
     }
 
     void start() {
@@ -146,7 +150,7 @@ final class SparkScheduler implements Framework.Owner, SparkAccess {
         if (isShutDown) {
             return;
         }
-        workload.advance(now());
+        workload.advance(now(), framework::reason);
         if (!isSaved()) {
             return;
         }
@@ -196,7 +200,10 @@ final class SparkScheduler implements Framework.Owner, SparkAccess {
     private void checkCapacity() {
         cluster.capacity(role).whenComplete((capacity, failure) -> {
             if (failure == null) {
-                loop.execute(() -> workload.capacity(capacity));
+                loop.execute(() -> {
+                    workload.capacity(capacity);
+                    framework.capacity(capacity);
+                });
             }
         });
     }
@@ -225,7 +232,17 @@ final class SparkScheduler implements Framework.Owner, SparkAccess {
     }
 
     @Override
+    public Call.PreemptionTerms terms() {
+        return workload.terms();
+    }
+
+    @Override
     public void task(TaskReport report) {
+        if (report.cause() == TaskReport.Cause.PREEMPTED || report.cause() == TaskReport.Cause.REFUSED) {
+            LOG.info("{}: {}", report.task(), report.message());
+            apply(report, report.message());
+            return;
+        }
         Optional<ClusterClient.Sandbox> sandbox = sandbox(report.task());
         boolean failed = report.state() == TaskReport.State.ENDED
                 && (report.exitCode() == null || report.exitCode() != 0)

@@ -55,16 +55,19 @@ public final class SparkService {
                                 settings.task().port(),
                                 Set.of(settings.task().host()))
                         .withRelayed(SparkApi::isRelayed),
-                SparkApi.of(
-                        scheduler,
-                        files,
-                        metrics,
-                        new SparkApi.Content(
-                                version(settings.libraries()),
-                                jar(settings.manager()),
-                                settings.task().address(),
-                                settings.token(),
-                                !settings.history().isEmpty())));
+                settings.task()
+                        .guard(
+                                SparkApi.of(
+                                        scheduler,
+                                        files,
+                                        metrics,
+                                        new SparkApi.Content(
+                                                version(settings.libraries()),
+                                                jar(settings.manager()),
+                                                settings.task().address(),
+                                                settings.token(),
+                                                !settings.history().isEmpty())),
+                                request -> SparkApi.isForTasks(request, settings.token())));
         scheduler.start();
         Program.onStop(environment, scheduler::shutDown, "drivers and executors may still run");
     }

@@ -63,7 +63,7 @@ record SparkSettings(
                 environment.text("SPARK_SERVICE", "spark"),
                 Path.of(environment.text("SPARK_DATA", "data")),
                 Long.parseLong(uploads) * 1024 * 1024,
-                environment.text("SPARK_ROLE", "spark"),
+                environment.text("SPARK_ROLE", task.role("spark")),
                 libraries,
                 history,
                 Path.of(environment.text("SPARK_MANAGER", "manager")),

@@ -1,10 +1,13 @@
 package io.slipway.universe.spark;
 
+import io.slipway.mesosapi.Call;
 import io.slipway.mesosapi.Offer;
+import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.universe.framework.Capacity;
 import io.slipway.universe.framework.Framework;
 import io.slipway.universe.framework.PendingTask;
+import io.slipway.universe.framework.Sharing;
 import io.slipway.universe.framework.Size;
 import io.slipway.universe.framework.TaskReport;
 import io.slipway.universe.spark.application.ApplicationView;
@@ -26,6 +29,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Drivers and executors together, as tasks of one framework. Without IO. Owner thread only. */
@@ -33,11 +38,13 @@ final class Workload {
     private final Applications applications;
     private final Drivers drivers;
     private final ServiceAddress service;
+    private final Sharing defaults;
     private Capacity capacity = Capacity.UNKNOWN;
 
-    Workload(SavedState saved, ServiceAddress service, long nowMs) {
-        this.applications = new Applications(saved.applications(), nowMs);
-        this.drivers = new Drivers(saved.drivers());
+    Workload(SavedState saved, ServiceAddress service, long nowMs, String taskPrefix, Sharing defaults) {
+        this.defaults = defaults;
+        this.applications = new Applications(saved.applications(), nowMs, taskPrefix, defaults);
+        this.drivers = new Drivers(saved.drivers(), taskPrefix, defaults);
         this.service = service;
     }
 
@@ -93,25 +100,38 @@ final class Workload {
 
     private PendingTask pending(Driver driver) {
         return pending(
-                driver.id(), driver.size(), Attributes.parse(driver.submission().properties(), Attributes.DRIVER));
+                        driver.id(),
+                        driver.size(),
+                        Attributes.parse(driver.submission().properties(), Attributes.DRIVER))
+                .of(driver.id(), drivers.sharing(driver));
     }
 
     private PendingTask pending(PendingExecutor executor) {
         return pending(
-                executor.key(), executor.profile(), executor.application().attributes());
+                        executor.key(),
+                        executor.profile(),
+                        executor.application().attributes())
+                .of(executor.workload(), executor.application().sharing(defaults));
     }
 
-    /** Handles the passing of time, and explains what waits. */
-    void advance(long nowMs) {
+    /**
+     * Handles the passing of time, and explains what waits.
+     *
+     * @param master what the master says about a workload
+     */
+    void advance(long nowMs, Function<String, Optional<String>> master) {
+        Function<PendingTask, String> why = task -> capacity.isTooLarge(task)
+                ? capacity.explain(task)
+                : master.apply(task.workload()).orElseGet(() -> capacity.explain(task));
         HistoryServer.keep(drivers, service.history(), nowMs);
         applications.expire(nowMs);
-        applications.explain(executor -> capacity.explain(pending(executor)), nowMs);
+        applications.explain(executor -> why.apply(pending(executor)), nowMs);
         List<Driver> next = nextDrivers(nowMs);
         for (Driver driver : drivers.waiting(nowMs)) {
             drivers.explain(
                     driver.id(),
                     next.contains(driver)
-                            ? capacity.explain(pending(driver))
+                            ? why.apply(pending(driver))
                             : "waits for another driver to end: drivers use at most half of the cluster, so that there"
                                     + " is room for executors");
         }
@@ -142,10 +162,11 @@ final class Workload {
                     executors.stream().filter(one -> one.key().equals(key)).findFirst();
             if (pending.isPresent()) {
                 Executor executor = applications.launch(pending.get(), agent, offer.hostname(), nowMs);
-                tasks.add(ExecutorTask.of(service, pending.get().application(), executor, offer, launch.resources()));
+                tasks.add(launch.labelled(
+                        ExecutorTask.of(service, pending.get().application(), executor, offer, launch.resources())));
             } else if (drivers.find(key).isPresent()) {
                 Driver driver = drivers.launch(key, agent, offer.hostname(), nowMs);
-                tasks.add(DriverTask.of(service, driver, offer, launch.resources()));
+                tasks.add(launch.labelled(DriverTask.of(service, driver, offer, launch.resources())));
             }
         }
         return tasks;
@@ -156,6 +177,12 @@ final class Workload {
         List<String> tasks = new ArrayList<>(applications.tasks());
         tasks.addAll(drivers.tasks());
         return tasks;
+    }
+
+    /** Drivers stay, because an application would lose all its work with its driver. */
+    Call.PreemptionTerms terms() {
+        return new Call.PreemptionTerms(
+                Set.of(), Map.of(), drivers.tasks().stream().map(TaskId::new).collect(Collectors.toSet()), Map.of());
     }
 
     Set<String> toKill() {
@@ -173,17 +200,28 @@ final class Workload {
     void task(TaskReport report, String reason, long nowMs) {
         Optional<Driver> driver = drivers.byTask(report.task());
         if (driver.isPresent()) {
-            if (report.state() == TaskReport.State.RUNNING) {
+            if (report.cause() == TaskReport.Cause.REFUSED) {
+                drivers.refuse(driver.get(), report.message(), nowMs);
+            } else if (report.state() == TaskReport.State.RUNNING) {
                 drivers.running(driver.get(), nowMs);
             } else if (report.state() == TaskReport.State.ENDED) {
                 drivers.ended(driver.get(), report.exitCode(), reason, nowMs);
                 applications.driverEnded(driver.get().id(), nowMs);
             }
-            return;
+        } else if (report.cause() == TaskReport.Cause.REFUSED) {
+            applications.refuse(report.task(), report.message(), nowMs);
+        } else if (report.cause() == TaskReport.Cause.PREEMPTED) {
+            applications.preempt(report.task(), report.state() == TaskReport.State.ENDED, report.message(), nowMs);
+        } else {
+            executor(report, reason, nowMs);
         }
+    }
+
+    private void executor(TaskReport report, String reason, long nowMs) {
         Executor.State state = switch (report.state()) {
             case STARTING -> Executor.State.STARTING;
-            case RUNNING -> report.draining() ? Executor.State.DRAINING : Executor.State.RUNNING;
+            case RUNNING ->
+                report.cause() == TaskReport.Cause.DRAINED ? Executor.State.DRAINING : Executor.State.RUNNING;
             case UNREACHABLE -> Executor.State.UNREACHABLE;
             case ENDED -> Executor.State.ENDED;
         };

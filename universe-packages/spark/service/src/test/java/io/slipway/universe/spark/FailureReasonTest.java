@@ -8,7 +8,8 @@ import org.junit.jupiter.api.Test;
 
 class FailureReasonTest {
     private static String reason(@Nullable Integer code, String message, String stderr) {
-        return FailureReason.of(new TaskReport("t", TaskReport.State.ENDED, false, "agent", code, message), stderr);
+        return FailureReason.of(
+                new TaskReport("t", TaskReport.State.ENDED, TaskReport.Cause.NONE, "agent", code, message), stderr);
     }
 
     @Test

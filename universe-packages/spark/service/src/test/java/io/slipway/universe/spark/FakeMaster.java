@@ -75,7 +75,7 @@ final class FakeMaster implements SchedulerGateway, HttpTransport {
     void report(String task, TaskState state, TaskStatus.@Nullable Reason reason) {
         send(new Event.Update(TaskStatus.of(new TaskId(task), state, TaskStatus.Source.SOURCE_AGENT, Instant.EPOCH)
                 .on(AGENT)
-                .because(reason, "")));
+                .because(reason, reason == null ? "" : "because of " + reason)));
     }
 
     List<TaskInfo> launched() {
@@ -94,8 +94,9 @@ final class FakeMaster implements SchedulerGateway, HttpTransport {
         return CompletableFuture.completedFuture(
                 request.path().equals("/mesos/slaves")
                         ? HttpResponse.json(200, """
-                            {"slaves":[{"hostname":"node-1","resources":{"cpus":8,"mem":16384,"disk":1000}}]}
-                            """)
+                          {"slaves":[{"id":"agent-1","hostname":"node-1","attributes":{"jdk":"{17, 21}"},
+                           "resources":{"cpus":8,"mem":16384,"disk":1000}}]}
+                          """)
                         : HttpResponse.message(404, "not there"));
     }
 

@@ -2,13 +2,14 @@ package io.slipway.universe.spark;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.universe.framework.Sharing;
 import io.slipway.universe.spark.driver.Driver;
 import io.slipway.universe.spark.driver.Drivers;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class HistoryServerTest {
-    private final Drivers drivers = new Drivers(List.of());
+    private final Drivers drivers = new Drivers(List.of(), "", Sharing.NONE);
 
     private Driver.State state() {
         return drivers.find(HistoryServer.ID).orElseThrow().state();

@@ -44,7 +44,7 @@ final class SimulatedBuilds implements Framework.Owner {
                 loop,
                 world.ids(),
                 this,
-                Framework.describe(null, role, role, "host"));
+                Framework.describe(null, role, role, "host", "/" + role));
         loop.execute(framework::start);
         var unused = loop.every(Duration.ofSeconds(1), this::fill);
     }

@@ -110,7 +110,7 @@ final class SimulatedSpark {
             idle.add(live.get(i).id());
         }
         ApplicationSpec spec = new ApplicationSpec(
-                application, application, "ann", "spark://x@h:1", "", "", 0, 0, List.of(), Map.of(), Map.of());
+                application, application, "ann", "spark://x@h:1", "", "", 0, 0, List.of(), Map.of(), Map.of(), null);
         var unused = scheduler
                 .update(spec, List.of(new Wanted(EXECUTOR, target)), idle)
                 .thenAccept(view -> view.ifPresent(now -> views.put(application, now)));

@@ -1,10 +1,12 @@
 package io.slipway.universe.spark;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slipway.mesosapi.Call;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.TaskInfo;
+import io.slipway.mesosapi.TaskPriority;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.TaskStatus;
 import io.slipway.runtime.id.Ids;
@@ -20,6 +22,7 @@ import io.slipway.universe.spark.driver.Driver;
 import io.slipway.universe.spark.driver.Submission;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,13 +34,20 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The service with a fake master, on simulated time. */
 class SparkSchedulerTest {
-    private static final ApplicationSpec SPEC =
-            new ApplicationSpec("app-1", "words", "ann", "spark://x@h:1", "", "", 0, 0, List.of(), Map.of(), Map.of());
+    private static final ApplicationSpec SPEC = new ApplicationSpec(
+            "app-1", "words", "ann", "spark://x@h:1", "", "", 0, 0, List.of(), Map.of(), Map.of(), null);
 
     @TempDir
     Path folder;
 
     private final SimulatedTime time = new SimulatedTime();
+    private final Map<String, String> variables = new HashMap<>(Map.of(
+            "SLIPWAY_URL",
+            "http://127.0.0.1:7070",
+            "PORT_API",
+            "31000",
+            "SPARK_LIBRARIES",
+            "mvn:org.apache.spark:spark-sql_2.13:4.2.0"));
     private FakeMaster master = new FakeMaster();
     private SimulatedLoop loop = time.newLoop("none");
     private Optional<SparkScheduler> running = Optional.empty();
@@ -48,10 +58,7 @@ class SparkSchedulerTest {
         loop.crash();
         loop = time.newLoop("spark");
         master = new FakeMaster();
-        SparkSettings settings = SparkSettings.of(new Environment(Map.of(
-                "SLIPWAY_URL", "http://127.0.0.1:7070",
-                "PORT_API", "31000",
-                "SPARK_LIBRARIES", "mvn:org.apache.spark:spark-sql_2.13:4.2.0")));
+        SparkSettings settings = SparkSettings.of(new Environment(variables));
         SparkScheduler scheduler = new SparkScheduler(
                 settings, loop, new Ids(new Random(1)), SavedStateFormat.file(folder), master, on -> master);
         scheduler.start();
@@ -179,5 +186,109 @@ class SparkSchedulerTest {
         time.settle();
 
         assertThat(master.launched()).extracting(TaskInfo::name).containsExactly("app-1.2");
+    }
+
+    private void restartWith(Map<String, String> more) {
+        variables.putAll(more);
+        start();
+    }
+
+    private void offer() {
+        master.offer(4, 8192);
+        time.settle();
+    }
+
+    private ApplicationView application() {
+        time.settle();
+        return result(scheduler().watch("app-1", -1)).orElseThrow();
+    }
+
+    private CompletableFuture<Driver> submit(Map<String, String> properties) {
+        return scheduler().submit(new Submission("http://h/a.jar", "a.Main", List.of(), properties, Map.of()));
+    }
+
+    @Test
+    void aPreemptedExecutorIsDecommissionedAndReplacedWithoutAFailure() {
+        restartWith(Map.of("TASKS_PRIORITY", "0"));
+        want(1);
+        offer();
+        assertThat(TaskPriority.of(master.launched().get(0)))
+                .contains(new TaskPriority(0, "app-1", Duration.ofSeconds(30)));
+        master.report("app-1.1", TaskState.TASK_RUNNING, null);
+        master.report("app-1.1", TaskState.TASK_RUNNING, TaskStatus.Reason.REASON_CONTAINER_PREEMPTED);
+        time.settle();
+        start();
+        master.report("app-1.1", TaskState.TASK_RUNNING, TaskStatus.Reason.REASON_RECONCILIATION);
+        assertThat(application().executors().get(0).state()).isEqualTo(Executor.State.DRAINING);
+        assertThat(master.only(Call.Kill.class))
+                .as("it has time to move its data")
+                .isEmpty();
+
+        master.report("app-1.1", TaskState.TASK_FINISHED, null);
+        assertThat(application().executors().get(0).message()).contains("PREEMPTED");
+        offer();
+        master.report("app-1.2", TaskState.TASK_KILLED, TaskStatus.Reason.REASON_CONTAINER_PREEMPTED);
+        offer();
+        assertThat(master.launched())
+                .as("no pause, as after a failed start")
+                .extracting(TaskInfo::name)
+                .containsExactly("app-1.2", "app-1.3");
+        master.report("app-1.3", TaskState.TASK_STAGING, TaskStatus.Reason.REASON_CONTAINER_PREEMPTED);
+        time.settle();
+        assertThat(master.only(Call.Kill.class)).as("it has nothing to move").hasSize(1);
+    }
+
+    @Test
+    void driversWaitWithTheirPriorityNeverBorrowAndAreKept() {
+        restartWith(Map.of("TASKS_PRIORITY", "10", "TASKS_REVOCABLE", "true"));
+        result(submit(Map.of("spark.driver.cores", "4")));
+        Driver urgent = result(submit(Map.of("spark.driver.cores", "4", "spark.slipway.priority", "70")));
+        offer();
+        assertThat(master.launched()).singleElement().satisfies(task -> {
+            assertThat(task.name()).isEqualTo(urgent.id() + ".1");
+            assertThat(task.labels()).containsEntry(TaskPriority.LABEL, "70");
+            assertThat(master.only(Call.PreemptionTerms.class).flatMap(terms -> terms.kept().stream()))
+                    .containsExactly(task.taskId());
+        });
+        assertThat(want(1).waiting()).startsWith("waits until an agent lends 1 CPU");
+        CompletableFuture<Driver> wrong = submit(Map.of("spark.slipway.priority", "high"));
+        time.settle();
+        assertThatThrownBy(wrong::join)
+                .hasMessageContaining("spark.slipway.priority is 'high', expected a whole number");
+    }
+
+    @Test
+    void whatAPolicyRefusesEndsWithItsTextAndIsNotLaunchedAgain() {
+        restartWith(Map.of("SPARK_HISTORY", "file:/events"));
+        want(2);
+        result(submit(Map.of(Submission.SUPERVISE, "true")));
+        offer();
+        master.launched()
+                .forEach(task ->
+                        master.report(task.name(), TaskState.TASK_ERROR, TaskStatus.Reason.REASON_TASK_UNAUTHORIZED));
+        time.advance(Duration.ofMinutes(2));
+        offer();
+
+        assertThat(master.launched()).hasSize(4);
+        assertThat(application().ended())
+                .isEqualTo("the cluster refuses its executors: because of REASON_TASK_UNAUTHORIZED");
+        assertThat(result(scheduler().drivers()))
+                .extracting(Driver::message)
+                .containsOnly("the cluster refuses it: because of REASON_TASK_UNAUTHORIZED");
+    }
+
+    @Test
+    void newTasksOfATeamsServiceNameItsPathAndEarlierOnesKeepTheirIds() {
+        want(1);
+        offer();
+        restartWith(Map.of("MARATHON_APP_ID", "/shop/spark", "SERVICE_GUARDED", "true"));
+        want(2);
+        offer();
+        want(0, 1, 2);
+
+        assertThat(master.subscribed.get(0).roles()).containsExactly("shop");
+        assertThat(master.subscribed.get(0).labels()).containsEntry("SLIPWAY_PATH", "/shop/spark");
+        assertThat(master.only(Call.Kill.class).map(kill -> kill.taskId().value()))
+                .containsExactlyInAnyOrder("app-1.1", "shop_spark@app-1.2");
     }
 }

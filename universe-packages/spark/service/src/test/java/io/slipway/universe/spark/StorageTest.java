@@ -45,9 +45,10 @@ class StorageTest {
                 0,
                 List.of("-Da=b c"),
                 Map.of("K", "v"),
-                Map.of("zone", "a"));
-        Executor executor =
-                new Executor(7, profile, "a.7", "agent", "h", Executor.State.DRAINING, false, 12, null, "message");
+                Map.of("zone", "a"),
+                null);
+        Executor executor = new Executor(
+                7, profile, "a.7", "agent", "h", Executor.State.DRAINING, false, 12, null, "message", false);
         return new SavedState(
                 SavedState.VERSION,
                 "framework-1",

@@ -15,6 +15,7 @@ import io.slipway.resources.Resources;
 import io.slipway.universe.framework.Capacity;
 import io.slipway.universe.framework.Framework;
 import io.slipway.universe.framework.Machine;
+import io.slipway.universe.framework.Sharing;
 import io.slipway.universe.framework.Size;
 import io.slipway.universe.framework.TaskReport;
 import io.slipway.universe.spark.application.ApplicationSpec;
@@ -45,11 +46,13 @@ class WorkloadTest {
             SavedState.EMPTY,
             new ServiceAddress(
                     "http://door:7070", "http://h:31000", "mvn:org.apache.spark:spark-sql_2.13:4.2.0", "", ""),
-            0);
+            0,
+            "",
+            Sharing.NONE);
 
     WorkloadTest() {
         workload.capacity(new Capacity(
-                List.of(new Machine("node-1", new Size(8, 8192, 0), new Size(0, 0, 0), Map.of())),
+                List.of(new Machine("agent-1", "node-1", new Size(8, 8192, 0), new Size(0, 0, 0), Map.of())),
                 "spark",
                 Json.object()));
     }
@@ -77,7 +80,7 @@ class WorkloadTest {
     }
 
     private void report(String task, TaskReport.State state, @Nullable Integer code) {
-        workload.task(new TaskReport(task, state, false, "agent-1", code, ""), "", 0);
+        workload.task(new TaskReport(task, state, TaskReport.Cause.NONE, "agent-1", code, ""), "", 0);
     }
 
     @Test
@@ -135,7 +138,8 @@ class WorkloadTest {
                                 0,
                                 List.of("-Dx=y z", "-Did={{APP_ID}}-{{EXECUTOR_ID}}"),
                                 Map.of("K", "v", "SLIPWAY_SPARK_CLASS_PATH", "/a"),
-                                Map.of()),
+                                Map.of(),
+                                null),
                         List.of(new Wanted(new Profile(2, 3, 1024, 1408), 1)),
                         List.of(),
                         0);

@@ -51,6 +51,11 @@ public final class PoolApi {
                 .on("GET", GuardJar.PATH, (request, parameters) -> done(GuardJar.response()));
     }
 
+    /** Whether a request is one of those that build agents send to the pool's own port. */
+    public static boolean isForAgents(HttpRequest request) {
+        return request.path().equals(GuardJar.PATH) || request.path().matches("/v1/agents/[^/]+/(credential|begun)");
+    }
+
     private CompletionStage<HttpResponse> health() {
         return pool.problem()
                 .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)

@@ -80,6 +80,8 @@ final class StatusJson {
         json.put("idle_minutes", template.idle().toSeconds() / 60.0);
         json.put("one_shot", template.oneShot());
         json.put("executors", template.executors());
+        json.put("priority", template.sharing().priority());
+        json.put("revocable", template.sharing().revocable());
         return json.put("weight", template.weight());
     }
 
@@ -89,7 +91,7 @@ final class StatusJson {
         json.put("template", agent.template());
         json.put("state", agent.state().name().toLowerCase(Locale.ROOT));
         json.put("since", agent.since().toString());
-        json.put("task", agent.agentId() == null ? null : agent.name());
+        json.put("task", agent.agentId() == null ? null : agent.task());
         json.put("node", agent.host());
         json.put("problem", agent.problem());
         json.put("job", agent.build());

@@ -56,6 +56,7 @@ final class Agent {
     final String template;
     final Instant created;
     String controller;
+    String taskId;
     Task task = Task.WANTED;
     Instant taskSince;
     NodeState node = NodeState.NONE;
@@ -104,6 +105,7 @@ final class Agent {
 
     Agent(String name, String controller, String template, Instant created) {
         this.name = name;
+        this.taskId = name;
         this.controller = controller;
         this.template = template;
         this.created = created;

@@ -5,13 +5,15 @@ import java.time.Instant;
 
 /**
  * The backoff of a template whose agents fail to start or connect: the pause doubles with each failure, and after it
- * only one agent at a time is started until one has connected.
+ * only one agent at a time is started until one has connected. After a refusal by a policy none is started until
+ * somebody asks again.
  */
 final class LaunchBackoff {
     private static final Duration MIN_PAUSE = Duration.ofSeconds(5);
     private static final Duration MAX_PAUSE = Duration.ofMinutes(10);
 
     private int failures;
+    private String refusal = "";
     private String why = "";
     private String log = "";
     private Instant until = Instant.MIN;
@@ -24,6 +26,14 @@ final class LaunchBackoff {
         why = reason;
         Duration pause = MIN_PAUSE.multipliedBy(1L << Math.min(10, failures - 1));
         until = now.plus(pause.compareTo(MAX_PAUSE) > 0 ? MAX_PAUSE : pause);
+    }
+
+    void refused(String reason) {
+        refusal = reason;
+    }
+
+    void askedAgain() {
+        refusal = "";
     }
 
     void log(String text) {
@@ -39,6 +49,9 @@ final class LaunchBackoff {
 
     /** How many more agents may be started, while {@code connecting} are not connected yet. */
     int allowed(int connecting, Instant now) {
+        if (!refusal.isEmpty()) {
+            return 0;
+        }
         if (failures == 0) {
             return Integer.MAX_VALUE;
         }
@@ -46,11 +59,14 @@ final class LaunchBackoff {
     }
 
     boolean isFailing() {
-        return failures > 0;
+        return failures > 0 || !refusal.isEmpty();
     }
 
     /** The failure, for messages. */
     String message(Instant now) {
+        if (!refusal.isEmpty()) {
+            return "the cluster refuses its agents, and is asked again with the next build: " + refusal;
+        }
         String next = now.isBefore(until)
                 ? "; next attempt in "
                         + Math.max(1, Duration.between(now, until).toSeconds()) + " s"

@@ -13,4 +13,9 @@ public record PendingAgent(String name, String controller, Template template, In
     public PendingAgent withDefaultJdk(String jdk) {
         return new PendingAgent(name, controller, template.withDefaultJdk(jdk), since);
     }
+
+    /** The name under which it preempts and is preempted. */
+    public String workload() {
+        return controller + "/" + template.name();
+    }
 }

@@ -1,5 +1,8 @@
 package io.slipway.universe.jenkins.pool;
 
+import io.slipway.mesosapi.Call;
+import io.slipway.mesosapi.TaskId;
+import io.slipway.universe.framework.FrameworkTask;
 import io.slipway.universe.framework.TaskReport;
 import io.slipway.universe.jenkins.pool.Agent.NodeState;
 import io.slipway.universe.jenkins.pool.Agent.Task;
@@ -86,6 +89,7 @@ public final class Pool {
             agent.version = saved.version();
             agent.outdated = template == null || !template.version().equals(saved.version());
         }
+        agent.taskId = Objects.requireNonNullElse(saved.task(), saved.name());
         agent.seenAt = now;
         agent.resuming.restore(saved.pipelines(), now);
         if (saved.version() == null && saved.wasOnline()) {
@@ -118,13 +122,15 @@ public final class Pool {
                 agent.wasOnline,
                 removal == null ? null : removal.why(),
                 agent.version,
-                agent.resuming.pipelines());
+                agent.resuming.pipelines(),
+                agent.taskId.equals(agent.name) ? null : agent.taskId);
     }
 
     /** Sets the limits of a template; returns empty if there is no such template. */
     public Optional<Template> limit(String name, int minimum, int maximum) {
         Template changed = templates.computeIfPresent(name, (key, template) -> template.withLimits(minimum, maximum));
         if (changed != null) {
+            retries(name).askedAgain();
             limits.put(name, new SavedState.Limits(minimum, maximum));
         }
         return Optional.ofNullable(changed);
@@ -190,6 +196,10 @@ public final class Pool {
         Controller controller = controller(name);
         if (asked.isBefore(controller.queueAt)) {
             return;
+        }
+        Set<Long> known = controller.queue.stream().map(QueueItem::id).collect(Collectors.toSet());
+        if (items.stream().anyMatch(item -> !known.contains(item.id()))) {
+            retries.values().forEach(LaunchBackoff::askedAgain);
         }
         stats.queue(controller, items, asked);
         controller.queue(items, asked, placeholders::template);
@@ -307,8 +317,32 @@ public final class Pool {
     public List<String> tasks() {
         return agents.values().stream()
                 .filter(agent -> agent.isLive() && agent.task != Task.WANTED)
-                .map(agent -> agent.name)
+                .map(agent -> agent.taskId)
                 .toList();
+    }
+
+    /** The id of an agent's task; empty if the agent is unknown. */
+    public Optional<String> taskId(String name) {
+        return Optional.ofNullable(agents.get(name)).map(agent -> agent.taskId);
+    }
+
+    /** Idle agents are preempted first, and then those whose builds began last. */
+    public Call.PreemptionTerms terms(Instant now) {
+        Set<TaskId> idle = new HashSet<>();
+        Map<TaskId, Instant> working = new HashMap<>();
+        for (Agent agent : agents.values()) {
+            Template template = templates.get(agent.template);
+            boolean known = agent.isLive() && agent.task != Task.WANTED && agent.node != NodeState.UNKNOWN;
+            if (!known || template == null || !template.sharing().preempts()) {
+                continue;
+            }
+            if (!agent.hasWork(now)) {
+                idle.add(new TaskId(agent.taskId));
+            } else if (template.executors() == 1) { // with several builds, the start of the oldest is not known
+                working.put(new TaskId(agent.taskId), agent.buildsSince);
+            }
+        }
+        return new Call.PreemptionTerms(idle, working, Set.of(), Map.of());
     }
 
     /** The controller of an agent; empty if the agent has ended or is being removed. */
@@ -328,11 +362,12 @@ public final class Pool {
     }
 
     /** Reports that a task is about to be launched. The state must be saved before it is. */
-    public void launching(String name, String agentId, String host, Instant now) {
+    public void launching(String name, String taskId, String agentId, String host, Instant now) {
         Agent agent = agents.get(name);
         if (agent == null || agent.task != Task.WANTED) {
             throw new IllegalStateException("agent " + name + " does not wait to be launched");
         }
+        agent.taskId = taskId;
         agent.location = new Agent.Location(agentId, host, freeSlot(agentId, agent.template));
         agent.version = Objects.requireNonNull(templates.get(agent.template)).version();
         agent.task(Task.LAUNCHED, now);
@@ -364,16 +399,18 @@ public final class Pool {
 
     /** Reports the state of a task. */
     public void task(TaskReport report, Instant now) {
-        Agent agent = agents.get(report.task());
+        String name = FrameworkTask.name(report.task());
+        Agent agent = agents.get(name);
         if (agent == null) {
             if (report.state() == TaskReport.State.ENDED) {
                 return;
             }
-            agent = new Agent(report.task(), "", NodeNames.template(report.task()), now);
+            agent = new Agent(name, "", NodeNames.template(name), now);
             agent.node(NodeState.UNKNOWN, now);
             agent.remove("the pool has no record of its task", true, false, now);
             agents.put(agent.name, agent);
         }
+        agent.taskId = report.task();
         switch (report.state()) {
             case STARTING -> agent.task(Task.LAUNCHED, now);
             case RUNNING -> agent.task(Task.RUNNING, now);
@@ -389,8 +426,14 @@ public final class Pool {
                 agent.task(Task.ENDED, now);
             }
         }
-        if (report.draining()) {
-            agent.remove("its machine is being drained", true, false, now);
+        switch (report.cause()) {
+            case DRAINED -> agent.remove("its machine is being drained", true, false, now);
+            case PREEMPTED -> agent.remove(report.message(), agent.isLive(), false, now);
+            case REFUSED -> {
+                agent.remove(report.message(), false, false, now);
+                retries(agent.template).refused(report.message());
+            }
+            case NONE -> {}
         }
         if (report.agent() != null && agent.location == null) {
             agent.location = new Agent.Location(report.agent(), "", 0);
@@ -468,10 +511,25 @@ public final class Pool {
         }
     }
 
-    /** The present state. */
-    public PoolStatus status(Instant now) {
+    /**
+     * The present state.
+     *
+     * @param master what the master says about a workload
+     */
+    public PoolStatus status(Instant now, Function<String, Optional<String>> master) {
+        Map<String, String> explained = new HashMap<>();
+        pendingAgents()
+                .forEach(agent -> master.apply(agent.workload()).ifPresent(why -> explained.put(agent.name(), why)));
         return new StatusReporter(
-                        controllers, templates, agents, planner.matchers(), this::retries, oversized, limited, stats)
+                        controllers,
+                        templates,
+                        agents,
+                        planner.matchers(),
+                        this::retries,
+                        oversized,
+                        limited,
+                        explained,
+                        stats)
                 .status(now);
     }
 

@@ -44,7 +44,8 @@ public record PoolStatus(
             @Nullable String agentId,
             @Nullable String host,
             @Nullable String problem,
-            @Nullable String build) {}
+            @Nullable String build,
+            String task) {}
 
     /**
      * An agent that ended during a build.

@@ -34,6 +34,7 @@ public record SavedState(List<SavedAgent> agents, Map<String, Limits> limits, Ma
      * @param removalReason why it is removed; null if it is not
      * @param version of its template at its launch; null if unknown
      * @param pipelines those that run on it or are expected to resume there
+     * @param task the id of its task; null if that is its name
      */
     public record SavedAgent(
             String name,
@@ -46,7 +47,8 @@ public record SavedState(List<SavedAgent> agents, Map<String, Limits> limits, Ma
             boolean wasOnline,
             @JsonProperty("leaving") @Nullable String removalReason,
             Template.@Nullable Version version,
-            List<String> pipelines) {}
+            List<String> pipelines,
+            @Nullable String task) {}
 
     /** The minimum and maximum number of agents of a template. */
     public record Limits(int minimum, int maximum) {}

@@ -16,6 +16,7 @@ record StatusReporter(
         Function<String, LaunchBackoff> retries,
         Map<String, String> oversized,
         Map<String, String> limited,
+        Map<String, String> explained,
         BuildStats stats) {
     private static final Duration SHORTAGE_DELAY = Duration.ofSeconds(5);
 
@@ -60,6 +61,9 @@ record StatusReporter(
         if (size != null) {
             return "template '" + agent.template + "' " + size;
         }
+        if (explained.containsKey(agent.name)) {
+            return explained.get(agent.name);
+        }
         Template template = templates.get(agent.template);
         return template == null || agent.created.plus(SHORTAGE_DELAY).isAfter(now)
                 ? null
@@ -80,7 +84,7 @@ record StatusReporter(
     private PoolStatus.AgentStatus agent(Agent agent) {
         Agent.Location location = agent.location;
         Agent.Removal removal = agent.removal;
-        String problem = removal != null ? removal.why() : agent.callProblem;
+        String problem = removal != null ? removal.why() : explained.getOrDefault(agent.name, agent.callProblem);
         return new PoolStatus.AgentStatus(
                 agent.name,
                 agent.controller,
@@ -90,6 +94,7 @@ record StatusReporter(
                 location == null ? null : location.agentId(),
                 location == null ? null : location.host(),
                 problem.isEmpty() ? null : problem,
-                agent.unfinishedBuilds().isEmpty() ? null : String.join(", ", agent.unfinishedBuilds()));
+                agent.unfinishedBuilds().isEmpty() ? null : String.join(", ", agent.unfinishedBuilds()),
+                agent.taskId);
     }
 }

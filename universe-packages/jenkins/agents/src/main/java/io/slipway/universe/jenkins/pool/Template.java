@@ -1,10 +1,10 @@
 package io.slipway.universe.jenkins.pool;
 
-import io.slipway.marathonapi.JdkRange;
 import io.slipway.mesosapi.TaskInfo;
+import io.slipway.universe.framework.Machine;
+import io.slipway.universe.framework.Sharing;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +28,7 @@ import java.util.function.UnaryOperator;
  * @param weight if several templates match a build, the one with the highest weight is used
  * @param executors the number of concurrent builds of one agent
  * @param exclusive whether it only accepts builds with a matching label
+ * @param sharing the priority of its agents, and whether they borrow
  */
 public record Template(
         String name,
@@ -40,7 +41,8 @@ public record Template(
         boolean oneShot,
         int weight,
         int executors,
-        boolean exclusive) {
+        boolean exclusive,
+        Sharing sharing) {
 
     /**
      * The resources of one agent.
@@ -133,20 +135,9 @@ public record Template(
             });
         }
 
-        /**
-         * Whether a machine has a supported Java version.
-         *
-         * @param versions the value of the machine's attribute {@code jdk}, such as <code>{17, 21}</code>
-         */
-        public boolean hasJava(String versions) {
-            if (!image.isEmpty() || jdk.isEmpty()) {
-                return true;
-            }
-            JdkRange range = JdkRange.parse(jdk);
-            return Arrays.stream(versions.split("[{}, ]+"))
-                    .filter(version -> version.matches("\\d{1,4}"))
-                    .mapToInt(Integer::parseInt)
-                    .anyMatch(range::contains);
+        /** Whether a machine has a supported Java version. */
+        public boolean hasJava(Machine host) {
+            return !image.isEmpty() || jdk.isEmpty() || host.hasJava(jdk);
         }
     }
 
@@ -181,7 +172,11 @@ public record Template(
                 oneShot,
                 executors,
                 exclusive);
-        UUID digest = UUID.nameUUIDFromBytes(fields.toString().getBytes(StandardCharsets.UTF_8));
+        // Agents from before there were priorities keep their digest.
+        String shared = sharing.priority() == null && !sharing.revocable()
+                ? ""
+                : sharing.priority() + " " + sharing.revocable() + " " + sharing.notice();
+        UUID digest = UUID.nameUUIDFromBytes((fields + shared).getBytes(StandardCharsets.UTF_8));
         return new Version(digest.toString(), size.cpus / executors);
     }
 
@@ -203,12 +198,24 @@ public record Template(
                 oneShot,
                 weight,
                 executors,
-                exclusive);
+                exclusive,
+                sharing);
     }
 
     /** Returns a copy with other limits. */
     public Template withLimits(int newMinimum, int newMaximum) {
         return new Template(
-                name, labels, size, setup, newMinimum, newMaximum, idle, oneShot, weight, executors, exclusive);
+                name,
+                labels,
+                size,
+                setup,
+                newMinimum,
+                newMaximum,
+                idle,
+                oneShot,
+                weight,
+                executors,
+                exclusive,
+                sharing);
     }
 }

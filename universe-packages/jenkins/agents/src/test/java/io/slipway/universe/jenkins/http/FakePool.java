@@ -1,5 +1,6 @@
 package io.slipway.universe.jenkins.http;
 
+import io.slipway.universe.framework.Sharing;
 import io.slipway.universe.jenkins.pool.PoolStatus;
 import io.slipway.universe.jenkins.pool.QueueItem;
 import io.slipway.universe.jenkins.pool.SavedState;
@@ -26,7 +27,8 @@ public final class FakePool implements PoolAccess {
             false,
             1,
             1,
-            false);
+            false,
+            Sharing.NONE);
 
     public String problem = "";
 
@@ -45,7 +47,16 @@ public final class FakePool implements PoolAccess {
                         List.of(new PoolStatus.Waiting(item, "gpu", null, "no template has the label 'gpu'")))),
                 List.of(new PoolStatus.TemplateStatus(LINUX, 3, null)),
                 List.of(new PoolStatus.AgentStatus(
-                        "slipway-linux-1", "ci", "linux", PoolStatus.State.BUSY, THEN, "S0", "h1", null, "x #1")),
+                        "slipway-linux-1",
+                        "ci",
+                        "linux",
+                        PoolStatus.State.BUSY,
+                        THEN,
+                        "S0",
+                        "h1",
+                        null,
+                        "x #1",
+                        "slipway-linux-1")),
                 Map.of("linux", new PoolStatus.Waits(40, 1.2, 1.9)),
                 Map.of("x", new SavedState.Usage(12, 340.54)),
                 List.of(new PoolStatus.Broken(

@@ -6,6 +6,7 @@ import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.runtime.metrics.Metrics;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class PoolApiTest {
@@ -98,5 +99,17 @@ class PoolApiTest {
                 .isEqualTo(204);
         assertThat(ask(HttpRequest.json("POST", "/v1/agents/lost/begun", "")).status())
                 .isEqualTo(503);
+    }
+
+    @Test
+    void onlyTheRoutesOfAgentsAreOpenAtThePoolsOwnPort() {
+        assertThat(Stream.of(
+                                "/v1/status",
+                                "/v1/templates/linux",
+                                "/v1/agents/a/log",
+                                "/v1/agents/a/begun",
+                                "/v1/agents/a/credential")
+                        .filter(path -> PoolApi.isForAgents(HttpRequest.get(path))))
+                .containsExactly("/v1/agents/a/begun", "/v1/agents/a/credential");
     }
 }

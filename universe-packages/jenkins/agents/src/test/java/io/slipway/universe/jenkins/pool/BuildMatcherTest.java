@@ -2,6 +2,7 @@ package io.slipway.universe.jenkins.pool;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.universe.framework.Sharing;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -35,7 +36,8 @@ class BuildMatcherTest {
                 false,
                 1,
                 1,
-                false);
+                false,
+                Sharing.NONE);
     }
 
     private static BuildMatcher matched(Set<String> oversized, String label) {

@@ -1,5 +1,6 @@
 package io.slipway.universe.spark.application;
 
+import io.slipway.universe.framework.Sharing;
 import io.slipway.universe.spark.application.Executor.State;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -12,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 final class Application {
     /** Why an application has ended whose driver does not respond. */
     static final String SILENT = "its driver did not respond for " + Applications.SILENCE_MS / 1000 + " s";
+
+    static final String REFUSED = "the cluster refuses its executors: ";
 
     /** Ended executors are kept so that the driver learns how they ended. */
     private static final int ENDED_KEPT = 50;
@@ -34,6 +37,7 @@ final class Application {
     private int failures;
     private long notBeforeMs;
     private String waiting = "";
+    private String refusal = "";
 
     /** @param version greater than any version of an earlier run of the service */
     Application(SavedApplication saved, long nowMs, long version) {
@@ -153,16 +157,21 @@ final class Application {
         return (int) Math.max(0, one.count() - has);
     }
 
-    Executor launch(Profile profile, String agent, String host, long nowMs) {
+    Executor launch(String prefix, Profile profile, String agent, String host, long nowMs) {
+        refusal = "";
         int id = nextExecutor++;
-        Executor executor =
-                new Executor(id, profile, spec.id() + "." + id, agent, host, State.STARTING, false, nowMs, null, "");
+        Executor executor = new Executor(
+                id, profile, prefix + spec.id() + "." + id, agent, host, State.STARTING, false, nowMs, null, "", false);
         set(executor);
         return executor;
     }
 
     void task(Executor executor, State state, @Nullable Integer exitCode, String message, long nowMs) {
         if (executor.state() == State.ENDED || executor.state() == state) {
+            return;
+        }
+        if (executor.preempted()) {
+            preempt(executor, state == State.ENDED, executor.message(), nowMs);
             return;
         }
         boolean failed = exitCode == null || exitCode != 0;
@@ -174,6 +183,28 @@ final class Application {
                     : nowMs + Math.min(LONGEST_PAUSE_MS, FIRST_PAUSE_MS << Math.min(failures - 1, 6));
         }
         set(executor.in(state, nowMs, exitCode, message));
+        forgetOld();
+    }
+
+    /** Its replacement waits at once, and without a pause. */
+    void preempt(Executor executor, boolean ended, String why, long nowMs) {
+        if (executor.state() != State.ENDED && (ended || !executor.preempted())) {
+            set(executor.preempt(ended, nowMs, why));
+            forgetOld();
+        }
+    }
+
+    /** It goes on with the executors that it has; without any it ends. */
+    void refuse(Executor executor, String why, long nowMs) {
+        task(executor, State.ENDED, null, why, nowMs);
+        refusal = REFUSED + why;
+        notBeforeMs = nowMs + LONGEST_PAUSE_MS;
+        if (live().isEmpty()) {
+            end(refusal, nowMs);
+        }
+    }
+
+    private void forgetOld() {
         List<Integer> old = executors.values().stream()
                 .filter(one -> one.state() == State.ENDED)
                 .map(Executor::id)
@@ -186,7 +217,8 @@ final class Application {
         version++;
     }
 
-    void waiting(String reason) {
+    void waiting(String shortage) {
+        String reason = refusal.isEmpty() || shortage.isEmpty() ? shortage : refusal;
         if (!reason.equals(waiting)) {
             waiting = reason;
             version++;
@@ -197,7 +229,7 @@ final class Application {
         return new SavedApplication(spec, wanted, live(), nextExecutor, startedMs, endedMs, ended);
     }
 
-    ApplicationView view(int allowedCores) {
+    ApplicationView view(int allowedCores, Sharing defaults) {
         return new ApplicationView(
                 spec,
                 version,
@@ -207,7 +239,8 @@ final class Application {
                 List.copyOf(executors.values()),
                 startedMs,
                 endedMs,
-                ended);
+                ended,
+                spec.sharing(defaults));
     }
 
     static SavedApplication fresh(ApplicationSpec spec, long nowMs) {

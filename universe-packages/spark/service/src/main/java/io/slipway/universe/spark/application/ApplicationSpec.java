@@ -1,7 +1,10 @@
 package io.slipway.universe.spark.application;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.slipway.universe.framework.Sharing;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A Spark application, as its driver describes it.
@@ -17,6 +20,7 @@ import java.util.Map;
  * @param javaOptions options for the JVM of its executors
  * @param environment variables for its executors
  * @param attributes attributes that the agents of its executors must have
+ * @param claim its priority; null if an earlier version has stored it
  */
 public record ApplicationSpec(
         String id,
@@ -29,11 +33,17 @@ public record ApplicationSpec(
         int lastExecutor,
         List<String> javaOptions,
         Map<String, String> environment,
-        Map<String, String> attributes) {
+        Map<String, String> attributes,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Claim claim) {
     /** Copies the collections. */
     public ApplicationSpec {
         javaOptions = List.copyOf(javaOptions);
         environment = Map.copyOf(environment);
         attributes = Map.copyOf(attributes);
+    }
+
+    /** How its executors share the cluster. */
+    public Sharing sharing(Sharing defaults) {
+        return claim == null ? defaults : claim.over(defaults);
     }
 }

@@ -1,5 +1,6 @@
 package io.slipway.universe.spark.application;
 
+import io.slipway.universe.framework.Sharing;
 import java.util.List;
 
 /**
@@ -20,10 +21,16 @@ public record ApplicationView(
         List<Executor> executors,
         long startedMs,
         long endedMs,
-        String ended) {
+        String ended,
+        Sharing sharing) {
     /** Copies the collections. */
     public ApplicationView {
         wanted = List.copyOf(wanted);
         executors = List.copyOf(executors);
+    }
+
+    /** Whether it has ended because a policy does not allow its executors. */
+    public boolean isRefused() {
+        return ended.startsWith(Application.REFUSED);
     }
 }

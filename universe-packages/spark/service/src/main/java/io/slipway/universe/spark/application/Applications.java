@@ -1,5 +1,6 @@
 package io.slipway.universe.spark.application;
 
+import io.slipway.universe.framework.Sharing;
 import io.slipway.universe.spark.application.Executor.State;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -8,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,10 +25,14 @@ public final class Applications {
     private static final int ENDED_KEPT = 100;
 
     private final Map<String, Application> applications = new LinkedHashMap<>();
+    private final String taskPrefix;
+    private final Sharing defaults;
     private double cpus = 2;
 
     /** Continues with the applications of an earlier run; their drivers get time to respond. */
-    public Applications(List<SavedApplication> saved, long nowMs) {
+    public Applications(List<SavedApplication> saved, long nowMs, String taskPrefix, Sharing defaults) {
+        this.taskPrefix = taskPrefix;
+        this.defaults = defaults;
         saved.forEach(one -> applications.put(one.spec().id(), new Application(one, nowMs, nowMs)));
     }
 
@@ -108,7 +114,7 @@ public final class Applications {
     /** An executor gets a place. Its task has the id that the result names. */
     public Executor launch(PendingExecutor pending, String agent, String host, long nowMs) {
         Application application = find(pending.application().id()).orElseThrow();
-        return application.launch(pending.profile(), agent, host, nowMs);
+        return application.launch(taskPrefix, pending.profile(), agent, host, nowMs);
     }
 
     /**
@@ -117,10 +123,24 @@ public final class Applications {
      * @return false if it is no executor
      */
     public boolean task(String task, State state, @Nullable Integer exitCode, String message, long nowMs) {
+        return change(task, (application, executor) -> application.task(executor, state, exitCode, message, nowMs));
+    }
+
+    /** A task has to make room for other work, or has done so. */
+    public void preempt(String task, boolean ended, String why, long nowMs) {
+        change(task, (application, executor) -> application.preempt(executor, ended, why, nowMs));
+    }
+
+    /** A policy has not allowed a task. */
+    public void refuse(String task, String why, long nowMs) {
+        change(task, (application, executor) -> application.refuse(executor, why, nowMs));
+    }
+
+    private boolean change(String task, BiConsumer<Application, Executor> change) {
         for (Application application : applications.values()) {
             Executor executor = application.byTask(task);
             if (executor != null) {
-                application.task(executor, state, exitCode, message, nowMs);
+                change.accept(application, executor);
                 return true;
             }
         }
@@ -178,14 +198,14 @@ public final class Applications {
     /** The state of an application. */
     public Optional<ApplicationView> view(String id) {
         int fair = fairPart();
-        return find(id).map(one -> one.view(limit(one, fair)));
+        return find(id).map(one -> one.view(limit(one, fair), defaults));
     }
 
     /** The state of all, oldest first. */
     public List<ApplicationView> views() {
         int fair = fairPart();
         return applications.values().stream()
-                .map(one -> one.view(limit(one, fair)))
+                .map(one -> one.view(limit(one, fair), defaults))
                 .toList();
     }
 

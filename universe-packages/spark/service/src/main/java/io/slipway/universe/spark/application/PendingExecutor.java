@@ -10,4 +10,9 @@ public record PendingExecutor(ApplicationSpec application, Profile profile, int 
     public String key() {
         return application.id() + "-" + profile.id() + "-" + number;
     }
+
+    /** The name under which it preempts and is preempted. */
+    public String workload() {
+        return application.id() + (profile.id() == 0 ? "" : "-" + profile.id());
+    }
 }

@@ -73,7 +73,7 @@ public record Driver(
                 why);
     }
 
-    Driver launched(String where, String name, long nowMs) {
+    Driver launched(String prefix, String where, String name, long nowMs) {
         int next = attempt + 1;
         return new Driver(
                 id,
@@ -81,7 +81,7 @@ public record Driver(
                 size,
                 State.STARTING,
                 next,
-                id + "." + next,
+                prefix + id + "." + next,
                 where,
                 name,
                 false,

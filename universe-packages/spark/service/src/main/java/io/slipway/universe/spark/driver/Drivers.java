@@ -1,5 +1,8 @@
 package io.slipway.universe.spark.driver;
 
+import io.slipway.mesosapi.TaskPriority;
+import io.slipway.universe.framework.Sharing;
+import io.slipway.universe.spark.application.Claim;
 import io.slipway.universe.spark.driver.Driver.State;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,8 +30,13 @@ public final class Drivers {
 
     private final Map<String, Driver> drivers = new LinkedHashMap<>();
 
+    private final String taskPrefix;
+    private final Sharing defaults;
+
     /** Continues with the drivers of an earlier run. */
-    public Drivers(List<Driver> saved) {
+    public Drivers(List<Driver> saved, String taskPrefix, Sharing defaults) {
+        this.taskPrefix = taskPrefix;
+        this.defaults = defaults;
         saved.forEach(driver -> drivers.put(driver.id(), driver));
     }
 
@@ -49,6 +57,7 @@ public final class Drivers {
             throw new IllegalArgumentException(
                     "the submission has no main class; name it with --class, or in the manifest of the jar");
         }
+        Claim unused = Claim.of(submission.properties());
         DriverSize size = DriverSize.of(submission.properties());
         Driver driver =
                 new Driver(id, submission, size, State.SUBMITTED, 0, "", "", "", false, nowMs, nowMs, 0, null, "");
@@ -76,7 +85,7 @@ public final class Drivers {
     }
 
     /**
-     * The drivers to launch, oldest first. All drivers together get a limited part of the cluster, so that there is
+     * The drivers to launch, in the order of {@link #waiting}. All drivers together get a limited part of the cluster, so that there is
      * room for their executors; one driver is always allowed.
      *
      * @param cpus the limit for CPUs
@@ -102,17 +111,33 @@ public final class Drivers {
         return pending;
     }
 
-    /** The drivers without a task whose pause is over, oldest first. */
+    /** The drivers without a task whose pause is over: by priority, and then the oldest first. */
     public List<Driver> waiting(long nowMs) {
         return drivers.values().stream()
                 .filter(driver -> driver.state() == State.SUBMITTED || driver.state() == State.RELAUNCHING)
                 .filter(driver -> driver.notBeforeMs() <= nowMs)
+                .sorted(Comparator.comparingInt(driver -> sharing(driver).order()))
                 .toList();
+    }
+
+    /** A driver never borrows. Its long notice lets a service that was away still tell a new master to keep it. */
+    public Sharing sharing(Driver driver) {
+        try {
+            return new Sharing(
+                    Claim.of(driver.submission().properties()).over(defaults).priority(), false, TaskPriority.WAIT_MAX);
+        } catch (IllegalArgumentException e) {
+            return Sharing.NONE; // 0.1.0 has stored submissions without reading these settings
+        }
+    }
+
+    /** A policy has not allowed the task of a driver. It fails, even if it is supervised. */
+    public void refuse(Driver driver, String why, long nowMs) {
+        drivers.put(driver.id(), driver.in(State.FAILED, nowMs, null, "the cluster refuses it: " + why));
     }
 
     /** A driver gets a place. */
     public Driver launch(String id, String agent, String host, long nowMs) {
-        Driver driver = find(id).orElseThrow().launched(agent, host, nowMs);
+        Driver driver = find(id).orElseThrow().launched(taskPrefix, agent, host, nowMs);
         drivers.put(id, driver);
         return driver;
     }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.json.Json;
 import io.slipway.universe.spark.application.ApplicationSpec;
 import io.slipway.universe.spark.application.ApplicationView;
+import io.slipway.universe.spark.application.Claim;
 import io.slipway.universe.spark.application.Executor;
 import io.slipway.universe.spark.application.Profile;
 import io.slipway.universe.spark.application.Wanted;
@@ -48,7 +49,8 @@ final class ApplicationJson {
                 Math.max(0, json.path("lastExecutor").asInt(0)),
                 texts(json.path("javaOptions")),
                 map(json.path("environment")),
-                map(json.path("attributes")));
+                map(json.path("attributes")),
+                Claim.of(map(json.path("settings"))));
     }
 
     private static void check(boolean ok, String message) {
@@ -118,6 +120,8 @@ final class ApplicationJson {
                         : Instant.ofEpochMilli(view.endedMs()).toString());
         json.put("reason", view.ended().isEmpty() ? view.waiting() : view.ended());
         json.put("ui", ui(view, history));
+        json.put("priority", view.sharing().priority());
+        json.put("revocable", view.sharing().revocable());
         json.put("allowedCores", view.allowedCores());
         json.put("wanted", view.wanted().stream().mapToInt(Wanted::count).sum());
         ArrayNode executors = json.putArray("executors");
@@ -133,6 +137,7 @@ final class ApplicationJson {
         json.put("memoryMb", executor.profile().memoryMb());
         json.put("state", executor.state().name().toLowerCase(Locale.ROOT));
         json.put("released", executor.released());
+        json.put("preempted", executor.preempted());
         json.put("host", executor.host());
         json.put("agent", executor.agent());
         json.put("since", Instant.ofEpochMilli(executor.sinceMs()).toString());

@@ -72,10 +72,15 @@ final class ApplicationRoutes {
             return Replies.done(HttpResponse.message(400, Replies.message(e)));
         }
         return spark.update(spec, wanted, released)
-                .thenApply(view -> view.isPresent()
-                        ? reply(id, view)
-                        : HttpResponse.message(410, "the application '" + id + "' has ended"))
+                .thenCompose(view -> view.isPresent() ? Replies.done(reply(id, view)) : ended(id))
                 .exceptionally(Replies::failed);
+    }
+
+    private CompletionStage<HttpResponse> ended(String id) {
+        return spark.watch(id, -1)
+                .thenApply(view -> view.filter(ApplicationView::isRefused)
+                        .map(refused -> HttpResponse.message(403, refused.ended()))
+                        .orElseGet(() -> HttpResponse.message(410, "the application '" + id + "' has ended")));
     }
 
     private CompletionStage<HttpResponse> end(HttpRequest request, PathParameters parameters) {

@@ -92,11 +92,18 @@ public final class SparkApi {
 
     private static boolean mayPass(HttpRequest request, String token) {
         boolean reads = request.method().equals("GET") || request.method().equals("HEAD");
+        return reads || token.isEmpty() || hasToken(request, token);
+    }
+
+    /** Whether a request need not come through the front door: that of a driver, or of an agent that fetches for one. */
+    public static boolean isForTasks(HttpRequest request, String token) {
+        return hasToken(request, token)
+                || request.path().matches("/v1/slipway-spark[.]jar|/v1/files/[0-9a-f]{64}/[^/]+");
+    }
+
+    private static boolean hasToken(HttpRequest request, String token) {
         String given = request.headers().first(TOKEN).orElse("");
-        return reads
-                || token.isEmpty()
-                || MessageDigest.isEqual(
-                        token.getBytes(StandardCharsets.UTF_8), given.getBytes(StandardCharsets.UTF_8));
+        return MessageDigest.isEqual(token.getBytes(StandardCharsets.UTF_8), given.getBytes(StandardCharsets.UTF_8));
     }
 
     private static HttpResponse page() {

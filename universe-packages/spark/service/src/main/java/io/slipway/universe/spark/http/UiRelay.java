@@ -1,5 +1,6 @@
 package io.slipway.universe.spark.http;
 
+import io.slipway.http.DoorProof;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
@@ -67,7 +68,7 @@ final class UiRelay implements HttpHandler {
                 + path(view.spec().id());
         Headers headers = Headers.gather(to -> {
             request.headers().forEach((name, value) -> {
-                if (!name.equalsIgnoreCase(CONTEXT)) {
+                if (!name.equalsIgnoreCase(CONTEXT) && !name.equalsIgnoreCase(DoorProof.FIELD)) {
                     to.accept(name, value);
                 }
             });

@@ -10,6 +10,7 @@ import io.slipway.mesosapi.Offer;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.resources.Resources;
+import io.slipway.universe.framework.FrameworkTask;
 import io.slipway.universe.spark.driver.Driver;
 import io.slipway.universe.spark.driver.Submission;
 import java.time.Duration;
@@ -86,7 +87,7 @@ public final class DriverTask {
     public static TaskInfo of(ServiceAddress service, Driver driver, Offer offer, Resources resources) {
         Submission submission = driver.submission();
         return new TaskInfo(
-                driver.task(),
+                FrameworkTask.name(driver.task()),
                 new TaskId(driver.task()),
                 offer.agentId(),
                 resources,

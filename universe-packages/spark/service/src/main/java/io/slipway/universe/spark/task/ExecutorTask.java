@@ -5,6 +5,7 @@ import io.slipway.mesosapi.Offer;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.resources.Resources;
+import io.slipway.universe.framework.FrameworkTask;
 import io.slipway.universe.spark.application.ApplicationSpec;
 import io.slipway.universe.spark.application.Executor;
 import java.util.ArrayList;
@@ -35,7 +36,7 @@ public final class ExecutorTask {
         environment.put("SPARK_USER", application.user());
         return new TaskInfo(
                 // A name of its own: while a node is drained, each executor counts alone.
-                executor.task(),
+                FrameworkTask.name(executor.task()),
                 new TaskId(executor.task()),
                 offer.agentId(),
                 resources,

@@ -2,6 +2,7 @@ package io.slipway.universe.spark.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.universe.framework.Sharing;
 import io.slipway.universe.spark.application.Executor.State;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class ApplicationsTest {
     private static final Profile SMALL = new Profile(0, 1, 1024, 1408);
 
-    private final Applications applications = new Applications(List.of(), 0);
+    private final Applications applications = new Applications(List.of(), 0, "", Sharing.NONE);
 
     ApplicationsTest() {
         applications.cluster(16);
@@ -28,7 +29,8 @@ class ApplicationsTest {
                 0,
                 List.of(),
                 Map.of(),
-                Map.of());
+                Map.of(),
+                null);
     }
 
     private void want(String id, int executors, int maxCores, long nowMs) {
@@ -161,7 +163,7 @@ class ApplicationsTest {
         Executor first = launchNext(0);
         long version = applications.view("a").orElseThrow().version();
 
-        Applications restarted = new Applications(applications.saved(), 50_000);
+        Applications restarted = new Applications(applications.saved(), 50_000, "", Sharing.NONE);
         restarted.cluster(16);
 
         assertThat(restarted.tasks()).containsExactly(first.task());
@@ -179,7 +181,18 @@ class ApplicationsTest {
     @Test
     void aServiceWithoutStateDoesNotReuseNumbers() {
         ApplicationSpec spec = new ApplicationSpec(
-                "a", "a", "ann", "spark://CoarseGrainedScheduler@h:1", "", "", 0, 7, List.of(), Map.of(), Map.of());
+                "a",
+                "a",
+                "ann",
+                "spark://CoarseGrainedScheduler@h:1",
+                "",
+                "",
+                0,
+                7,
+                List.of(),
+                Map.of(),
+                Map.of(),
+                null);
         applications.update(spec, List.of(new Wanted(SMALL, 1)), List.of(), 0);
         assertThat(launchNext(0).task()).isEqualTo("a.8");
     }

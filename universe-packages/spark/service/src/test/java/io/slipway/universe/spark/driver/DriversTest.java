@@ -3,6 +3,7 @@ package io.slipway.universe.spark.driver;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slipway.universe.framework.Sharing;
 import io.slipway.universe.spark.driver.Driver.State;
 import java.util.HashMap;
 import java.util.List;
@@ -14,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DriversTest {
     private static final long MUCH = 1_000_000;
 
-    private final Drivers drivers = new Drivers(List.of());
+    private final Drivers drivers = new Drivers(List.of(), "", Sharing.NONE);
 
     private Driver submit(String id, String... properties) {
         Map<String, String> all = new HashMap<>();

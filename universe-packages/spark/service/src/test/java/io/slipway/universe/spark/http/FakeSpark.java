@@ -1,5 +1,6 @@
 package io.slipway.universe.spark.http;
 
+import io.slipway.universe.framework.Sharing;
 import io.slipway.universe.spark.application.ApplicationSpec;
 import io.slipway.universe.spark.application.ApplicationView;
 import io.slipway.universe.spark.application.Applications;
@@ -15,8 +16,8 @@ import java.util.function.Supplier;
 
 /** The real decisions without a cluster: nothing is ever launched. */
 final class FakeSpark implements SparkAccess {
-    final Applications applications = new Applications(List.of(), 0);
-    final Drivers drivers = new Drivers(List.of());
+    final Applications applications = new Applications(List.of(), 0, "", Sharing.NONE);
+    final Drivers drivers = new Drivers(List.of(), "", Sharing.NONE);
 
     private static <T> CompletableFuture<T> done(Supplier<T> work) {
         try {

@@ -190,4 +190,19 @@ class SparkApiTest {
         assertThat(send(request).status()).isEqualTo(400);
         assertThat(send(HttpRequest.get("/v1/files/../spark.json")).status()).isEqualTo(404);
     }
+
+    @Test
+    void tellsADriverWhyItsExecutorsAreRefused() {
+        HttpRequest put = HttpRequest.json(
+                "PUT",
+                "/v1/applications/app-1",
+                APPLICATION.replaceFirst("[{]", "{\"settings\":{\"spark.slipway.priority\":\"900\"},"));
+        assertThat(json(send(put)).path("priority").asInt()).isEqualTo(900);
+        String task = spark.applications
+                .launch(spark.applications.pending(0).get(0), "agent", "h", 0)
+                .task();
+        spark.applications.refuse(task, "the priority is too high", 0);
+        assertThat(send(put).status()).isEqualTo(403);
+        assertThat(json(send(put)).path("message").asText()).endsWith("the priority is too high");
+    }
 }
