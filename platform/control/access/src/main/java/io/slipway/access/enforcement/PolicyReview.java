@@ -58,12 +58,14 @@ final class PolicyReview implements ChangeReview, CallerRights {
     @Override
     public void check(Group before, Group after) {
         permissions.check(before, after);
+        budget().check(before, after);
         requirePrepared(judged(before, after, Workload::of));
     }
 
     @Override
     public void checkDryRun(Group before, Group after) {
         permissions.checkDryRun(before, after);
+        budget().check(before, after);
         var unused = judged(before, after, Workload::of);
     }
 
@@ -140,6 +142,11 @@ final class PolicyReview implements ChangeReview, CallerRights {
     @Override
     public void checkGrowth(PathId id, String what, LongSupplier size) {
         permissions.checkGrowth(id, what, size);
+        budget().checkGrowth(id, what, size);
+    }
+
+    private StorageBudget budget() {
+        return new StorageBudget(judges.get().policies(), requester.identity());
     }
 
     @Override

@@ -115,7 +115,10 @@ public final class Gate implements HttpHandler {
             return refuse(request, known, verdict.status(), verdict.why());
         }
         HttpRequest passed = withoutCookie(request, known).with(Requester.class, known.requester());
-        return inside.handle(need == Need.CHANGE || need == Need.EXEC ? reviewed(passed, known) : passed)
+        return inside.handle(
+                        need == Need.CHANGE || need == Need.EXEC || need == Need.SECRET
+                                ? reviewed(passed, known)
+                                : passed)
                 .thenApply(answer -> responses.watched(answer, () -> isStillAllowed(known, need, request)));
     }
 

@@ -3,6 +3,7 @@ package io.slipway.access.secrets;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Need;
+import io.slipway.marathonapi.ChangeReview;
 import io.slipway.replication.LogException;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.replication.Shell;
@@ -58,12 +59,12 @@ public final class Secrets {
         return core.below(folder);
     }
 
-    CompletableFuture<Boolean> create(String path, String value) {
-        return shell.submit((state, now) -> state.create(path, value));
+    CompletableFuture<Boolean> create(String path, String value, ChangeReview review) {
+        return shell.submit((state, now) -> state.reviewed(state.create(path, value), review));
     }
 
-    CompletableFuture<Boolean> change(String path, String value) {
-        return shell.submit((state, now) -> state.change(path, value));
+    CompletableFuture<Boolean> change(String path, String value, ChangeReview review) {
+        return shell.submit((state, now) -> state.reviewed(state.change(path, value), review));
     }
 
     CompletableFuture<Boolean> remove(String path) {

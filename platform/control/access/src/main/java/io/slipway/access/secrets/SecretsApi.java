@@ -9,6 +9,7 @@ import io.slipway.http.HttpResponse;
 import io.slipway.http.Router;
 import io.slipway.json.Json;
 import io.slipway.json.JsonException;
+import io.slipway.marathonapi.ChangeReview;
 import io.slipway.replication.NotLeadingException;
 import io.slipway.runtime.loop.Failures;
 import java.nio.ByteBuffer;
@@ -46,13 +47,13 @@ final class SecretsApi {
         router.on(
                 "PUT",
                 ONE,
-                (request, path) -> guarded(() ->
-                        secrets.create(path.get("path"), value(request)).thenApply(done -> HttpResponse.empty(201))));
+                (request, path) -> guarded(() -> secrets.create(path.get("path"), value(request), review(request))
+                        .thenApply(done -> HttpResponse.empty(201))));
         router.on(
                 "PATCH",
                 ONE,
-                (request, path) -> guarded(() ->
-                        secrets.change(path.get("path"), value(request)).thenApply(done -> HttpResponse.empty(204))));
+                (request, path) -> guarded(() -> secrets.change(path.get("path"), value(request), review(request))
+                        .thenApply(done -> HttpResponse.empty(204))));
         router.on(
                 "DELETE",
                 ONE,
@@ -75,6 +76,10 @@ final class SecretsApi {
     private static HttpResponse read(Secrets secrets, String path) {
         String value = secrets.find(path).orElseThrow(() -> SecretError.unknown(path));
         return json(200, Json.object().put("value", value));
+    }
+
+    private static ChangeReview review(HttpRequest request) {
+        return request.attached(ChangeReview.class).orElse(ChangeReview.NONE);
     }
 
     /** Errors must not contain parts of the body, which is secret. */

@@ -2,6 +2,10 @@ package io.slipway.access.secrets;
 
 import io.slipway.json.JsonCodec;
 import io.slipway.json.StoredCodec;
+import io.slipway.marathonapi.ApiError;
+import io.slipway.marathonapi.AppSize;
+import io.slipway.marathonapi.ChangeReview;
+import io.slipway.marathonapi.PathId;
 import io.slipway.replication.Core;
 import io.slipway.replication.Decision;
 import java.util.List;
@@ -91,6 +95,41 @@ final class SecretsCore implements Core<SecretRecord> {
             throw SecretError.unknown(path);
         }
         return new Decision<>(List.of(new SecretRecord.Removed(path)), List.of(), true);
+    }
+
+    /** @throws SecretError if the decision lets the secrets of a team grow beyond its budget */
+    Decision<SecretRecord, Void, Boolean> reviewed(
+            Decision<SecretRecord, Void, Boolean> decision, ChangeReview review) {
+        for (SecretRecord record : decision.records()) {
+            if (record instanceof SecretRecord.Put put) {
+                long growth = size(put.value())
+                        - find(put.path()).map(SecretsCore::size).orElse(0L);
+                if (growth > 0) {
+                    checkGrowth(put.path().split("/", 2)[0], growth, review);
+                }
+            }
+        }
+        return decision;
+    }
+
+    private void checkGrowth(String team, long growth, ChangeReview review) {
+        try {
+            review.checkGrowth(
+                    PathId.ROOT.child(team),
+                    "secrets",
+                    () -> growth
+                            + values.entrySet().stream()
+                                    .filter(secret -> (secret.getKey() + "/").startsWith(team + "/"))
+                                    .mapToLong(secret -> size(secret.getValue()))
+                                    .sum());
+        } catch (ApiError e) {
+            throw new SecretError(e.status(), "ERR_FORBIDDEN", String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** At least four times what a definition counts, because the store has room for far fewer secrets. */
+    private static long size(String value) {
+        return Math.max(4 * AppSize.OVERHEAD, value.length());
     }
 
     private static void check(String path, String value) {

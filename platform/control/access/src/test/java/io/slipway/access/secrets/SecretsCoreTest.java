@@ -3,7 +3,13 @@ package io.slipway.access.secrets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slipway.marathonapi.ApiError;
+import io.slipway.marathonapi.ChangeReview;
+import io.slipway.marathonapi.Group;
+import io.slipway.marathonapi.PathId;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -87,5 +93,31 @@ class SecretsCoreTest {
                 .hasMessageContaining(why)
                 .hasNoCause()
                 .satisfies(error -> assertThat(error.getMessage()).doesNotContain("hunter2"));
+    }
+
+    @Test
+    void onlyGrowthCountsAgainstTheBudgetOfATeam() {
+        String large = "x".repeat(100_000);
+        for (String path : List.of("shop/a", "shop/b", "shop/c", "shop2/a")) {
+            core.create(path, large).records().forEach(core::apply);
+        }
+        ChangeReview roomForTwo = new ChangeReview() {
+            @Override
+            public void check(Group before, Group after) {}
+
+            @Override
+            public void checkGrowth(PathId id, String what, LongSupplier size) {
+                if (size.getAsLong() > 200_000) {
+                    throw new ApiError(403, id + " has " + size.getAsLong());
+                }
+            }
+        };
+        assertThatThrownBy(() -> core.reviewed(core.create("shop/d", large), roomForTwo))
+                .hasMessage("/shop has 400000");
+        assertThat(core.reviewed(core.change("shop/a", "y".repeat(100_000)), roomForTwo)
+                        .records())
+                .hasSize(1);
+        assertThat(core.reviewed(core.create("shop2/b", large), roomForTwo).records())
+                .hasSize(1);
     }
 }
