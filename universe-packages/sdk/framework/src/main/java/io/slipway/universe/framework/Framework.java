@@ -18,7 +18,6 @@ import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.loop.EventLoop;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -164,7 +163,7 @@ public final class Framework implements MasterConnection.Handler {
     private void announce(List<PendingTask> pending) {
         if (!info.capabilities().contains(FrameworkInfo.Capability.REVOCABLE_RESOURCES)
                 && pending.stream().anyMatch(task -> task.sharing().revocable())) {
-            info = borrowing(info);
+            info = info.borrowing();
             connection.call(new Call.UpdateFramework(info, Set.of()));
         }
         Call.PreemptionTerms nextTerms = owner.terms();
@@ -177,23 +176,6 @@ public final class Framework implements MasterConnection.Handler {
             waiting = next;
             connection.call(next);
         }
-    }
-
-    private static FrameworkInfo borrowing(FrameworkInfo info) {
-        Set<FrameworkInfo.Capability> capabilities = new HashSet<>(info.capabilities());
-        capabilities.add(FrameworkInfo.Capability.REVOCABLE_RESOURCES);
-        return new FrameworkInfo(
-                info.id(),
-                info.name(),
-                info.user(),
-                info.roles(),
-                info.failoverTimeout(),
-                info.checkpoint(),
-                info.hostname(),
-                "",
-                "",
-                capabilities,
-                info.labels());
     }
 
     /** To be called when tasks no longer wait, or the owner's terms may have changed. */
@@ -341,7 +323,7 @@ public final class Framework implements MasterConnection.Handler {
         owner.task(new TaskReport(
                 status.taskId().value(),
                 state,
-                TaskReport.Cause.of(status.reason()),
+                TaskReport.Cause.of(status),
                 agent == null ? null : agent.value(),
                 status.exitCode(),
                 status.message()));

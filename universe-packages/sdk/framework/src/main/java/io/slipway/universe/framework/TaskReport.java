@@ -1,5 +1,6 @@
 package io.slipway.universe.framework;
 
+import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.TaskStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -34,9 +35,15 @@ public record TaskReport(
         /** Work of a higher priority needs its resources, or the owner of what it has borrowed. */
         PREEMPTED,
         /** A policy does not allow it, so it would not allow another attempt. */
-        REFUSED;
+        REFUSED,
+        /** It never started, for example because its offer was withdrawn. */
+        DROPPED;
 
-        static Cause of(TaskStatus.@Nullable Reason reason) {
+        static Cause of(TaskStatus status) {
+            if (status.state() == TaskState.TASK_DROPPED) {
+                return DROPPED;
+            }
+            TaskStatus.Reason reason = status.reason();
             return reason == null
                     ? NONE
                     : switch (reason) {

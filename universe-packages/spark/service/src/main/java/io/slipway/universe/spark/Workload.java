@@ -202,6 +202,10 @@ final class Workload {
         if (driver.isPresent()) {
             if (report.cause() == TaskReport.Cause.REFUSED) {
                 drivers.refuse(driver.get(), report.message(), nowMs);
+            } else if (report.cause() == TaskReport.Cause.DROPPED
+                    && driver.get().state() == Driver.State.STARTING
+                    && !driver.get().killed()) {
+                drivers.dropped(driver.get(), report.message(), nowMs);
             } else if (report.state() == TaskReport.State.RUNNING) {
                 drivers.running(driver.get(), nowMs);
             } else if (report.state() == TaskReport.State.ENDED) {

@@ -14,6 +14,7 @@ import io.slipway.universe.framework.Environment;
 import io.slipway.universe.framework.StateStore;
 import io.slipway.universe.spark.application.ApplicationSpec;
 import io.slipway.universe.spark.application.ApplicationView;
+import io.slipway.universe.spark.application.Claim;
 import io.slipway.universe.spark.application.Executor;
 import io.slipway.universe.spark.application.Profile;
 import io.slipway.universe.spark.application.Wanted;
@@ -32,6 +33,7 @@ final class SimulatedSpark {
 
     private final World world;
     private final SparkScheduler scheduler;
+    private final Map<String, Claim> claims = new LinkedHashMap<>();
     private final Map<String, Integer> wanted = new LinkedHashMap<>();
     private final Map<String, ApplicationView> views = new LinkedHashMap<>();
 
@@ -79,6 +81,9 @@ final class SimulatedSpark {
             ArrayNode agents = json.putArray("slaves");
             for (SimulatedAgent agent : world.agents()) {
                 ObjectNode one = agents.addObject().put("hostname", agent.hostname());
+                one.put("id", String.valueOf(agent.id()))
+                        .putObject("attributes")
+                        .put("jdk", "{21}");
                 put(one.putObject("resources"), agent.total());
                 put(one.putObject("used_resources"), agent.used());
             }
@@ -102,6 +107,11 @@ final class SimulatedSpark {
         report(application);
     }
 
+    void want(String application, int executors, Claim claim) {
+        claims.put(application, claim);
+        want(application, executors);
+    }
+
     private void report(String application) {
         int target = wanted.getOrDefault(application, 0);
         List<Integer> idle = new ArrayList<>();
@@ -110,7 +120,18 @@ final class SimulatedSpark {
             idle.add(live.get(i).id());
         }
         ApplicationSpec spec = new ApplicationSpec(
-                application, application, "ann", "spark://x@h:1", "", "", 0, 0, List.of(), Map.of(), Map.of(), null);
+                application,
+                application,
+                "ann",
+                "spark://x@h:1",
+                "",
+                "",
+                0,
+                0,
+                List.of(),
+                Map.of(),
+                Map.of(),
+                claims.get(application));
         var unused = scheduler
                 .update(spec, List.of(new Wanted(EXECUTOR, target)), idle)
                 .thenAccept(view -> view.ifPresent(now -> views.put(application, now)));

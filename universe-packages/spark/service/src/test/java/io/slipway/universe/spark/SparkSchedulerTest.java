@@ -291,4 +291,14 @@ class SparkSchedulerTest {
         assertThat(master.only(Call.Kill.class).map(kill -> kill.taskId().value()))
                 .containsExactlyInAnyOrder("app-1.1", "shop_spark@app-1.2");
     }
+
+    @Test
+    void aDriverWhoseOfferWasWithdrawnIsLaunchedAgain() {
+        String id = result(submit(Map.of())).id();
+        offer();
+        master.report(id + ".1", TaskState.TASK_DROPPED, null);
+        time.advance(Duration.ofSeconds(2));
+        offer();
+        assertThat(master.launched()).extracting(TaskInfo::name).containsExactly(id + ".1", id + ".2");
+    }
 }

@@ -433,7 +433,7 @@ public final class Pool {
                 agent.remove(report.message(), false, false, now);
                 retries(agent.template).refused(report.message());
             }
-            case NONE -> {}
+            case NONE, DROPPED -> {}
         }
         if (report.agent() != null && agent.location == null) {
             agent.location = new Agent.Location(report.agent(), "", 0);

@@ -135,6 +135,11 @@ public final class Drivers {
         drivers.put(driver.id(), driver.in(State.FAILED, nowMs, null, "the cluster refuses it: " + why));
     }
 
+    /** The task of a driver never started, so another one runs nothing twice. */
+    public void dropped(Driver driver, String why, long nowMs) {
+        drivers.put(driver.id(), driver.retry(nowMs + FIRST_PAUSE_MS, nowMs, null, why));
+    }
+
     /** A driver gets a place. */
     public Driver launch(String id, String agent, String host, long nowMs) {
         Driver driver = find(id).orElseThrow().launched(taskPrefix, agent, host, nowMs);
