@@ -104,6 +104,16 @@ public final class Allocator {
         return quotas.allowance(role, offered);
     }
 
+    /** What quotas leave at present, offers counted as used. */
+    public QuotaLedger ledger() {
+        return quotas.ledger();
+    }
+
+    /** The free resources of an agent that reservations, claims and quotas allow a holder. */
+    public Resources available(Holder holder, String agent) {
+        return AgentEntry.unlessClaimed(offerable(agent(agent), holder.role()), holder.framework());
+    }
+
     /** Why quotas allow a role no further offers, as messages; empty if they do. */
     public List<String> quotaReasons(String role) {
         return quotas.isClosed(role) ? List.of(quotas.why(role)) : List.of();

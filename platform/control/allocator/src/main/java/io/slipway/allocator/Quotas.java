@@ -282,11 +282,16 @@ final class Quotas {
         if (own == null || own.quota.limit(name) == null) {
             return Long.MAX_VALUE;
         }
+        return Math.max(0, own.left(name) - unknown(own, name));
+    }
+
+    /** What the role may use on expected agents. */
+    private long unknown(Entry own, String name) {
         long unknown = 0;
         for (String role : List.of(Resources.UNRESERVED, own.role)) {
             unknown += expectedSum.getOrDefault(role, Map.of()).getOrDefault(Revocable.plainName(name), 0L);
         }
-        return Math.max(0, own.left(name) - unknown);
+        return unknown;
     }
 
     /** The unreserved free resources without what is kept for the guarantees of other roles. */
@@ -319,6 +324,20 @@ final class Quotas {
             }
         }
         return Map.copyOf(allowed);
+    }
+
+    QuotaLedger ledger() {
+        QuotaLedger ledger = new QuotaLedger(free);
+        byRole.forEach((role, entry) -> {
+            Map<String, Long> below = new HashMap<>();
+            entry.quota.limits().keySet().forEach(name -> below.put(name, entry.left(name) - unknown(entry, name)));
+            Map<String, Long> above = new HashMap<>();
+            entry.quota
+                    .guarantees()
+                    .forEach((name, amount) -> above.put(name, entry.covered.getOrDefault(name, 0L) - amount.milli()));
+            ledger.put(role, below, above);
+        });
+        return ledger;
     }
 
     /** Whether a role has more than its limit, offers included. */

@@ -27,13 +27,16 @@ final class FrameworkSubscriptions {
     private static final Logger LOG = LoggerFactory.getLogger(FrameworkSubscriptions.class);
 
     private final State state;
+    private final Priorities priorities;
     private final Offering offering;
     private final TaskFlow taskFlow;
     private final MachineMaintenance maintenance;
 
-    FrameworkSubscriptions(State state, Offering offering, TaskFlow taskFlow, MachineMaintenance maintenance) {
+    FrameworkSubscriptions(
+            State state, Priorities priorities, Offering offering, TaskFlow taskFlow, MachineMaintenance maintenance) {
         this.maintenance = maintenance;
         this.state = state;
+        this.priorities = priorities;
         this.offering = offering;
         this.taskFlow = taskFlow;
     }
@@ -204,6 +207,10 @@ final class FrameworkSubscriptions {
             taskFlow.executors().send(framework, message);
         } else if (call instanceof Call.AnswerInverseOffers answer) {
             maintenance.answer(framework, answer, moment);
+        } else if (call instanceof Call.Waiting waiting) {
+            priorities.waiting(framework, waiting, moment);
+        } else if (call instanceof Call.PreemptionTerms terms) {
+            priorities.terms(framework, terms);
         } else if (call instanceof Call.Teardown) {
             end(framework, "it requested its teardown", moment);
         } else {

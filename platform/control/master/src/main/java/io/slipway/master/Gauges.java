@@ -69,6 +69,9 @@ public final class Gauges {
             Meter.counter("master.calls.ignored", "Calls from frameworks whose subscription has ended."),
             Meter.counter("master.calls.repeated", "Repeated calls, which had no effect."),
             Meter.counter("master.drain.kills", "Tasks killed by drains."),
+            Meter.counter("master.preemption.tasks", "Tasks that got a notice of preemption."),
+            Meter.counter(
+                    "master.preemption.offers", "Offers of room that was kept for a priority, by outcome.", "outcome"),
             Meter.counter("master.overloaded", "Messages dropped because the master's mailbox was full."),
             Meter.counter("master.failures", "Decisions that failed; the log has the reason."));
 

@@ -44,6 +44,7 @@ final class MasterCore {
     private final Offering offering;
     private final AgentMonitor agentMonitor;
     private final Drains drains;
+    private final Priorities priorities;
     private final AgentRegistration agentRegistration;
     private final FrameworkSubscriptions subscriptions;
     private final RoleQuotas roleQuotas;
@@ -63,14 +64,15 @@ final class MasterCore {
         this.state = new State(config, metrics, registry, secrets, guard, masterId, begin);
         TaskFlow taskFlow = new TaskFlow(state);
         this.offering = new Offering(state, taskFlow);
+        this.priorities = new Priorities(state, offering);
         this.agentMonitor = new AgentMonitor(state, offering, taskFlow);
         this.drains = new Drains(state, offering, taskFlow, agentMonitor);
         state.endedByDrain = drains::isEnding;
         this.agentRegistration = new AgentRegistration(state, offering, taskFlow, agentMonitor);
         this.maintenance = new MachineMaintenance(state, offering, drains);
-        this.views = new Views(state, offering, drains, maintenance);
+        this.views = new Views(state, priorities, offering, drains, maintenance);
         this.changes = new Changes(state, views);
-        this.subscriptions = new FrameworkSubscriptions(state, offering, taskFlow, maintenance);
+        this.subscriptions = new FrameworkSubscriptions(state, priorities, offering, taskFlow, maintenance);
         this.roleQuotas = new RoleQuotas(state, offering);
     }
 
@@ -165,12 +167,14 @@ final class MasterCore {
         maintenance.tick(moment);
         offering.reservations().tick();
         offering.expire(moment);
+        priorities.tick(moment);
         offering.recallLoans(moment);
     }
 
     /** Completes a decision: offers free resources, and returns all records and effects. */
     Decision<RegistryRecord, Effect, Boolean> take(Moment moment) {
-        offering.offer(moment);
+        priorities.settle(moment);
+        offering.offer(priorities.allocate(moment), moment);
         return state.out.take();
     }
 
@@ -245,6 +249,9 @@ final class MasterCore {
         Map<Gauges.Use.By, Map<String, Double>> amounts = new HashMap<>();
         Map<String, Double> shares = new HashMap<>();
         state.allocator.used().forEach((holder, scalars) -> {
+            if (holder.framework().equals(Promises.KEEPER)) {
+                return;
+            }
             Framework framework = state.frameworks.find(new FrameworkId(holder.framework()));
             String name =
                     framework == null ? holder.framework() : framework.info().name();

@@ -27,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -56,6 +57,7 @@ final class Offering {
     private final TaskFlow taskFlow;
     private final Reservations reservations;
     private final UsedOffers used = new UsedOffers();
+    private Consumer<AgentId> rescinded = agent -> {};
 
     Offering(State state, TaskFlow taskFlow) {
         this.state = state;
@@ -67,11 +69,16 @@ final class Offering {
         return reservations;
     }
 
-    /** Offers the resources that have become free. */
-    void offer(Moment moment) {
+    /** Calls the listener before all offers of an agent are rescinded. */
+    void onRescind(Consumer<AgentId> listener) {
+        rescinded = listener;
+    }
+
+    /** Offers what was allocated. */
+    void offer(List<Grant> grants, Moment moment) {
         Map<FrameworkId, List<Offer>> offers = new LinkedHashMap<>();
-        for (Grant grant : state.allocator.allocate(moment.nanos())) {
-            Offer offer = offer(grant);
+        for (Grant grant : grants) {
+            Offer offer = offer(grant, null);
             state.offers.add(new OpenOffer(offer, moment.now(), moment.nanos()));
             offers.computeIfAbsent(offer.frameworkId(), unused -> new ArrayList<>())
                     .add(offer);
@@ -82,7 +89,17 @@ final class Offering {
         });
     }
 
-    private Offer offer(Grant grant) {
+    /** Offers what was allocated for one task of a workload. */
+    OfferId offerPromised(Grant grant, String workload, Moment moment) {
+        Offer offer = offer(grant, workload);
+        state.offers.add(new OpenOffer(offer, moment.now(), moment.nanos()));
+        state.metrics.count("master.offers.sent");
+        state.out.send(
+                Objects.requireNonNull(state.frameworks.find(offer.frameworkId())), new Event.Offers(List.of(offer)));
+        return offer.id();
+    }
+
+    private Offer offer(Grant grant, @Nullable String promisedTo) {
         Agent agent = Objects.requireNonNull(state.agents.find(new AgentId(grant.agent())));
         return new Offer(
                 state.newOfferId(),
@@ -95,7 +112,7 @@ final class Offering {
                 state.tasks.executors(new FrameworkId(grant.holder().framework()), agent.id()),
                 state.maintenance.of(agent.info()),
                 reservations.claimedVolumes(grant.holder().framework(), agent.id()),
-                null);
+                promisedTo);
     }
 
     /** Accepts offers: performs the operations, and frees the remaining resources. */
@@ -141,7 +158,9 @@ final class Offering {
                 launched |= taskFlow.launch(framework, agent, tasks(operation), left, moment);
             }
         }
-        giveBackRest(framework, agent, left, accept.filters(), launched, moment);
+        boolean promised = taken.get(0).offer().promisedTo() != null;
+        giveBackRest(
+                framework, agent, left, promised ? new Filters(Duration.ZERO) : accept.filters(), launched, moment);
     }
 
     private void giveBackRest(
@@ -170,6 +189,10 @@ final class Offering {
         for (OpenOffer open : take(framework, decline.offerIds())) {
             state.metrics.count("master.offers.declined");
             Offer offer = open.offer();
+            if (offer.promisedTo() != null) {
+                release(open); // without a filter: its other workloads have not been asked
+                continue;
+            }
             giveBack(framework, offer.agentId(), offer.role(), offer.resources(), refuse, moment);
             state.allocator.declined(open.holder(), offer.agentId().value(), offer.resources(), moment.nanos());
         }
@@ -219,6 +242,7 @@ final class Offering {
 
     /** Rescinds all offers of an agent's resources. */
     void rescind(AgentId agent) {
+        rescinded.accept(agent);
         state.offers.takeOf(agent).forEach(this::rescind);
     }
 

@@ -11,6 +11,7 @@ import io.slipway.master.journal.Maintenance;
 import io.slipway.master.journal.Registry;
 import io.slipway.master.journal.RegistryRecord;
 import io.slipway.master.offers.OfferTable;
+import io.slipway.master.offers.OpenOffer;
 import io.slipway.master.tasks.Task;
 import io.slipway.master.tasks.TaskTable;
 import io.slipway.mesosapi.AgentId;
@@ -24,8 +25,10 @@ import io.slipway.resources.Resource;
 import io.slipway.resources.Resources;
 import io.slipway.runtime.metrics.Metrics;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -48,6 +51,7 @@ final class State {
     final OfferTable offers = new OfferTable();
     final TaskTable tasks = new TaskTable();
     final Allocator allocator;
+    final PreemptibleTasks preemptible = new PreemptibleTasks(this);
     /** Agents that operators deactivated or drain. */
     final Map<AgentId, Deactivation> deactivations;
     /** Why the agent at an address gets no tasks; see {@link AddressCheck}. */
@@ -157,6 +161,26 @@ final class State {
         return changed.isEmpty()
                 ? agent.resources()
                 : agent.resources().without(changed.map(Resource::asConfigured)).plus(changed);
+    }
+
+    /** What no task of an agent uses once these have ended. */
+    Resources unused(Agent agent, Collection<Task> ended) {
+        Resources used = Resources.EMPTY;
+        for (Task task : tasks.on(agent.id())) {
+            if (!task.state().terminal() && !ended.contains(task)) {
+                used = used.plus(task.info().resources());
+            }
+        }
+        return total(agent.info()).without(used);
+    }
+
+    /** What is neither used nor offered on an agent. */
+    Resources unoffered(Agent agent) {
+        Resources free = unused(agent, List.of());
+        for (OpenOffer open : offers.of(agent.id())) {
+            free = free.without(open.offer().resources());
+        }
+        return free;
     }
 
     String newVolumeFolder() {

@@ -15,6 +15,7 @@ import io.slipway.mesosapi.Event;
 import io.slipway.mesosapi.ExecutorId;
 import io.slipway.mesosapi.ExecutorInfo;
 import io.slipway.mesosapi.FrameworkId;
+import io.slipway.mesosapi.KillPolicy;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.mesosapi.TaskState;
@@ -239,7 +240,8 @@ final class TaskFlow {
         }
         TaskStatus reported = update.status().on(agent.id());
         Task task = state.tasks.find(framework.id(), reported.taskId());
-        TaskStatus status = withDrainReason(task, reported.withState(framework.visibleState(reported.state())));
+        TaskStatus status = withDrainReason(
+                task, state.preemptible.explained(task, reported).withState(framework.visibleState(reported.state())));
         if (task == null) {
             updateUnknownTask(agent, framework, update, status);
         } else if (task.agentId().equals(agent.id())) {
@@ -309,10 +311,11 @@ final class TaskFlow {
             return;
         }
         Agent agent = state.connected(task.agentId());
+        KillPolicy policy = state.preemptible.killed(task, kill.killPolicy());
         if (agent == null) {
-            state.tasks.put(task.withKill(new Task.Kill(kill.killPolicy())));
+            state.tasks.put(task.withKill(new Task.Kill(policy)));
         } else {
-            state.out.send(agent, new ToAgent.Kill(framework.id(), task.id(), kill.killPolicy()));
+            state.out.send(agent, new ToAgent.Kill(framework.id(), task.id(), policy));
         }
     }
 
@@ -416,7 +419,7 @@ final class TaskFlow {
     }
 
     /** A status update of the master, with the health and container that the agent last reported. */
-    private static TaskStatus byMaster(Task task, TaskState state, Moment moment) {
+    static TaskStatus byMaster(Task task, TaskState state, Moment moment) {
         TaskStatus last = task.statuses().isEmpty()
                 ? null
                 : task.statuses().get(task.statuses().size() - 1);

@@ -21,12 +21,14 @@ import org.jspecify.annotations.Nullable;
 /** Takes snapshots of the master's state. */
 final class Views {
     private final State state;
+    private final Priorities priorities;
     private final Offering offering;
     private final Drains drains;
     private final MachineMaintenance maintenance;
 
-    Views(State state, Offering offering, Drains drains, MachineMaintenance maintenance) {
+    Views(State state, Priorities priorities, Offering offering, Drains drains, MachineMaintenance maintenance) {
         this.state = state;
+        this.priorities = priorities;
         this.offering = offering;
         this.drains = drains;
         this.maintenance = maintenance;
@@ -122,7 +124,7 @@ final class Views {
                 drainWaits,
                 total(used.get(agent.id())),
                 total(offered.get(agent.id())),
-                state.allocator.free(agent.id().value()),
+                priorities.free(agent),
                 agent.usage());
     }
 

@@ -1,5 +1,6 @@
 package io.slipway.master.frameworks;
 
+import io.slipway.mesosapi.Call;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.FrameworkInfo;
 import io.slipway.mesosapi.FrameworkInfo.Capability;
@@ -22,6 +23,7 @@ public final class Framework {
     private final OpenReconciliation reconciliation = new OpenReconciliation();
     private final TreeSet<String> suppressed = new TreeSet<>();
     private FrameworkInfo info;
+    private Call.PreemptionTerms terms = Call.PreemptionTerms.NONE;
     private long connection = NONE;
     private boolean recovered = true;
     private boolean answered;
@@ -132,6 +134,15 @@ public final class Framework {
     /** The latest registration, with the framework's id. */
     public FrameworkInfo info() {
         return info;
+    }
+
+    /** What it has last said about preempting its tasks. */
+    public Call.PreemptionTerms terms() {
+        return terms;
+    }
+
+    public void terms(Call.PreemptionTerms latest) {
+        terms = latest;
     }
 
     public boolean isConnected() {

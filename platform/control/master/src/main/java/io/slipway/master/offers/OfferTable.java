@@ -2,6 +2,7 @@ package io.slipway.master.offers;
 
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.FrameworkId;
+import io.slipway.mesosapi.Offer;
 import io.slipway.mesosapi.OfferId;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -13,12 +14,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The open offers, oldest first, and by agent. Owned by the master's loop. */
 public final class OfferTable {
     private final LinkedHashMap<OfferId, OpenOffer> open = new LinkedHashMap<>();
     private final Map<AgentId, Set<OfferId>> byAgent = new HashMap<>();
+
+    private Consumer<Offer> ended = offer -> {};
+
+    /** Calls the listener for each offer that is removed. */
+    public void onEnd(Consumer<Offer> listener) {
+        ended = listener;
+    }
 
     public void add(OpenOffer offer) {
         open.put(offer.offer().id(), offer);
@@ -36,10 +45,16 @@ public final class OfferTable {
         return offer;
     }
 
+    /** The offers of an agent. */
+    public List<OpenOffer> of(AgentId agent) {
+        List<OpenOffer> all = new ArrayList<>();
+        byAgent.getOrDefault(agent, Set.of()).forEach(id -> all.add(Objects.requireNonNull(open.get(id))));
+        return all;
+    }
+
     /** Removes and returns the offers of an agent. */
     public List<OpenOffer> takeOf(AgentId agent) {
-        List<OpenOffer> taken = new ArrayList<>();
-        byAgent.getOrDefault(agent, Set.of()).forEach(id -> taken.add(Objects.requireNonNull(open.get(id))));
+        List<OpenOffer> taken = of(agent);
         taken.forEach(this::remove);
         return taken;
     }
@@ -67,6 +82,7 @@ public final class OfferTable {
 
     private void remove(OpenOffer offer) {
         open.remove(offer.offer().id());
+        ended.accept(offer.offer());
         byAgent.computeIfPresent(offer.offer().agentId(), (agent, ids) -> {
             ids.remove(offer.offer().id());
             return ids.isEmpty() ? null : ids;

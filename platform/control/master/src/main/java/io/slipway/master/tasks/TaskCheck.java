@@ -6,6 +6,7 @@ import io.slipway.mesosapi.ContainerInfo;
 import io.slipway.mesosapi.ExecutorInfo;
 import io.slipway.mesosapi.PersistentVolume;
 import io.slipway.mesosapi.TaskInfo;
+import io.slipway.mesosapi.TaskPriority;
 import io.slipway.resources.Resources;
 import io.slipway.resources.Revocable;
 import java.util.HashSet;
@@ -50,6 +51,10 @@ public final class TaskCheck {
         }
         if (!left.contains(task.resources())) {
             return "Task uses more resources [" + task.resources() + "] than available [" + left + "]";
+        }
+        String priority = TaskPriority.problem(task.labels());
+        if (priority != null) {
+            return priority;
         }
         String borrowing = borrowingProblem(task);
         if (borrowing != null) {

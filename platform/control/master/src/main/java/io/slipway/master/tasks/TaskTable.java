@@ -132,7 +132,7 @@ public final class TaskTable {
 
     /** Calls {@code changed} for each task that is added, replaced or moved, with the one before or null. */
     public void onChange(BiConsumer<@Nullable Task, Task> changed) {
-        listener = changed;
+        listener = listener.andThen(changed);
     }
 
     /** The tasks of a framework on unreachable agents. */
