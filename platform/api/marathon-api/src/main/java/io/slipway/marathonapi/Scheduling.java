@@ -7,6 +7,8 @@ import io.slipway.runtime.format.Since;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 
 /**
  * What Slipway adds to the scheduling of apps, pods and jobs. In JSON these are fields of the app, of the pod's
@@ -92,5 +94,20 @@ public record Scheduling(
         }
         PlacementRules.check(path, spec, violations);
         return violations;
+    }
+
+    /**
+     * Orders waiting work, the highest rank first. Work without a priority ranks with the highest, so nothing overtakes it.
+     *
+     * @param all of everything that waits
+     */
+    public static ToIntFunction<Scheduling> ranking(Stream<Scheduling> all) {
+        int highest = all.mapToInt(one -> one.priority.orElse(0)).max().orElse(0);
+        return one -> one.priority.orElse(highest);
+    }
+
+    /** Whether it asks the master for room. A borrower does not: preemption frees nothing that is lent. */
+    public boolean preempts() {
+        return priority.isPresent() && !revocable;
     }
 }

@@ -2,8 +2,13 @@ package io.slipway.mesosapi;
 
 import io.slipway.resources.Attributes;
 import io.slipway.resources.Resources;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +42,20 @@ public record Offer(
     public Offer {
         executors = List.copyOf(executors);
         claimedVolumes = Set.copyOf(claimedVolumes);
+    }
+
+    /** Divides offers into those for each promised workload, and last the ordinary ones. No list is empty. */
+    public static List<List<Offer>> byPromise(List<Offer> all) {
+        Map<String, List<Offer>> groups = new TreeMap<>(Comparator.reverseOrder());
+        all.forEach(offer -> groups.computeIfAbsent(
+                        Objects.requireNonNullElse(offer.promisedTo, ""), any -> new ArrayList<>())
+                .add(offer));
+        return List.copyOf(groups.values());
+    }
+
+    /** Whether tasks of this workload may use it. */
+    public boolean isFor(Object workload) {
+        return promisedTo == null || promisedTo.equals(workload.toString());
     }
 
     /** Of an agent without executors and planned maintenance. */

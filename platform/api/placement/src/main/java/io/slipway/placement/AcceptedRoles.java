@@ -76,7 +76,8 @@ public record AcceptedRoles(String role, Set<String> resources, boolean borrows)
         return accepted;
     }
 
-    private static boolean isSpecial(Resource resource) {
+    /** Whether only tasks with volumes can use it. */
+    static boolean isSpecial(Resource resource) {
         Traits traits = resource.traits();
         return traits.disk() != null || traits.claim() != null || traits.volume() != null;
     }

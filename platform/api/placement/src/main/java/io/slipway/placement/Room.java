@@ -5,8 +5,6 @@ import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Fleet;
 import io.slipway.resources.Resource;
 import io.slipway.resources.Resources;
-import io.slipway.resources.Roles;
-import io.slipway.resources.Traits;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -15,7 +13,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -160,13 +157,7 @@ public final class Room {
     }
 
     private OfferCapacity offer(Node node, String role) {
-        Resources visible = free(node.agentId())
-                .filter(one -> one.role().equals(Resources.UNRESERVED) || Roles.isWithin(role, one.role()));
-        Set<String> volumes = visible.entries().stream()
-                .flatMap(one -> Stream.ofNullable(one.traits().volume()))
-                .map(Traits.Volume::id)
-                .collect(Collectors.toSet());
-        return new OfferCapacity(node, role, visible, volumes);
+        return OfferCapacity.visible(node, role, free(node.agentId()));
     }
 
     private Optional<String> overQuota(Seat seat) {

@@ -47,4 +47,9 @@ public record TaskFailure(Json json) {
     public Optional<Integer> exitCode() {
         return json.get("exitCode").number().map(Number::intValue);
     }
+
+    /** Whether the task was preempted or evicted to make room for others, and did not fail by itself. */
+    public boolean preempted() {
+        return json.get("reason").text("").equals("REASON_CONTAINER_PREEMPTED");
+    }
 }

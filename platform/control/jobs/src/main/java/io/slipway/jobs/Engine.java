@@ -1,8 +1,10 @@
 package io.slipway.jobs;
 
 import io.slipway.framework.MasterConnection;
+import io.slipway.framework.PriorityReporter;
 import io.slipway.jobs.decision.Changes;
 import io.slipway.jobs.decision.Effect;
+import io.slipway.jobs.decision.JobPriorities;
 import io.slipway.jobs.decision.Launches;
 import io.slipway.jobs.decision.Reports;
 import io.slipway.jobs.decision.Timekeeping;
@@ -77,6 +79,7 @@ final class Engine implements Shell.LeadershipListener<JobsCore>, MasterConnecti
     private final JobsCore core = new JobsCore();
     private final Shell<JobsCore, JobsRecord, Effect> shell;
     private final MasterConnection master;
+    private final PriorityReporter priorities;
 
     /** Tasks about which the master has not reported since the last subscription. */
     private final Set<TaskId> unconfirmed = new HashSet<>();
@@ -100,6 +103,11 @@ final class Engine implements Shell.LeadershipListener<JobsCore>, MasterConnecti
         this.context = context;
         EventLoop loop = context.loop();
         this.master = new MasterConnection(loop, gateway, context.ids(), this);
+        this.priorities = new PriorityReporter(
+                loop,
+                gateway,
+                new JobPriorities(core::state, config.groups(), context.clock()),
+                call -> decide(changes -> changes.send(call)));
         this.shell = new Shell<>(loop, log, Jobs.LOG_NAME, core, this::effect, this);
         JobsMeters.register(context.metrics(), core::state);
         EventLoop.Timer unusedTick = loop.every(TICK, this::tick);
@@ -110,6 +118,7 @@ final class Engine implements Shell.LeadershipListener<JobsCore>, MasterConnecti
     <T> CompletableFuture<T> submit(Function<Changes, Decision<JobsRecord, Effect, T>> decider) {
         return shell.submit((state, now) -> {
             EventLoop.Timer unused = context.loop().schedule(Duration.ZERO, this::adjust);
+            priorities.changed(JobPriorities.matter(core.state()) || !requested.isEmpty()); // a waiting job may change
             return decider.apply(changes(now));
         });
     }
@@ -155,9 +164,13 @@ final class Engine implements Shell.LeadershipListener<JobsCore>, MasterConnecti
         String restricted =
                 id == null ? null : role(run).map(gateway.waitReasons(id)::get).orElse(null);
         Launches.Misfit misfit = waitReasons.get(run.job());
-        return misfit == null
+        String offers = misfit == null
                 ? Objects.requireNonNullElse(restricted, "waits for an offer")
                 : misfit.sentence(gateway.headroom().orElse(Headroom.NONE));
+        return Optional.ofNullable(core.state().jobs().get(run.job()))
+                .map(entry -> priorities.reasons().get(entry.job().path().toString()))
+                .map(preemption -> preemption + "; " + offers)
+                .orElse(offers);
     }
 
     /** Its id at the master. Any thread. */
@@ -193,6 +206,7 @@ final class Engine implements Shell.LeadershipListener<JobsCore>, MasterConnecti
         masterProblem = "";
         waitReasons = Map.of();
         unconfirmed.clear();
+        priorities.subscribed(false);
         master.close();
     }
 
@@ -259,6 +273,9 @@ final class Engine implements Shell.LeadershipListener<JobsCore>, MasterConnecti
     private void askForOffers() {
         Map<String, String> before = requested;
         requested = ready();
+        if (!requested.equals(before)) {
+            priorities.changed(JobPriorities.matter(core.state()));
+        }
         if (!registered.containsAll(requested.values()) || (!requested.isEmpty() && registeredBorrowing != borrows())) {
             MasterConnection.Registration next = registration();
             master.call(new Call.UpdateFramework(next.framework(), next.suppressedRoles()));
@@ -336,13 +353,13 @@ final class Engine implements Shell.LeadershipListener<JobsCore>, MasterConnecti
             } else if (event instanceof Event.Update update) {
                 unconfirmed.remove(update.status().taskId());
                 decide(changes -> Reports.process(changes, update.status()));
+            } else if (event instanceof Event.WaitingExplained explained) {
+                priorities.explained(explained);
             } else if (event instanceof Event.Subscribed subscribed) {
                 onSubscribed(subscribed.frameworkId());
             }
         }
-        if (!offers.isEmpty()) {
-            launch(offers);
-        }
+        Offer.byPromise(offers).forEach(this::launch);
         adjust();
     }
 
@@ -374,6 +391,9 @@ final class Engine implements Shell.LeadershipListener<JobsCore>, MasterConnecti
         tasks().forEach(task -> unconfirmed.add(task.taskId()));
         reconcile(tasks().toList());
         decide(changes -> changes.reconcileAll());
+        decide(Timekeeping::repeatKills);
+        priorities.subscribed(true);
+        priorities.changed(JobPriorities.matter(core.state()));
     }
 
     private Stream<Attempt> tasks() {
@@ -393,6 +413,7 @@ final class Engine implements Shell.LeadershipListener<JobsCore>, MasterConnecti
     public void onDisconnected(String reason) {
         LOG.warn("jobs: lost the connection to the master ({}); tasks keep running, reconnecting", reason);
         masterProblem = "not connected to the master: " + reason;
+        priorities.subscribed(false);
     }
 
     @Override
@@ -426,6 +447,17 @@ final class Engine implements Shell.LeadershipListener<JobsCore>, MasterConnecti
                             run.id(),
                             "task",
                             task.taskId().value());
+        } else if (effect instanceof Effect.Preempted preempted) {
+            metrics().count("jobs.runs.preempted");
+            context.events()
+                    .log(
+                            "job-run-preempted",
+                            "job",
+                            preempted.run().job(),
+                            "run",
+                            preempted.run().id(),
+                            "reason",
+                            preempted.reason());
         } else if (effect instanceof Effect.Ended ended) {
             Run.End end = Objects.requireNonNull(ended.run().end());
             String outcome = end.outcome().name().toLowerCase(Locale.ROOT);

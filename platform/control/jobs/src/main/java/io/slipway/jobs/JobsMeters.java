@@ -14,6 +14,7 @@ public final class JobsMeters {
             Meter.gauge("jobs", "Jobs."),
             Meter.gauge("jobs.runs.active", "Runs of jobs that have not ended."),
             Meter.counter("jobs.runs.launched", "Tasks launched for runs of jobs."),
+            Meter.counter("jobs.runs.preempted", "Tasks of runs that were preempted or evicted."),
             Meter.counter("jobs.runs.ended", "Ended runs of jobs, by outcome.", "outcome"));
 
     private JobsMeters() {}

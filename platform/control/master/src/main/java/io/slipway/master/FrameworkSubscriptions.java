@@ -59,6 +59,7 @@ final class FrameworkSubscriptions {
             state.frameworks.add(framework);
         } else {
             framework.resubscribed(moment.now());
+            framework.terms(Call.PreemptionTerms.NONE);
             replaceSubscription(framework);
         }
         state.out.note("framework-subscribed", "framework", id.value(), "name", info.name());

@@ -180,7 +180,7 @@ final class MasterCore {
 
     /** When resources must be offered again even if nothing else happens, as {@link Moment#nanos}. */
     OptionalLong nextOfferNanos() {
-        return state.allocator.nextExpiry();
+        return priorities.nextDecision(state.allocator.nextExpiry());
     }
 
     /** Whether a framework is known and subscribed. */

@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -136,7 +137,9 @@ final class Priorities {
         own.waiters = new LinkedHashMap<>();
         own.otherRoles = waiting.otherRoles();
         for (Demand demand : waiting.demands()) {
-            if (!demand.resources().isEmpty() && !Revocable.isIn(demand.resources())) {
+            if (!demand.resources().isEmpty()
+                    && !Revocable.isIn(demand.resources())
+                    && state.guard.mayPreempt(framework.info(), demand.workload(), demand.priority())) {
                 Waiter waiter = own.waiters.computeIfAbsent(
                         demand.workload(),
                         name -> Objects.requireNonNullElseGet(
@@ -187,6 +190,13 @@ final class Priorities {
         promises.tick(moment);
         news = true;
         nextRoundNanos = Long.MIN_VALUE;
+    }
+
+    /** The earlier of this time and that of a round that is pending. */
+    OptionalLong nextDecision(OptionalLong otherNanos) {
+        return news && !stated.isEmpty() && nextRoundNanos < otherNanos.orElse(Long.MAX_VALUE)
+                ? OptionalLong.of(nextRoundNanos)
+                : otherNanos;
     }
 
     /** Completes a decision, before free resources are offered. */

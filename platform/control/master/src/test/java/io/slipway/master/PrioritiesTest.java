@@ -274,7 +274,7 @@ class PrioritiesTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void freeRoomGoesToTheHigherPriorityUnlessWorkWithoutOneHasItsTurn(boolean declared) {
-        run(task("a", 900, 1, 0), task("b", 900, 3, 0));
+        run(task("a", 900, 1, 0), task("b", 900, 3, 0).withResources(Resources.parse("cpus:3;mem:3968;ports:[80-90]")));
         want(low, 800, 1, 1);
         if (declared) {
             want(high, 10, 1, 1);

@@ -2,14 +2,17 @@ package io.slipway.scheduler;
 
 import io.slipway.endpoints.Proxies;
 import io.slipway.framework.MasterConnection;
+import io.slipway.framework.PriorityReporter;
 import io.slipway.marathonapi.ApiEvent;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.mesosapi.AgentId;
+import io.slipway.mesosapi.Call;
 import io.slipway.mesosapi.Event;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.FrameworkInfo;
 import io.slipway.mesosapi.Offer;
+import io.slipway.mesosapi.PreemptionNotice;
 import io.slipway.mesosapi.SchedulerGateway;
 import io.slipway.replication.Decision;
 import io.slipway.replication.LogException;
@@ -37,6 +40,7 @@ import io.slipway.scheduler.launch.OfferProcessor;
 import io.slipway.scheduler.launch.RestingPorts;
 import io.slipway.scheduler.offers.OfferDemand;
 import io.slipway.scheduler.offers.OfferRoles;
+import io.slipway.scheduler.priority.AppPriorities;
 import io.slipway.scheduler.reconcile.DeploymentReconciler;
 import io.slipway.scheduler.reconcile.ReconcileLoop;
 import io.slipway.scheduler.reconcile.Throttle;
@@ -110,6 +114,7 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
     private final Throttle releases;
     private final OfferDemand offerDemand;
     private final LaunchQueue launchQueue;
+    private final AppPriorities priorities;
     private final RestingPorts restingPorts;
     private final Reactivations reactivations = new Reactivations();
     private final MovedAgents movedAgents = new MovedAgents();
@@ -144,8 +149,8 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
         this.imagePulls = new ImagePulls(loop, ids, core.images(), this::pullFailed);
         this.inPlace = new InPlaceChanges(core, gateway, config.defaultAcceptedRoles(), imagePulls);
         this.everyNode = new EveryNode(loop, core, gateway, config.defaultAcceptedRoles());
-        this.published =
-                new SnapshotPublisher(SchedulerSnapshot.of(core, Map.of(), Map.of(), Map.of(), gateway, loop.clock()));
+        this.published = new SnapshotPublisher(
+                SchedulerSnapshot.of(core, Map.of(), Map.of(), Map.of(), Map.of(), gateway, loop.clock()));
         this.proxies = new Proxies(loop.clock()::nanoTime, published::runs);
         this.masterConnection = new MasterConnection(loop, gateway, ids, this);
         this.taskKiller = new TaskKiller(loop, core, proxies, masterConnection::call, events, context.events());
@@ -159,6 +164,12 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
         OfferRoles roles = new OfferRoles(config.roles(), config.defaultAcceptedRoles());
         this.offerDemand = new OfferDemand(loop, masterConnection, roles, this::registration);
         this.launchQueue = new LaunchQueue(loop, core, roles, offerDemand, this::isLeading);
+        this.priorities = new AppPriorities(
+                core,
+                config.defaultAcceptedRoles(),
+                launchQueue::isDelayed,
+                source -> new PriorityReporter(loop, gateway, source, this::sendInOrder));
+        launchQueue.onChange(priorities::changed);
         this.reconcileLoop =
                 new ReconcileLoop(loop, core, launchQueue, this::reconcileRound, publishing, this::isLeading);
         EffectRunner effects = new EffectRunner(taskKiller, events, context.events(), metrics, this::updateSnapshot);
@@ -345,6 +356,7 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
         taskKiller.forget();
         observer.forget();
         movedAgents.forget();
+        priorities.subscribed(false);
         everyNode.forget();
         offerProcessor.forget();
     }
@@ -376,7 +388,7 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
     }
 
     private void updateSnapshot() {
-        updateSnapshot(SchedulerSnapshot.of(core, Map.of(), Map.of(), obstacles(), gateway, loop.clock()));
+        updateSnapshot(SchedulerSnapshot.of(core, Map.of(), Map.of(), obstacles(), Map.of(), gateway, loop.clock()));
     }
 
     private void updateSnapshot(SchedulerSnapshot next) {
@@ -411,10 +423,12 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
     @Override
     public void onEvents(List<Event> events) {
         List<StatusUpdates.Report> reports = new ArrayList<>();
+        List<StatusUpdates.Report> notices = new ArrayList<>();
         List<Offer> offers = new ArrayList<>();
         for (Event event : events) {
             if (event instanceof Event.Update update) {
-                reports.add(StatusUpdates.Report.of(update.status()));
+                (PreemptionNotice.of(update.status()).isPresent() ? notices : reports)
+                        .add(StatusUpdates.Report.of(update.status()));
             } else if (event instanceof Event.Offers more) {
                 offers.addAll(more.offers());
             } else {
@@ -425,6 +439,27 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
         }
         onUpdates(reports);
         onOffers(offers);
+        onNotices(notices);
+    }
+
+    private void onNotices(List<StatusUpdates.Report> notices) {
+        for (int begin = 0; begin < notices.size(); begin += StatusUpdates.TOGETHER_MAX) {
+            List<StatusUpdates.Report> these =
+                    notices.subList(begin, Math.min(notices.size(), begin + StatusUpdates.TOGETHER_MAX));
+            if (decideNow(builder -> priorities.answer(builder, these), 0) > 0) {
+                reconcileLoop.soon();
+            }
+        }
+    }
+
+    /** Sends a call after those of earlier decisions. */
+    private void sendInOrder(Call call) {
+        decideNow(
+                builder -> {
+                    builder.send(call);
+                    return builder.decide(true);
+                },
+                false);
     }
 
     /** Processes offers together, in one launch plan, and clears the list. */
@@ -504,6 +539,9 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
     private void onEvent(Event event) {
         if (event instanceof Event.Subscribed subscribed) {
             onSubscribed(subscribed);
+        } else if (event instanceof Event.WaitingExplained explained) {
+            priorities.explained(explained);
+            publishing.soon();
         } else if (event instanceof Event.Failure failure) {
             AgentId agent = failure.agentId();
             LOG.info("scheduler: agent {} is gone: {}", agent, failure.message());
@@ -534,6 +572,7 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
         });
         reconcileLoop.connectionChanged(true);
         launchQueue.subscribed();
+        priorities.subscribed(true);
         masterResync.begin();
         reconcileLoop.run(core.everyApp());
         publishing.soon();
@@ -546,6 +585,7 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
         masterResync.end();
         masterProblem = "is not connected to the master: " + reason;
         reconcileLoop.connectionChanged(false);
+        priorities.subscribed(false);
         events.accept(new ApiEvent.SchedulerDisconnected(loop.clock().now()));
     }
 
@@ -656,7 +696,13 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
         return decide(builder -> new Decision<>(
                 List.of(),
                 List.of(new Effect.PublishSnapshot(SchedulerSnapshot.of(
-                        core, launchQueue.stats(), launchQueue.delayTimes(), obstacles(), gateway, loop.clock()))),
+                        core,
+                        launchQueue.stats(),
+                        launchQueue.delayTimes(),
+                        obstacles(),
+                        priorities.reasons(),
+                        gateway,
+                        loop.clock()))),
                 Boolean.TRUE));
     }
 }

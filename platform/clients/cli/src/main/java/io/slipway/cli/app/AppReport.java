@@ -47,7 +47,12 @@ public final class AppReport {
     /** The report for a reader who sees the deployment already. */
     public List<String> withoutDeployments(App app) {
         List<String> lines = new ArrayList<>();
-        lines.add(app.id() + ": " + summary(app));
+        lines.add(app.id() + ": " + summary(app)
+                + app.json()
+                        .get("priority")
+                        .number()
+                        .map(level -> ", priority " + level)
+                        .orElse(""));
         if (!app.tasks().isEmpty()) {
             lines.addAll(indented(tasks(app.tasks(), new PortNames(client, List.of(app)), now)));
         }
@@ -138,6 +143,12 @@ public final class AppReport {
     }
 
     private List<String> failure(TaskFailure failure) {
+        if (failure.preempted()) {
+            return List.of(
+                    "Last preemption, " + Format.since(failure.timestamp(), now) + " ago on " + failure.host() + ": "
+                            + failure.message(),
+                    "  task " + failure.taskId());
+        }
         List<String> lines = new ArrayList<>();
         lines.add("Last failure, " + Format.since(failure.timestamp(), now) + " ago on " + failure.host() + ": "
                 + (failure.message().isEmpty() ? failure.state() : failure.message()));

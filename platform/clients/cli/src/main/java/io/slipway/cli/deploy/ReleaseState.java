@@ -44,6 +44,7 @@ record ReleaseState(List<App> apps, List<QueueEntry> waiting) {
             Stream.concat(
                             app.lastFailure().stream(),
                             app.tasks().stream().flatMap(task -> task.lastFailures().stream()))
+                    .filter(failure -> !failure.preempted())
                     .filter(failure ->
                             isCurrent(app, failure.json().get("version").text("")))
                     .filter(failure ->

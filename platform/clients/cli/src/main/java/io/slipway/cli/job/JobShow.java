@@ -40,7 +40,11 @@ final class JobShow extends ApiCommand {
         terminal().line("  runs  " + command);
         terminal()
                 .line("  with  " + Format.decimal(run.get("cpus").decimal(0)) + " CPUs, "
-                        + Format.mebibytes(run.get("mem").decimal(0)));
+                        + Format.mebibytes(run.get("mem").decimal(0))
+                        + run.get("priority")
+                                .number()
+                                .map(level -> ", priority " + level)
+                                .orElse(""));
         job.json()
                 .get("dependencies")
                 .items()

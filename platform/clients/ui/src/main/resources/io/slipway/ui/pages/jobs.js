@@ -102,6 +102,7 @@ function Details({ job }) {
           ['Description', job.description], ['Image', job.run.docker?.image],
           ['Command', html`<code><${Folded} text=${job.run.cmd ?? job.run.args?.join(' ') ?? ''} /></code>`],
           ['Resources', `${count(job.run.cpus, 'CPU')}, ${mebibytes(job.run.mem)}`],
+          ['Priority', job.run.priority?.toString()],
           ['Schedules', job.schedules?.length ? job.schedules.map(schedule) : 'None'],
           ['Runs after', job.dependencies?.map(one => one.id).join(', ')],
           ['Waits for removed jobs', job.missingDependencies?.join(', ')],

@@ -63,6 +63,7 @@ function Definition({ service, spec }) {
         ['Not updated', service.coverage?.behind.map(sentence).join('. ')],
         ['Prefers', (spec.scheduling ?? spec).preferences?.map(one => `${one.constraint.join(' ')} (${one.weight})`).join(', ')],
         ['Role', spec.role !== '*' && spec.role],
+        ['Priority', (spec.scheduling ?? spec).priority?.toString()],
         ['Health checks', spec.containers ? '' : checks.join('; ') || 'None'],
         ['Configured', html`<${Time} at=${service.configuredAt} />`],
         ['Labels', ownLabels && html`<${Labels} service=${service} labels=${spec.labels} />`],
@@ -85,7 +86,7 @@ function LastFailure({ service, failure }) {
   const log = may.readFiles(service.id) && failure.agent
     && html`<a href=${links.service(service.id, 'logs', { task: failure.task })}>Read its log</a>`;
   return html`
-    <${Card} title="Last failure" aside=${log}>
+    <${Card} title=${failure.preempted ? 'Last preemption' : 'Last failure'} aside=${log}>
       <${Facts} of=${[
         ['What', html`<${Folded} text=${sentence(failure.message)} />`],
         ['Exit code', failure.exitCode],

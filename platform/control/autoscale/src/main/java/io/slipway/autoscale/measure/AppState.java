@@ -77,7 +77,7 @@ public record AppState(
         }
         Map<String, Instant> failures = new HashMap<>();
         ends.stream()
-                .filter(end -> CRASHES.contains(end.state()))
+                .filter(end -> CRASHES.contains(end.state()) && !"REASON_CONTAINER_PREEMPTED".equals(end.reason()))
                 .forEach(end -> failures.put(end.taskId(), end.timestamp()));
         List<String> deployments = view.deployment().isEmpty() ? List.of() : List.of(view.deployment());
         return Optional.of(new AppState(app, policy, tasks, placed, deployments, failures));

@@ -60,7 +60,8 @@ public final class Changes {
         record(new JobsRecord.RunPut(run));
     }
 
-    void send(Call call) {
+    /** Sends a call when the decision is durable. */
+    public void send(Call call) {
         effects.add(new Effect.Send(call));
     }
 

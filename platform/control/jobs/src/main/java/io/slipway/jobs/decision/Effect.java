@@ -11,6 +11,9 @@ public sealed interface Effect {
     /** A task of a run was launched. */
     record Launched(Run run) implements Effect {}
 
+    /** The task of a run is preempted or evicted. */
+    record Preempted(Run run, String reason) implements Effect {}
+
     /** A run has ended. */
     record Ended(Run run) implements Effect {}
 }

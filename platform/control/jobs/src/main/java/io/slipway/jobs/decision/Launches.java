@@ -10,6 +10,7 @@ import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.GroupScope;
 import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.Scheduling;
 import io.slipway.marathonapi.Timestamps;
 import io.slipway.marathonapi.ValidationFailure;
 import io.slipway.mesosapi.AgentId;
@@ -44,6 +45,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.ToIntFunction;
 
 /** Launches runs on offers. */
 public final class Launches {
@@ -91,14 +93,20 @@ public final class Launches {
     /**
      * Launches as many runs as fit into the offers, and declines the other offers.
      *
+     * @param offers one of the lists of {@link Offer#byPromise}
      * @param portSeed any number
      * @return why the runs of a job do not fit, by job
      */
     public static Map<String, Misfit> launch(
             Changes changes, List<Offer> offers, TaskMaker tasks, Group groups, int portSeed) {
         Map<String, AppDefinition> apps = apps(changes, groups);
+        apps.values().removeIf(app -> !offers.get(0).isFor(app.id()));
+        ToIntFunction<Scheduling> ranking =
+                Scheduling.ranking(apps.values().stream().map(AppDefinition::scheduling));
         List<Run> ready = ready(changes.state(), changes.now()).stream()
                 .filter(run -> apps.containsKey(run.job()))
+                .sorted(Comparator.comparingInt(run -> -ranking.applyAsInt(
+                        Objects.requireNonNull(apps.get(run.job())).scheduling())))
                 .toList();
         List<PendingInstance> pending = new ArrayList<>();
         for (Run run : ready) {
@@ -126,7 +134,7 @@ public final class Launches {
         ready.forEach(run -> {
             PlacementFailure failure =
                     plan.failures().get(job(changes, run.job()).path());
-            if (failure != null) {
+            if (failure != null && offers.get(0).promisedTo() == null) {
                 misfit(failure, offers).ifPresent(misfit -> reasons.put(run.job(), misfit));
             }
         });
@@ -155,6 +163,11 @@ public final class Launches {
         return placed;
     }
 
+    /** @throws ValidationFailure if the job breaks a rule of this version */
+    static AppDefinition app(Job job, Group groups) {
+        return JobApp.of(job).with().role(role(job, groups)).build();
+    }
+
     private static Job job(Changes changes, String id) {
         return changes.job(id).map(JobEntry::job).orElseThrow();
     }
@@ -167,12 +180,7 @@ public final class Launches {
         Map<String, AppDefinition> apps = new HashMap<>();
         for (Run run : ready(changes.state(), changes.now())) {
             try {
-                apps.computeIfAbsent(
-                        run.job(),
-                        id -> JobApp.of(job(changes, id))
-                                .with()
-                                .role(role(job(changes, id), groups))
-                                .build());
+                apps.computeIfAbsent(run.job(), id -> app(job(changes, id), groups));
             } catch (ValidationFailure e) {
                 Run unused = Runs.end(
                         changes, run, Run.Outcome.FAILED, "the definition of its job is not valid: " + e.getMessage());

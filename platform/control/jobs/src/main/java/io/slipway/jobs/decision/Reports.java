@@ -6,6 +6,7 @@ import io.slipway.jobs.state.JobEntry;
 import io.slipway.jobs.state.Run;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Call;
+import io.slipway.mesosapi.PreemptionNotice;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.TaskStatus;
 import java.time.Duration;
@@ -16,7 +17,7 @@ import java.util.UUID;
 /**
  * What follows from a report about a task.
  *
- * <p>A task that never started is launched again, whatever the restart policy. A task that has failed is
+ * <p>A task that never started, or was preempted, is launched again at once in any case. A task that has failed is
  * launched again if the policy says so, with growing pauses, until the run's deadline.
  */
 public final class Reports {
@@ -44,8 +45,17 @@ public final class Reports {
     }
 
     private static void apply(Changes changes, Run run, TaskStatus status, boolean ended) {
-        Attempt task = run.task().orElseThrow();
-        if (ended) {
+        Attempt before = run.task().orElseThrow();
+        Attempt task = status.reason() == TaskStatus.Reason.REASON_CONTAINER_PREEMPTED
+                ? before.preemptedBecause(message(status))
+                : before;
+        if (task.preempted() && !before.preempted()) {
+            changes.effect(new Effect.Preempted(run, task.message()));
+        }
+        if (PreemptionNotice.of(status).isPresent()) {
+            changes.put(run.withTask(task));
+            Runs.kill(changes, task);
+        } else if (ended) {
             ended(changes, run, task.ended(status.state(), changes.now(), message(status)), neverStarted(task, status));
         } else if (status.state() != task.state()) {
             changes.put(run.withTask(task.in(status.state(), changes.now(), status.message())));
@@ -85,7 +95,7 @@ public final class Reports {
             Run unused = Runs.end(changes, run, Run.Outcome.SUCCESS, "");
         } else if (stopping != null) {
             Run unused = Runs.end(changes, run, Run.Outcome.FAILED, stopping);
-        } else if (neverStarted) {
+        } else if (neverStarted || task.preempted()) {
             changes.put(run.readyAt(changes.now()));
         } else if (template.filter(RunTemplate::restartsOnFailure).isPresent()) {
             restart(changes, run, template.get(), task.message());
@@ -95,7 +105,8 @@ public final class Reports {
     }
 
     private static void restart(Changes changes, Run run, RunTemplate template, String failure) {
-        Instant next = changes.now().plus(pause(run.attempts().size()));
+        Instant next = changes.now().plus(pause((int)
+                run.attempts().stream().filter(task -> !task.preempted()).count()));
         Optional<Duration> deadline = template.activeDeadline();
         if (deadline.isPresent() && next.isAfter(run.createdAt().plus(deadline.get()))) {
             Run unused = Runs.end(

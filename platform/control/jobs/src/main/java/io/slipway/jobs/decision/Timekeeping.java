@@ -3,6 +3,7 @@ package io.slipway.jobs.decision;
 import io.slipway.jobs.schedule.DueRun;
 import io.slipway.jobs.schedule.DueRuns;
 import io.slipway.jobs.schedule.Schedule;
+import io.slipway.jobs.state.Attempt;
 import io.slipway.jobs.state.JobEntry;
 import io.slipway.jobs.state.JobsRecord;
 import io.slipway.jobs.state.JobsState;
@@ -151,7 +152,8 @@ public final class Timekeeping {
     public static void repeatKills(Changes changes) {
         for (JobEntry entry : changes.state().jobs().values()) {
             for (Run run : entry.runs().values()) {
-                if (run.stopping() != null) {
+                if (run.stopping() != null
+                        || run.task().filter(Attempt::preempted).isPresent()) {
                     run.task().ifPresent(task -> Runs.kill(changes, task));
                 }
             }

@@ -23,6 +23,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Jobs, schedules and runs in the JSON of Metronome. */
@@ -123,10 +125,7 @@ final class Views {
                     Json.texts(run.attempts().stream()
                             .map(attempt -> attempt.taskId().value())
                             .toList()));
-            if (end != null && !end.reason().isEmpty()) {
-                json.put("reason", end.reason());
-            }
-            return json;
+            return withReason(json, run, end == null ? "" : end.reason());
         });
     }
 
@@ -157,7 +156,14 @@ final class Views {
             put(json, "nominalAt", nominal.time());
         }
         String reason = end != null ? end.reason() : run.stopping() != null ? run.stopping() : jobs.waitReason(run);
-        return reason.isEmpty() ? json : json.put("reason", reason);
+        return withReason(json, run, reason);
+    }
+
+    private static ObjectNode withReason(ObjectNode json, Run run, String reason) {
+        String all = Stream.of(reason, run.preemptions())
+                .filter(text -> !text.isEmpty())
+                .collect(Collectors.joining("; "));
+        return all.isEmpty() ? json : json.put("reason", all);
     }
 
     private ObjectNode task(Attempt task) {
@@ -166,6 +172,9 @@ final class Views {
         put(json, "completedAt", task.completedAt());
         json.put("status", task.state().name());
         json.put("agentId", task.agentId().value()).put("host", task.host());
+        if (task.preempted()) {
+            json.put("preempted", true);
+        }
         jobs.sandbox(task.taskId()).ifPresent(path -> json.put("sandbox", path));
         return task.message().isEmpty() ? json : json.put("message", task.message());
     }

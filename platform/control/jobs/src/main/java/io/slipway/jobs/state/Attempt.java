@@ -1,9 +1,11 @@
 package io.slipway.jobs.state;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskState;
+import io.slipway.runtime.format.Since;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param state the latest state
  * @param stateSince when that state was recorded
  * @param message why it is in this state; may be empty
+ * @param preempted whether it has to make room for others; the message then says for whom
  */
 public record Attempt(
         @JsonProperty("task") TaskId taskId,
@@ -29,10 +32,13 @@ public record Attempt(
         @JsonProperty("completed") @Nullable Instant completedAt,
         TaskState state,
         @JsonProperty("since") Instant stateSince,
-        String message) {
+        String message,
+
+        @Since(level = 2, feature = "preempting a job") @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+        boolean preempted) {
     /** A task that is being launched. */
     public static Attempt launched(TaskId taskId, AgentId agentId, String host, Instant now) {
-        return new Attempt(taskId, agentId, host, now, null, null, TaskState.TASK_STAGING, now, "");
+        return new Attempt(taskId, agentId, host, now, null, null, TaskState.TASK_STAGING, now, "", false);
     }
 
     /** Whether it has not ended. */
@@ -43,11 +49,18 @@ public record Attempt(
     /** A copy in another state, which is not final. */
     public Attempt in(TaskState next, Instant now, String why) {
         Instant started = startedAt == null && next == TaskState.TASK_RUNNING ? now : startedAt;
-        return new Attempt(taskId, agentId, host, launchedAt, started, null, next, now, why);
+        return new Attempt(
+                taskId, agentId, host, launchedAt, started, null, next, now, preempted ? message : why, preempted);
     }
 
     /** A copy that has ended. */
     public Attempt ended(TaskState last, Instant now, String why) {
-        return new Attempt(taskId, agentId, host, launchedAt, startedAt, now, last, now, why);
+        return new Attempt(
+                taskId, agentId, host, launchedAt, startedAt, now, last, now, preempted ? message : why, preempted);
+    }
+
+    /** A copy that is preempted or evicted. */
+    public Attempt preemptedBecause(String why) {
+        return new Attempt(taskId, agentId, host, launchedAt, startedAt, completedAt, state, stateSince, why, true);
     }
 }

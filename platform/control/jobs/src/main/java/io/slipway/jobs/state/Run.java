@@ -2,6 +2,7 @@ package io.slipway.jobs.state;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.slipway.mesosapi.TaskState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,6 +86,18 @@ public record Run(
     /** Whether it waits for resources, or for its next attempt. */
     public boolean needsTask() {
         return end == null && readyAt != null && task().isEmpty();
+    }
+
+    /** How often it had to make room, and why the last time; empty if it never had to. */
+    public String preemptions() {
+        List<Attempt> all = attempts.stream()
+                .filter(task -> task.preempted() && task.state() != TaskState.TASK_FINISHED)
+                .toList();
+        return all.isEmpty()
+                ? ""
+                : "interrupted " + (all.size() == 1 ? "once" : all.size() + " times, last") + " on "
+                        + all.get(all.size() - 1).host() + ": "
+                        + all.get(all.size() - 1).message();
     }
 
     /** Its state in the words of Metronome. */

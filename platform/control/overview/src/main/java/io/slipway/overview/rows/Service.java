@@ -83,7 +83,7 @@ record Service(RunSpec spec, ServiceStatus status, int wanted, int ready, int wa
         int recent = 0;
         for (Failure failure : snapshot.failures().getOrDefault(spec.id(), List.of())) {
             boolean current = !failure.version().isBefore(spec.versionInfo().lastConfigChangeAt());
-            boolean own = !OF_AGENTS.contains(Condition.of(failure.state()));
+            boolean own = !failure.isPreemption() && !OF_AGENTS.contains(Condition.of(failure.state()));
             recent += own && current && failure.timestamp().isAfter(now.minus(RECENT)) ? 1 : 0;
         }
         return recent;

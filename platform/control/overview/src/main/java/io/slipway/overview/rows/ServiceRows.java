@@ -247,6 +247,7 @@ public final class ServiceRows {
                 .put("host", failure.host())
                 .put("message", failure.message())
                 .put("exitCode", failure.exitCode())
+                .put("preempted", failure.isPreemption())
                 .put("version", Timestamps.format(failure.version()))
                 .put("time", failure.timestamp().toString());
     }

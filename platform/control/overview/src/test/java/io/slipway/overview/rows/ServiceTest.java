@@ -99,6 +99,7 @@ class ServiceTest {
                 Map.of(),
                 Map.of(),
                 Map.of(),
+                Map.of(),
                 null,
                 unused,
                 new SimulatedTime());

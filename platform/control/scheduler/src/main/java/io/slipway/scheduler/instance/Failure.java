@@ -3,6 +3,7 @@ package io.slipway.scheduler.instance;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.slipway.marathonapi.PathId;
 import io.slipway.mesosapi.AgentId;
+import io.slipway.mesosapi.PreemptionNotice;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.TaskStatus;
@@ -10,7 +11,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A task that ended although nobody killed it.
+ * A task that ended although nobody killed it, or that had to make room for others.
  *
  * @param app the app
  * @param taskId the task
@@ -37,6 +38,37 @@ public record Failure(
         Instant version,
         Instant timestamp) {
     private static final int SIGNAL_BASE = 128;
+
+    /** Whether the task was preempted or evicted, which says nothing against its app. */
+    public boolean isPreemption() {
+        return reason == TaskStatus.Reason.REASON_CONTAINER_PREEMPTED;
+    }
+
+    /**
+     * What to record of this end; null if it was wanted. A preemption is told by the reason for the kill, because a new
+     * master knows nothing of it.
+     */
+    @Nullable
+    Failure unlessWanted(Instance instance) {
+        if (!instance.isToBeKilled()) {
+            return this;
+        }
+        String why = instance.killReason();
+        return why == null || !why.startsWith(PreemptionNotice.PREFIX)
+                ? null
+                : new Failure(
+                        app,
+                        taskId,
+                        state,
+                        source,
+                        TaskStatus.Reason.REASON_CONTAINER_PREEMPTED,
+                        why,
+                        exitCode,
+                        agentId,
+                        host,
+                        version,
+                        timestamp);
+    }
 
     /** Adds the cause from {@code status}, a later status update of the same task. */
     public Failure explainedBy(TaskStatus status) {

@@ -240,9 +240,16 @@ public record Instance(
      * @param config when the configuration that it runs last changed
      */
     public Instance staying(Instant config) {
+        return of(version, config).saying("");
+    }
+
+    /** Returns a copy whose task has this message. Only valid if it has a task. */
+    public Instance saying(String message) {
         Run run = placed();
-        Run silent = run.reported(run.startedAt(), run.healthy(), run.health(), "", run.containerId());
-        return of(version, config).as(condition, since, silent);
+        return as(
+                condition,
+                since,
+                run.reported(run.startedAt(), run.healthy(), run.health(), message, run.containerId()));
     }
 
     /** Returns a copy that waits for an offer for its next task. */

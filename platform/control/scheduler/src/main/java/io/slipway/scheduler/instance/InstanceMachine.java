@@ -41,7 +41,7 @@ public final class InstanceMachine {
          *
          * @param ended the final condition
          * @param next the instance with its next incarnation; null if the instance is removed
-         * @param failure set if nobody killed the task
+         * @param failure set if nobody killed the task, or it was preempted
          */
         record Ended(
                 Condition ended,
@@ -130,7 +130,7 @@ public final class InstanceMachine {
     }
 
     private static Outcome ended(Instance instance, Run run, TaskStatus status, Condition condition, Instant now) {
-        Failure failure = instance.isToBeKilled() ? null : failure(instance, run, status);
+        Failure failure = failure(instance, run, status).unlessWanted(instance);
         Instance next = instance.goal().stays() ? instance.again(now) : null;
         return new Outcome.Ended(condition, next, failure);
     }

@@ -92,13 +92,16 @@ final class PodMachine {
         PodTask cause = tasks.stream()
                 .min(Comparator.comparingInt(PodMachine::rank).thenComparing(PodTask::since))
                 .orElseThrow();
-        Failure failure = instance.isToBeKilled() ? null : failure(instance, run, cause);
+        Failure failure = failure(instance, run, cause).unlessWanted(instance);
         Instance next = instance.goal().stays() ? instance.again(cause.since()) : null;
         return new Outcome.Ended(cause.condition(), next, failure);
     }
 
     /** Ranks the causes of an instance's end: most killed tasks were killed because another one failed. */
     private static int rank(PodTask task) {
+        if (task.reason() == TaskStatus.Reason.REASON_CONTAINER_PREEMPTED) {
+            return -1;
+        }
         return switch (task.condition()) {
             case FINISHED -> 2;
             case KILLED -> 1;

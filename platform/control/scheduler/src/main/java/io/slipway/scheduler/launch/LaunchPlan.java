@@ -5,6 +5,7 @@ import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.PodDefinition;
 import io.slipway.marathonapi.RunSpec;
+import io.slipway.marathonapi.Scheduling;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Call;
 import io.slipway.mesosapi.Filters;
@@ -12,7 +13,6 @@ import io.slipway.mesosapi.Offer;
 import io.slipway.mesosapi.OfferId;
 import io.slipway.mesosapi.PersistentVolume;
 import io.slipway.mesosapi.TaskInfo;
-import io.slipway.placement.Constraints;
 import io.slipway.placement.DataLocation;
 import io.slipway.placement.Match;
 import io.slipway.placement.Node;
@@ -22,7 +22,6 @@ import io.slipway.placement.Placement;
 import io.slipway.placement.PlacementFailure;
 import io.slipway.placement.PlacementInput;
 import io.slipway.placement.Plan;
-import io.slipway.placement.Requirements;
 import io.slipway.placement.Strategy;
 import io.slipway.replication.Decision;
 import io.slipway.resources.Resources;
@@ -31,7 +30,6 @@ import io.slipway.runtime.metrics.Metrics;
 import io.slipway.scheduler.decision.ApiEvents;
 import io.slipway.scheduler.decision.DecisionBuilder;
 import io.slipway.scheduler.decision.Effect;
-import io.slipway.scheduler.deployment.KillOrder;
 import io.slipway.scheduler.instance.Claims;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.instance.InstanceMachine;
@@ -40,7 +38,6 @@ import io.slipway.scheduler.instance.VolumeLocation;
 import io.slipway.scheduler.instance.WaitingQueue;
 import io.slipway.scheduler.journal.Entry;
 import io.slipway.scheduler.offers.OfferStats;
-import io.slipway.scheduler.release.Split;
 import io.slipway.scheduler.state.SchedulerCore;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,11 +46,11 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -104,7 +101,7 @@ public final class LaunchPlan {
         offers.forEach(offer -> assigned.add(new ArrayList<>(0)));
     }
 
-    /** Creates a plan. */
+    /** Creates a plan for one of the lists of {@link Offer#byPromise}. */
     public static LaunchPlan plan(SchedulerCore core, List<Offer> offers, Instant now, Context context) {
         LaunchPlan launchPlan = new LaunchPlan(core, context, offers);
         launchPlan.plan(now);
@@ -140,20 +137,20 @@ public final class LaunchPlan {
     }
 
     private void plan(Instant now) {
-        Map<PathId, Waiting> waiting = new HashMap<>();
+        Map<PathId, WaitingApp> waiting = new HashMap<>();
         Map<PathId, List<Node>> placed = new HashMap<>();
         for (PathId id : core.instances().waitingApps()) {
-            RunSpec app = toLaunch(id).orElse(null);
-            if (app != null && !context.delayed().test(app)) {
-                Requirements requirements = Requirements.of(app, context.defaultAcceptedRoles());
-                if (app.isResident() && UniqueHosts.applies(app, core.volumes(id), offers)) {
-                    waiting.put(id, new Waiting(app, requirements.with(Constraints.OWN_HOST), false));
-                    placed.put(id, UniqueHosts.taken(app, core.volumes(id), currentNodes(app)));
-                } else {
-                    waiting.put(
-                            id, new Waiting(app, requirements, core.split(id).isPresent()));
-                    placed.put(id, currentNodes(app));
-                }
+            if (offers.get(0).isFor(id)) {
+                WaitingApp.of(
+                                core,
+                                id,
+                                context.defaultAcceptedRoles(),
+                                context.delayed(),
+                                () -> offers.stream().map(Offer::hostname))
+                        .ifPresent(app -> {
+                            waiting.put(id, app);
+                            placed.put(id, app.placed());
+                        });
             }
         }
         if (waiting.isEmpty()) {
@@ -166,38 +163,30 @@ public final class LaunchPlan {
                 context.strategy(),
                 context.portSeed(),
                 context.resting().of(offers.stream().map(Offer::agentId).toList()));
-        Plan plan =
-                Placement.plan(input, new Candidates(waiting, core.instances().waiting(id -> rank(waiting.get(id)))));
+        ToIntFunction<Scheduling> ranking = Scheduling.ranking(
+                waiting.values().stream().map(one -> one.app().scheduling()));
+        Plan plan = Placement.plan(
+                input, new Candidates(waiting, core.instances().waiting(id -> rank(waiting.get(id), ranking))));
         plan.assignments()
                 .forEach(assignment -> assigned.get(assignment.offer()).add(assignment));
         updateStats(plan, now);
     }
 
-    /** An instance for every node has no other place to go, and an update has freed the room for it. */
-    private static int rank(@Nullable Waiting waiting) {
-        return waiting != null && waiting.app.isOnEveryNode() ? 1 : 0;
+    /** By priority; then an instance for every node, which has no other place to go and may have freed the room. */
+    private static int rank(@Nullable WaitingApp waiting, ToIntFunction<Scheduling> ranking) {
+        return waiting == null
+                ? 0
+                : 2 * ranking.applyAsInt(waiting.app().scheduling())
+                        + (waiting.app().isOnEveryNode() ? 1 : 0);
     }
-
-    /** A plan has one version of each app. Of two, the one that a release keeps comes first. */
-    private Optional<RunSpec> toLaunch(PathId id) {
-        return core.split(id)
-                .filter(split -> !context.delayed().test(split.old())
-                        && core.instances(id).stream()
-                                .anyMatch(instance -> instance.isWaiting() && !split.isNew(instance)))
-                .map(Split::old)
-                .or(() -> core.runSpec(id));
-    }
-
-    /** A waiting app that is not in back-off. */
-    private record Waiting(RunSpec app, Requirements requirements, boolean divided) {}
 
     /** Provides the waiting instances for placement, up to the limit of a plan. */
     private final class Candidates implements Placement.WorkQueue {
-        private final Map<PathId, Waiting> apps;
+        private final Map<PathId, WaitingApp> apps;
         private final WaitingQueue instances;
         private boolean resident;
 
-        Candidates(Map<PathId, Waiting> apps, WaitingQueue instances) {
+        Candidates(Map<PathId, WaitingApp> apps, WaitingQueue instances) {
             this.apps = apps;
             this.instances = instances;
         }
@@ -209,14 +198,13 @@ public final class LaunchPlan {
                 if (instance == null) {
                     return null;
                 }
-                Waiting of = apps.get(instance.app());
+                WaitingApp of = apps.get(instance.app());
                 if (of == null) {
                     instances.dropApp();
-                } else if (!of.divided
-                        || core.definition(instance).filter(of.app::equals).isPresent()) {
-                    resident = of.app.isResident();
-                    candidates.add(new Candidate(of.app, instance));
-                    return new PendingInstance(of.requirements, instance.index(), dataLocation(of.app, instance));
+                } else if (of.launches(core, instance)) {
+                    resident = of.app().isResident();
+                    candidates.add(new Candidate(of.app(), instance));
+                    return new PendingInstance(of.requirements(), instance.index(), dataLocation(of.app(), instance));
                 }
             }
             return null;
@@ -249,7 +237,9 @@ public final class LaunchPlan {
         Set<PathId> done = new HashSet<>();
         for (Candidate candidate : candidates) {
             PlacementFailure refused = plan.failures().get(candidate.app().id());
-            if (refused != null && done.add(candidate.app().id())) {
+            if (refused != null
+                    && offers.get(0).promisedTo() == null
+                    && done.add(candidate.app().id())) {
                 updateStats(
                         candidate.instance(), before -> countRejections(before, before.refused(offers, refused, now)));
             }
@@ -271,23 +261,6 @@ public final class LaunchPlan {
         stats.compute(
                 instance.app(),
                 (app, before) -> more.apply(before == null ? OfferStats.begin(instance.since()) : before));
-    }
-
-    /**
-     * The nodes that count for the app's constraints. Instances of older versions do not count, because they are being
-     * replaced.
-     */
-    private List<Node> currentNodes(RunSpec app) {
-        if (app.scheduling().everyNode()) {
-            return KillOrder.nodes(core.instances(app.id())); // a node never has two, whatever their versions
-        }
-        if (app.constraints().isEmpty() && app.preferences().isEmpty()) {
-            return List.of();
-        }
-        return KillOrder.nodes(core.instances(app.id()).stream()
-                .filter(instance -> instance.isActive()
-                        && instance.configVersion().equals(app.versionInfo().lastConfigChangeAt()))
-                .toList());
     }
 
     private @Nullable DataLocation dataLocation(RunSpec app, Instance instance) {

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * The launch queue: which apps have instances that wait to be launched, which of them are in back-off after failures,
@@ -27,6 +28,7 @@ public final class LaunchQueue {
     private final OfferRoles roles;
     private final OfferDemand offerDemand;
     private final BooleanSupplier leading;
+    private Consumer<Set<PathId>> listener = changed -> {};
     private final LaunchBackoff backoff = new LaunchBackoff();
     private final Set<PathId> apps = new TreeSet<>();
     private Map<PathId, OfferStats> stats = new TreeMap<>();
@@ -40,6 +42,11 @@ public final class LaunchQueue {
         this.offerDemand = offerDemand;
         this.leading = leading;
         EventLoop.Timer unused = loop.every(OfferDemand.REPEAT, () -> demand(apps));
+    }
+
+    /** Calls the listener with the apps whose definitions, instances or back-off may have changed. */
+    public void onChange(Consumer<Set<PathId>> changed) {
+        listener = changed;
     }
 
     /** This process became the leader: starts with an empty queue. */
@@ -95,6 +102,7 @@ public final class LaunchQueue {
         if (!leading.getAsBoolean()) {
             return;
         }
+        listener.accept(changed);
         Set<String> usable = new TreeSet<>();
         for (PathId id : changed) {
             Set<String> some = roles.wantedBy(id);

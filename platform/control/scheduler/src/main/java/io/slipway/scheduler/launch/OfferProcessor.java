@@ -11,7 +11,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Processes offers in the order of their arrival. All offers that arrived since the last plan go into the next one. A
+ * Processes offers in the order of their arrival. All offers that arrived since the last plan go into the next one,
+ * except that those promised to an app get a plan of their own first. A
  * plan is carried out in parts, so that other tasks can run on the loop in between. On the owner's loop.
  */
 public final class OfferProcessor {
@@ -53,9 +54,10 @@ public final class OfferProcessor {
         posted = false;
         LaunchPlan present = current;
         if (present == null) {
-            List<Offer> all = offers;
+            List<List<Offer>> groups = Offer.byPromise(offers);
             offers = new ArrayList<>();
-            present = plan.apply(all);
+            groups.stream().skip(1).forEach(offers::addAll);
+            present = plan.apply(groups.get(0));
         }
         boolean goesOn = part.test(present) && !present.isDone();
         current = goesOn ? present : null;

@@ -2,7 +2,6 @@ package io.slipway.scheduler.launch;
 
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.ServiceLabels;
-import io.slipway.mesosapi.Offer;
 import io.slipway.placement.Node;
 import io.slipway.resources.Attributes;
 import io.slipway.scheduler.instance.VolumeLocation;
@@ -12,7 +11,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The rules of the label {@link ServiceLabels#UNIQUE_HOSTS}. Pure. */
 final class UniqueHosts {
@@ -26,11 +27,10 @@ final class UniqueHosts {
      * trials; if the app has a constraint of its own for hosts; and if its instances share a host already, because it
      * was installed on too few.
      */
-    static boolean applies(RunSpec app, Collection<VolumeLocation> volumes, List<Offer> offers) {
+    static boolean applies(RunSpec app, Collection<VolumeLocation> volumes, Supplier<Stream<String>> agentHosts) {
         if (!"true".equals(app.labels().get(ServiceLabels.UNIQUE_HOSTS))
                 || app.constraints().stream().anyMatch(constraint -> HOST_FIELDS.contains(constraint.field()))
-                || offers.stream()
-                        .allMatch(offer -> LOOPBACK.matcher(offer.hostname()).matches())) {
+                || agentHosts.get().allMatch(host -> LOOPBACK.matcher(host).matches())) {
             return false;
         }
         List<String> hosts =

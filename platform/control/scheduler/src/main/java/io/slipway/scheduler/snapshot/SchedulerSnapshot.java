@@ -53,6 +53,7 @@ import org.jspecify.annotations.Nullable;
  * @param stats the offer statistics of waiting apps
  * @param delays until when launches of these apps are delayed
  * @param obstacles why instances must not stop for their new version yet, or have no room on their node
+ * @param preemptions what preemption does for waiting apps, by their ids
  * @param master returns why offers are withheld, on request
  * @param clock the current time, for durations in views
  */
@@ -67,6 +68,7 @@ public record SchedulerSnapshot(
         Map<PathId, OfferStats> stats,
         Map<PathId, Instant> delays,
         Map<InstanceId, String> obstacles,
+        Map<String, String> preemptions,
         @Nullable FrameworkId framework,
         SchedulerGateway master,
         Clock clock)
@@ -79,6 +81,7 @@ public record SchedulerSnapshot(
             Map<PathId, OfferStats> stats,
             Map<PathId, Instant> delays,
             Map<InstanceId, String> obstacles,
+            Map<String, String> preemptions,
             SchedulerGateway master,
             Clock clock) {
         return new SchedulerSnapshot(
@@ -92,6 +95,7 @@ public record SchedulerSnapshot(
                 Map.copyOf(stats),
                 Map.copyOf(delays),
                 Map.copyOf(obstacles),
+                preemptions,
                 core.frameworkId(),
                 master,
                 clock);
@@ -261,13 +265,17 @@ public record SchedulerSnapshot(
                 offerStats.summary(),
                 offerStats.unusedOffers(),
                 left.isZero()
-                        ? WaitReasons.waiting(
-                                app,
-                                present,
-                                app.isOnEveryNode() ? obstaclesOf(waiting, true) : List.of(),
-                                offerStats,
-                                withheld,
-                                now)
+                        ? WaitReasons.withPreemption(
+                                preemptions.get(app.id().toString()),
+                                waiting,
+                                failures.getOrDefault(app.id(), List.of()),
+                                WaitReasons.waiting(
+                                        app,
+                                        present,
+                                        app.isOnEveryNode() ? obstaclesOf(waiting, true) : List.of(),
+                                        offerStats,
+                                        withheld,
+                                        now))
                         : WaitReasons.delayed(left, failures.getOrDefault(app.id(), List.of())));
     }
 

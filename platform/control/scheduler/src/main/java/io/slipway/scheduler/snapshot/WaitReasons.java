@@ -13,6 +13,7 @@ import io.slipway.scheduler.health.Serving;
 import io.slipway.scheduler.instance.Condition;
 import io.slipway.scheduler.instance.Failure;
 import io.slipway.scheduler.instance.Instance;
+import io.slipway.scheduler.instance.InstanceId;
 import io.slipway.scheduler.instance.Run;
 import io.slipway.scheduler.offers.OfferDemand;
 import io.slipway.scheduler.offers.OfferStats;
@@ -26,6 +27,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Explains why apps and deployments wait, in sentences for users. The API has them as {@code reasonsInWords}. */
 final class WaitReasons {
@@ -82,6 +85,27 @@ final class WaitReasons {
                     + ": no agent is connected, or none has free resources");
         }
         return sentences.stream().distinct().toList();
+    }
+
+    /**
+     * Puts before the other reasons that an instance waits because it was preempted, and what preemption does for the app.
+     *
+     * @param ofMaster null if the master says nothing
+     */
+    static List<String> withPreemption(
+            @Nullable String ofMaster, List<Instance> waiting, List<Failure> failures, List<String> others) {
+        Stream<String> preempted = failures.stream()
+                .filter(Failure::isPreemption)
+                .filter(failure -> InstanceId.ofTask(failure.taskId())
+                        .filter(ref -> waiting.stream()
+                                .anyMatch(one ->
+                                        one.id().equals(ref.instance()) && one.incarnation() == ref.incarnation() + 1))
+                        .isPresent())
+                .limit(1)
+                .map(failure -> "a task had to leave " + failure.host() + ": " + failure.message());
+        return Stream.of(preempted, Stream.ofNullable(ofMaster), others.stream())
+                .flatMap(some -> some)
+                .toList();
     }
 
     /** Whether more free resources on the agent would not help. */

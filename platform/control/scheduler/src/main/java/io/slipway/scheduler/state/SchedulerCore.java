@@ -191,7 +191,9 @@ public final class SchedulerCore implements Core<Entry> {
             newer.set(again, failure); // a better message for the same failure
         } else {
             newer.add(0, failure);
-            releases.failed(failure.app(), failure.version());
+            if (!failure.isPreemption()) {
+                releases.failed(failure.app(), failure.version());
+            }
         }
         failures = failures.with(failure.app(), List.copyOf(newer.subList(0, Math.min(newer.size(), FAILURES_MAX))));
     }

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 /** Processes status updates. They are acknowledged after their changes are durable. */
 public final class StatusUpdates {
     /** The maximum number of status updates in one decision. */
-    private static final int TOGETHER_MAX = 500;
+    public static final int TOGETHER_MAX = 500;
 
     /** The maximum number of updates about whole agents in one decision. */
     private static final int AGENTS_MAX = 50;
@@ -266,7 +266,7 @@ public final class StatusUpdates {
                     run.agentId().value(),
                     builder.now()));
         }
-        return endedByItself(status)
+        return endedByItself(status) && !failure.isPreemption()
                 ? new Result(builder.core().definition(instance).orElse(null), ran(run, status))
                 : Result.NOTHING;
     }

@@ -51,6 +51,7 @@ class EndpointViewsTest {
                 Map.of(),
                 Map.of(),
                 Map.of(),
+                Map.of(),
                 new FrameworkId("f"),
                 (framework, suppressed, listener) -> {
                     throw new IllegalStateException("nobody subscribes here");

@@ -1,0 +1,81 @@
+package io.slipway.scheduler.launch;
+
+import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.RunSpec;
+import io.slipway.placement.Constraints;
+import io.slipway.placement.Node;
+import io.slipway.placement.Requirements;
+import io.slipway.scheduler.deployment.KillOrder;
+import io.slipway.scheduler.instance.Instance;
+import io.slipway.scheduler.release.Split;
+import io.slipway.scheduler.state.SchedulerCore;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * A waiting app that is not in back-off, as placement sees it.
+ *
+ * @param placed the nodes that count for its constraints
+ * @param divided whether a release keeps two versions of it
+ */
+public record WaitingApp(RunSpec app, Requirements requirements, List<Node> placed, boolean divided) {
+    /**
+     * Empty if the app is in back-off, or was removed.
+     *
+     * @param hosts of the agents that it could go to
+     */
+    public static Optional<WaitingApp> of(
+            SchedulerCore core,
+            PathId id,
+            Set<String> defaultRoles,
+            Predicate<RunSpec> delayed,
+            Supplier<Stream<String>> hosts) {
+        return toLaunch(core, id, delayed).filter(delayed.negate()).map(app -> {
+            Requirements requirements = Requirements.of(app, defaultRoles);
+            List<Node> nodes = currentNodes(core, app);
+            return app.isResident() && UniqueHosts.applies(app, core.volumes(id), hosts)
+                    ? new WaitingApp(
+                            app,
+                            requirements.with(Constraints.OWN_HOST),
+                            UniqueHosts.taken(app, core.volumes(id), nodes),
+                            false)
+                    : new WaitingApp(app, requirements, nodes, core.split(id).isPresent());
+        });
+    }
+
+    /** Whether a waiting instance gets this version. */
+    public boolean launches(SchedulerCore core, Instance instance) {
+        return !divided || core.definition(instance).filter(app::equals).isPresent();
+    }
+
+    /** A plan has one version of each app. Of two, the one that a release keeps comes first. */
+    private static Optional<RunSpec> toLaunch(SchedulerCore core, PathId id, Predicate<RunSpec> delayed) {
+        return core.split(id)
+                .filter(split -> !delayed.test(split.old())
+                        && core.instances(id).stream()
+                                .anyMatch(instance -> instance.isWaiting() && !split.isNew(instance)))
+                .map(Split::old)
+                .or(() -> core.runSpec(id));
+    }
+
+    /**
+     * The nodes that count for the app's constraints. Instances of older versions do not count, because they are being
+     * replaced.
+     */
+    private static List<Node> currentNodes(SchedulerCore core, RunSpec app) {
+        if (app.scheduling().everyNode()) {
+            return KillOrder.nodes(core.instances(app.id())); // a node never has two, whatever their versions
+        }
+        if (app.constraints().isEmpty() && app.preferences().isEmpty()) {
+            return List.of();
+        }
+        return KillOrder.nodes(core.instances(app.id()).stream()
+                .filter(instance -> instance.isActive()
+                        && instance.configVersion().equals(app.versionInfo().lastConfigChangeAt()))
+                .toList());
+    }
+}
