@@ -11,6 +11,7 @@ import java.util.Optional;
 public final class Accounts {
     private static final String AUTH = "/acs/api/v1/auth";
     private static final String USERS = "/acs/api/v1/users";
+    private static final String SSO = "/acs/api/v1/sso";
     private static final String TOKENS = "/acs/api/v1/tokens";
 
     private final ApiClient api;
@@ -33,6 +34,36 @@ public final class Accounts {
     public String loginByKey(String uid, String token) {
         Json body = Json.object().with("uid", uid).with("token", token);
         return api.send("POST", AUTH + "/login", body).get("token").text("");
+    }
+
+    /** Whether users can log in by single sign-on. Needs no login. */
+    public boolean hasSso() {
+        return api.get(AUTH + "/providers").get("sso").isObject();
+    }
+
+    /**
+     * Finishes a login that a browser has started at {@code /login/sso?challenge=}, and returns {@code uid} and
+     * {@code token}.
+     *
+     * @param verifier the secret whose SHA-256, in hexadecimal, was the challenge
+     */
+    public Json loginBySso(String code, String verifier) {
+        return api.send("POST", AUTH + "/sso", Json.object().with("code", code).with("verifier", verifier));
+    }
+
+    /** The settings of single sign-on, without the client secret. Fails with 404 if there is none. */
+    public Json sso() {
+        return api.get(SSO);
+    }
+
+    /** Sets up single sign-on, or changes the given fields. Returns the settings. */
+    public Json changeSso(Json change) {
+        return api.send("PATCH", SSO, change);
+    }
+
+    /** Turns single sign-on off, and removes its users with their tokens. */
+    public void removeSso() {
+        api.send("DELETE", SSO, Json.MISSING);
     }
 
     /** Whether logins are possible: the cluster has a signing key once a master has led for the first time. */

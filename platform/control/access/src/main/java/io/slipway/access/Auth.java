@@ -14,6 +14,7 @@ import io.slipway.access.login.Login;
 import io.slipway.access.passwords.Passwords;
 import io.slipway.access.permissions.Grant;
 import io.slipway.access.permissions.Role;
+import io.slipway.access.sso.SingleSignOn;
 import io.slipway.access.tokens.Sessions;
 import io.slipway.access.tokens.Tokens;
 import io.slipway.access.users.Directory;
@@ -42,6 +43,7 @@ import java.util.stream.Collectors;
 /** Authentication and authorization at the front door of a master. Thread-safe. */
 public final class Auth implements AutoCloseable {
     private static final int WORKERS = 2;
+    private static final int PROVIDER_THREADS = 16;
 
     /** Hashing a password takes about 0.1 s: with a longer queue the last login would wait too long. */
     private static final int QUEUE = 64;
@@ -73,6 +75,7 @@ public final class Auth implements AutoCloseable {
             ReplicatedLog log,
             AuditLog auditLog,
             Executor cryptoExecutor,
+            Executor providerThreads,
             BiFunction<String, Instant, SigningKey> keys,
             Runnable onClose) {
         EventLoop loop = context.loop();
@@ -108,7 +111,13 @@ public final class Auth implements AutoCloseable {
         AuthApi.Cluster cluster =
                 new AuthApi.Cluster(config.version(), config.address(), config.secure(), config.authority());
         this.api = config.on()
-                ? routes.routes(cluster, passwords, cryptoExecutor, loop.clock(), new AuditApi(auditLog.last()))
+                ? routes.routes(
+                        cluster,
+                        passwords,
+                        cryptoExecutor,
+                        loop.clock(),
+                        new AuditApi(auditLog.last()),
+                        new SingleSignOn(directory, context, providerThreads, AuthConfig.LOGIN))
                 : routes.routesWithoutLogin(cluster);
     }
 
@@ -118,8 +127,12 @@ public final class Auth implements AutoCloseable {
      * @param context with an event loop for users and tokens
      */
     public static Auth start(AuthConfig config, ComponentContext context, ReplicatedLog log, AuditLog auditLog) {
-        ThreadPoolExecutor worker = worker();
-        return new Auth(config, context, log, auditLog, worker, Tokens::newKey, worker::shutdownNow);
+        ThreadPoolExecutor worker = worker("auth", WORKERS);
+        ThreadPoolExecutor provider = worker("sso", PROVIDER_THREADS);
+        return new Auth(config, context, log, auditLog, worker, provider, Tokens::newKey, () -> {
+            worker.shutdownNow();
+            provider.shutdownNow();
+        });
     }
 
     /** As {@link #start}, but hashes passwords on {@code cryptoExecutor} and creates signing keys with {@code keys}. */
@@ -130,12 +143,12 @@ public final class Auth implements AutoCloseable {
             ComponentContext context,
             ReplicatedLog log,
             AuditLog auditLog) {
-        return new Auth(config, context, log, auditLog, cryptoExecutor, keys, () -> {});
+        return new Auth(config, context, log, auditLog, cryptoExecutor, cryptoExecutor, keys, () -> {});
     }
 
-    private static ThreadPoolExecutor worker() {
+    private static ThreadPoolExecutor worker(String name, int threads) {
         ThreadPoolExecutor worker = new ThreadPoolExecutor(
-                WORKERS, WORKERS, 30, TimeUnit.SECONDS, new LinkedBlockingQueue<>(QUEUE), Daemons.named("auth"));
+                threads, threads, 30, TimeUnit.SECONDS, new LinkedBlockingQueue<>(QUEUE), Daemons.named(name));
         worker.allowCoreThreadTimeOut(true);
         return worker;
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slipway.access.enforcement.Enforcement;
 import io.slipway.access.http.Gate;
 import io.slipway.access.login.Login;
+import io.slipway.access.sso.SingleSignOn;
 import io.slipway.agent.AgentMeters;
 import io.slipway.autoscale.Autoscaler;
 import io.slipway.events.EventFile;
@@ -52,6 +53,7 @@ class MetricsTest {
                     EventFile.METERS,
                     Gate.METERS,
                     Enforcement.METERS,
+                    SingleSignOn.METERS,
                     Login.METERS)
             .flatMap(List::stream)
             .toList();

@@ -316,7 +316,7 @@ class DependencyRulesTest {
         onlyIn("org.eclipse.aether..", "io.slipway.artifacts..");
         onlyIn("org.apache.maven..", "io.slipway.artifacts..");
         onlyIn("org.apache.commons.compress..", "io.slipway.artifacts..");
-        onlyIn("com.nimbusds..", "io.slipway.access.tokens..");
+        onlyIn("com.nimbusds..", "io.slipway.access.tokens..", "io.slipway.access.sso..");
         onlyIn("at.favre.lib..", "io.slipway.access.passwords..");
         onlyIn("org.shredzone..", "io.slipway.universe.edge..");
         onlyIn("software.amazon..", "io.slipway.universe.cassandra..");

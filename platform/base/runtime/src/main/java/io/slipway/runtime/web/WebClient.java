@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import javax.net.ssl.SSLContext;
 
 /**
  * The HTTP client for servers outside the cluster. Thread-safe.
@@ -54,7 +55,16 @@ public final class WebClient {
 
     /** With separate time limits. */
     public WebClient(Proxies proxies, Duration connect, Duration silence) {
-        this.client = plain().connectTimeout(connect).proxy(proxies).build();
+        this(plain(), proxies, connect, silence);
+    }
+
+    /** As {@link #WebClient(Duration)}, but trusts the authorities of {@code trust}. */
+    public WebClient(Duration timeout, SSLContext trust) {
+        this(plain().sslContext(trust), Proxies.ofProcess(), timeout, timeout);
+    }
+
+    private WebClient(HttpClient.Builder builder, Proxies proxies, Duration connect, Duration silence) {
+        this.client = builder.connectTimeout(connect).proxy(proxies).build();
         this.proxies = proxies;
         this.silence = silence;
     }

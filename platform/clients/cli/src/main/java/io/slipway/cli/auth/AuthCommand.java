@@ -7,5 +7,12 @@ import picocli.CommandLine.Command;
         name = "auth",
         description = "Logs in and out, and manages users and tokens.",
         mixinStandardHelpOptions = true,
-        subcommands = {AuthLogin.class, AuthLogout.class, WhoAmI.class, UserCommand.class, TokenCommand.class})
+        subcommands = {
+            AuthLogin.class,
+            AuthLogout.class,
+            WhoAmI.class,
+            UserCommand.class,
+            TokenCommand.class,
+            SsoCommand.class
+        })
 public final class AuthCommand {}

@@ -4,8 +4,13 @@ import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.connection.SavedClusters;
+import io.slipway.cli.connection.WebBrowser;
 import io.slipway.client.json.Json;
+import io.slipway.http.HttpRequest;
 import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -15,6 +20,7 @@ import picocli.CommandLine.Option;
         name = "login",
         description = {
             "Logs in.",
+            "Without --user it uses single sign-on, if the cluster has that.",
             "The token is saved for this cluster in a file that only you can read (mode 0600), and later"
                     + " commands use it. Programs do not log in: they set SLIPWAY_TOKEN to a token from 'slipway auth"
                     + " token create'."
@@ -22,18 +28,29 @@ import picocli.CommandLine.Option;
         footer = {
             "%nExamples:",
             "  slipway auth login",
+            "  slipway auth login --no-browser",
             "  slipway auth login --user ann --url https://master.example:7070",
             "  slipway auth login --user ann --password-stdin < password.txt"
         })
 final class AuthLogin extends ApiCommand {
+    private static final int PING_SECONDS = 3;
+
     @Option(
             names = {"-u", "--user"},
             paramLabel = "UID",
-            description = "User id. Default: ask for it.")
+            description = "User id. Default: single sign-on, else ask for it.")
     private @Nullable String user;
 
     @Option(names = "--password-stdin", description = "Read the password from standard input.")
     private boolean passwordFromInput;
+
+    @Option(names = "--sso", description = "Use single sign-on, and fail if the cluster has none.")
+    private boolean sso;
+
+    @Option(
+            names = "--no-browser",
+            description = "Use single sign-on with a browser on another machine: print an address and ask for a code.")
+    private boolean noBrowser;
 
     AuthLogin(Context context) {
         super(context);
@@ -44,9 +61,43 @@ final class AuthLogin extends ApiCommand {
         if (user == null && passwordFromInput) {
             throw CommandException.usage("--password-stdin needs --user");
         }
+        boolean wantsSso = sso || noBrowser;
+        if (wantsSso && user != null) {
+            throw CommandException.usage("--user is for local accounts; leave it out for single sign-on");
+        }
+        if (user == null && client().accounts().hasSso()) {
+            Json login = new BrowserLogin(context(), client().accounts(), answering())
+                    .run(noBrowser ? Optional.empty() : WebBrowser.of(context().environment()));
+            save(login.get("uid").text(""), login.get("token").text(""));
+            return;
+        }
+        if (wantsSso) {
+            throw new CommandException(
+                    "this cluster has no single sign-on; an admin sets it up with 'slipway auth sso set'");
+        }
         String uid = user == null ? askUser() : user;
         String password = passwordFromInput ? context().line() : context().secret("Password of " + uid);
-        String token = client().accounts().login(uid, password);
+        save(uid, client().accounts().login(uid, password));
+    }
+
+    /** Of several masters, the browser needs one that runs. */
+    private URI answering() {
+        List<String> masters = List.of(url().split(","));
+        for (String master : masters.subList(0, masters.size() - 1)) {
+            Optional<String> authority = context().clusters().at(url()).flatMap(SavedClusters.Cluster::authority);
+            if (context()
+                    .transport(master.strip(), authority)
+                    .send(HttpRequest.get("/ping"))
+                    .orTimeout(PING_SECONDS, TimeUnit.SECONDS)
+                    .handle((response, failure) -> failure == null)
+                    .join()) {
+                return uri(master);
+            }
+        }
+        return uri(masters.get(masters.size() - 1));
+    }
+
+    private void save(String uid, String token) {
         SavedClusters clusters = context().clusters();
         String name = clusters.at(url()).map(SavedClusters.Cluster::name).orElseGet(() -> addCluster(clusters));
         clusters.putToken(name, token);
@@ -68,7 +119,7 @@ final class AuthLogin extends ApiCommand {
         URI master = uri(url());
         String name = master.getHost().replaceAll("[\\[\\]:]", "-").replaceAll("^-+", "")
                 + (master.getPort() < 0 ? "" : "-" + master.getPort());
-        clusters.put(name, url(), java.util.Optional.empty());
+        clusters.put(name, url(), Optional.empty());
         return name;
     }
 }

@@ -101,7 +101,7 @@ final class UserCommand {
                     + (roles.isEmpty() ? " without any role. Grant one with 'slipway auth user grant'." : "."));
         }
 
-        private static String[] parsed(String role) {
+        static String[] parsed(String role) {
             String[] parts = role.split(":", 2);
             if (!List.of("admin", "operator", "developer", "viewer").contains(parts[0])) {
                 throw CommandException.usage(

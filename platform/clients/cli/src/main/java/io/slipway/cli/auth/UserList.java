@@ -6,6 +6,7 @@ import io.slipway.cli.terminal.Table;
 import io.slipway.client.json.Json;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 
 /** Lists users and service accounts with their roles. */
@@ -38,11 +39,13 @@ final class UserList extends ApiCommand {
     }
 
     static String grants(Json user) {
-        String grants = user.get("grants").items().stream()
+        String grants = Stream.of("grants", "group_grants")
+                .flatMap(field -> user.get(field).items().stream())
                 .map(grant -> {
                     String path = grant.get("path").text("/");
                     return grant.get("role").text("") + (path.equals("/") ? "" : ":" + path);
                 })
+                .distinct()
                 .collect(Collectors.joining(", "));
         return grants.isEmpty() ? "none" : grants;
     }

@@ -26,5 +26,10 @@ final class WhoAmI extends ApiCommand {
                 .line(who.get("uid").text("") + " at " + url() + ", until "
                         + who.get("expires").text("") + (who.get("api_token").flag(false) ? " (API token)" : ""));
         terminal().line("roles: " + UserList.grants(who));
+        if (who.get("is_remote").flag(false)) {
+            terminal()
+                    .line("groups: " + String.join(", ", who.get("groups").texts()) + " (confirmed until "
+                            + who.get("confirmed_until").text("") + ")");
+        }
     }
 }

@@ -1,15 +1,12 @@
 package io.slipway.cli.status;
 
 import io.slipway.cli.app.Apps;
-import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.connection.UiLinks;
+import io.slipway.cli.connection.WebBrowser;
 import io.slipway.client.SchedulerInfo;
 import io.slipway.client.json.Json;
-import java.io.IOException;
-import java.util.Map;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -46,7 +43,7 @@ public final class OpenCommand extends ApiCommand {
         }
         terminal().line(address);
         if (!print) {
-            browser().ifPresent(program -> start(program, address));
+            WebBrowser.of(context().environment()).ifPresent(browser -> browser.open(address));
         }
     }
 
@@ -65,29 +62,5 @@ public final class OpenCommand extends ApiCommand {
                 client().pods().find(path).isPresent()
                         ? path
                         : Apps.get(client(), path).id());
-    }
-
-    private Optional<String> browser() {
-        Map<String, String> environment = context().environment();
-        if (!environment.getOrDefault("BROWSER", "").isBlank()) {
-            return Optional.ofNullable(environment.get("BROWSER"));
-        }
-        if (System.getProperty("os.name", "").startsWith("Mac")) {
-            return Optional.of("open");
-        }
-        boolean desktop = environment.containsKey("DISPLAY") || environment.containsKey("WAYLAND_DISPLAY");
-        return desktop ? Optional.of("xdg-open") : Optional.empty();
-    }
-
-    private static void start(String program, String address) {
-        try {
-            Process unused = new ProcessBuilder(program, address)
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-        } catch (IOException e) {
-            throw new CommandException("cannot start the browser '" + program + "': " + e.getMessage()
-                    + ". Set $BROWSER, or open the address yourself.");
-        }
     }
 }

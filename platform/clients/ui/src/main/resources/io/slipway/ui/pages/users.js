@@ -30,11 +30,15 @@ const Roles = ({ user }) => user.grants.map(one => html`
     <//>
   </div>`);
 
-const UserActions = ({ user: { uid, is_service: isService } }) => html`
+const GroupRoles = ({ user }) => user.is_remote && html`
+  ${user.group_grants.map(one => html`<div>${describe(one)} <span class="badge">By group</span></div>`)}
+  <small><${Folded} text="Groups at the provider: ${user.groups.join(', ') || 'none'}" /></small>`;
+
+const UserActions = ({ user: { uid, is_service: isService, is_remote: isRemote } }) => html`
   <span class="row">
     <${Action} label="Add a role" title="Give ${uid} a role" confirm="Add" kind="small" done="Added the role."
       run=${values => grant(uid, values)}><${RoleInputs} /><//>
-    ${!isService && html`
+    ${!isService && !isRemote && html`
       <${Action} label="Set password" title="Set the password of ${uid}" kind="small" done="Changed the password."
         run=${({ password }) => send('PATCH', path(uid), { password })}><${Password} label="New password" /><//>`}
     <${Action} label="Remove" title="Remove ${uid}" kind="small danger" done="Removed ${uid}."
@@ -48,7 +52,7 @@ const USERS = [
     cell: user => html`
       <b>${user.uid}</b> ${user.is_service && html`<span class="badge">Service account</span>`}<small>${user.description}</small>`,
   },
-  { name: 'Roles', cell: user => html`<${Roles} user=${user} />` },
+  { name: 'Roles', cell: user => html`<${Roles} user=${user} /><${GroupRoles} user=${user} />` },
   { name: 'Actions', unnamed: true, cell: user => html`<${UserActions} user=${user} />` },
 ];
 
@@ -121,7 +125,7 @@ export function Page({ parts: [id] }) {
   const change = values => send('POST', '/acs/api/v1/auth/password', { old: values.old, new: values.new });
   return html`
     <${Heading} title="Users and tokens">
-      ${user && html`
+      ${user && !user.is_remote && html`
         <${Action} label="Change my password" confirm="Change" run=${change} done="Changed your password.">
           <${Password} name="old" label="Present password" autocomplete="current-password" />
           <${Password} name="new" label="New password" />

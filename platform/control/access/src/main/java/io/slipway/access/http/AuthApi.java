@@ -4,6 +4,7 @@ import io.slipway.access.audit.Audit;
 import io.slipway.access.audit.AuditApi;
 import io.slipway.access.login.Login;
 import io.slipway.access.passwords.Passwords;
+import io.slipway.access.sso.SingleSignOn;
 import io.slipway.access.tokens.Sessions;
 import io.slipway.access.tokens.Tokens;
 import io.slipway.access.users.AuthError;
@@ -29,6 +30,9 @@ public final class AuthApi {
                     "auth", "/acs", "/login", "/metadata", "/dcos-metadata", "/pkgpanda", "/ca", "/system/v1/audit")
             .serves("GET POST", "/login", Need.OPEN, "the page to log in with a browser")
             .serves("", "/acs/api/v1/auth/login", Need.OPEN, "logging in")
+            .serves("GET", SsoLoginApi.START + "/**", Need.OPEN, "single sign-on with a browser")
+            .serves("POST", SsoLoginApi.REDEEM, Need.OPEN, "single sign-on of a command")
+            .serves("", SsoApi.PATH, Need.ADMINISTER, "the settings of single sign-on")
             .serves("GET", "/acs/api/v1/auth/providers", Need.OPEN, "the ways to log in")
             .serves("GET", "/acs/api/v1/auth/jwks", Need.OPEN, "the public keys of tokens")
             .serves("GET", "/ca/dcos-ca.crt", Need.OPEN, "the certificate of the cluster's authority")
@@ -44,6 +48,7 @@ public final class AuthApi {
             .serves("GET", "/pkgpanda/active.buildinfo.full.json", Need.VIEW, "the build, for the dcos CLI")
             .followers("POST", "/login|/acs/api/v1/auth/login", Follower.LOGIN)
             .followers("", "/login|/acs/api/v1/auth/(login|providers|jwks|whoami)", Follower.HERE)
+            .followers("", SsoLoginApi.START, Follower.HERE)
             .followers("", "/metadata|/(ca|dcos-metadata|pkgpanda)/.*", Follower.HERE)
             .measured("/acs/api/v1/auth", "/acs/api/v1/users", "/acs/api/v1/tokens", "/login");
 
@@ -105,10 +110,17 @@ public final class AuthApi {
 
     /** The whole API. */
     public Router routes(
-            Cluster cluster, Passwords passwords, Executor cryptoExecutor, Clock clock, AuditApi auditApi) {
+            Cluster cluster,
+            Passwords passwords,
+            Executor cryptoExecutor,
+            Clock clock,
+            AuditApi auditApi,
+            SingleSignOn sso) {
         Router router = open(cluster);
         UsersApi users = new UsersApi(directory, passwords, cryptoExecutor);
         users.register(router);
+        new SsoApi(sso).register(router);
+        new SsoLoginApi(sso, tokenIssuer, clock, cluster.secure).register(router);
         new LoginApi(tokenIssuer, clock, cluster.secure).register(router);
         new TokensApi(callers, directory, sessions, tokens, login, users, clock, cluster.secure).register(router);
         return router.mount("/system/v1/audit", auditApi);

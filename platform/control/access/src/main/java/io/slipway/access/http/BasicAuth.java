@@ -1,6 +1,7 @@
 package io.slipway.access.http;
 
 import io.slipway.access.tokens.Sessions;
+import io.slipway.access.users.RemoteAccount;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
 import io.slipway.runtime.files.Sha256;
@@ -44,8 +45,11 @@ final class BasicAuth {
 
     /** Returns the request with a token instead of name and password. Fails like {@link TokenIssuer}. */
     CompletableFuture<HttpRequest> withToken(HttpRequest request) {
-        String[] parts =
-                decoded(request.headers().first("Authorization").orElse("")).split(":", 2);
+        String login = decoded(request.headers().first("Authorization").orElse(""));
+        // The id of a provider's user has a colon, and a token has none.
+        boolean remote = login.startsWith(RemoteAccount.PREFIX)
+                && sessions.of(login.substring(login.lastIndexOf(':') + 1)).isPresent();
+        String[] parts = login.split(remote ? ":(?=[^:]*$)" : ":", 2);
         String uid = parts[0];
         String password = parts.length > 1 ? parts[1] : "";
         boolean token = sessions.of(password)

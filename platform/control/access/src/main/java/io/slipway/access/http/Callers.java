@@ -40,6 +40,11 @@ public final class Callers {
         this.onUse = onUse;
     }
 
+    /** The form for a browser that is not logged in. */
+    LoginPage loginPage() {
+        return new LoginPage(sessions.hasProvider());
+    }
+
     Caller of(HttpRequest request) {
         List<String> fields = request.headers().all(AUTHORIZATION);
         if (fields.size() > 1) {
@@ -121,8 +126,6 @@ public final class Callers {
                         session.claims().isApiToken(),
                         cookie,
                         () -> sessions.present(session.claims()).map(User::identity)))
-                .orElseGet(() -> new Caller.Unknown(
-                        "the token is not valid: it has expired, was revoked, or is of another cluster",
-                        sessions.doubt(text)));
+                .orElseGet(() -> new Caller.Unknown(sessions.problem(text), sessions.doubt(text)));
     }
 }

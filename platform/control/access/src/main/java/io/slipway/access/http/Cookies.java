@@ -17,11 +17,15 @@ final class Cookies {
 
     /** The token in the cookie of a request. */
     static Optional<String> token(Headers headers) {
+        return value(headers, NAME);
+    }
+
+    static Optional<String> value(Headers headers, String name) {
         for (String field : headers.all("Cookie")) {
             for (String pair : field.split(";")) {
                 String text = pair.strip();
-                if (text.startsWith(NAME + "=")) {
-                    return Optional.of(text.substring(NAME.length() + 1)).filter(value -> !value.isEmpty());
+                if (text.startsWith(name + "=")) {
+                    return Optional.of(text.substring(name.length() + 1)).filter(value -> !value.isEmpty());
                 }
             }
         }

@@ -185,7 +185,10 @@ public final class Gate implements HttpHandler {
             return lag.retry(() -> authorize(request, need, attempts - 1));
         }
         metrics.count("auth.refused", "status", "401");
-        return done(LoginPage.isPageRequest(request) ? LoginPage.loginRequired(request) : unauthorized(unknown.why()));
+        return done(
+                LoginPage.isPageRequest(request)
+                        ? callers.loginPage().loginRequired(request)
+                        : unauthorized(unknown.why()));
     }
 
     private HttpResponse notLoggedIn(Throwable failure) {

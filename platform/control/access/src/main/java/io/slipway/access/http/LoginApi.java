@@ -42,11 +42,12 @@ final class LoginApi {
         router.on(
                 "GET",
                 "/login",
-                (request, path) -> done(LoginPage.form(
-                        200,
-                        "",
-                        "",
-                        LoginRedirect.checked(request.query().first("to").orElse("")))));
+                (request, path) -> done(page().form(
+                                200,
+                                "",
+                                "",
+                                LoginRedirect.checked(
+                                        request.query().first("to").orElse("")))));
         router.on("POST", "/login", (request, path) -> byForm(request));
     }
 
@@ -100,7 +101,7 @@ final class LoginApi {
         String uid = form.first("uid").orElse("");
         String destination = LoginRedirect.after(request, form);
         if (!ClientAddress.isForwarded(request) && !Cookies.isOwnPage(request.headers())) {
-            return done(LoginPage.form(403, "The form must be sent from this page.", uid, destination));
+            return done(page().form(403, "The form must be sent from this page.", uid, destination));
         }
         return tokenIssuer
                 .byPassword(request, uid, form.first("password").orElse(""), Instant.MAX)
@@ -111,18 +112,22 @@ final class LoginApi {
                 .exceptionally(failure -> errorPage(Bodies.cause(failure), uid, destination));
     }
 
-    private static HttpResponse errorPage(Throwable failure, String uid, String destination) {
+    private LoginPage page() {
+        return new LoginPage(tokenIssuer.sessions().hasProvider());
+    }
+
+    private HttpResponse errorPage(Throwable failure, String uid, String destination) {
         if (failure instanceof Login.TooMany tooMany) {
-            HttpResponse.Full answer = LoginPage.form(429, tooMany.getMessage() + ".", uid, destination);
+            HttpResponse.Full answer = page().form(429, tooMany.getMessage() + ".", uid, destination);
             return answer.withHeaders(answer.headers().with("Retry-After", String.valueOf(tooMany.seconds())));
         }
         if (failure instanceof AuthError error) {
-            return LoginPage.form(error.status(), String.valueOf(error.getMessage()), uid, destination);
+            return page().form(error.status(), String.valueOf(error.getMessage()), uid, destination);
         }
         throw failure instanceof RuntimeException known ? known : new IllegalStateException(failure);
     }
 
-    private static ObjectNode providers() {
+    private ObjectNode providers() {
         ObjectNode providers = Json.object();
         provider(
                 providers.putObject("dcos-users"),
@@ -134,6 +139,15 @@ final class LoginApi {
                 "dcos-uid-servicekey",
                 "dcos-servicecredential-post-receive-authtoken",
                 "Service account and its key");
+        tokenIssuer.accounts().get().provider().ifPresent(known -> {
+            ObjectNode sso = providers.putObject("sso");
+            provider(
+                    sso,
+                    "oidc-authorization-code-flow",
+                    "browser-prompt-authtoken",
+                    "Single sign-on at " + known.issuer());
+            sso.putObject("config").put("start_flow_url", SsoLoginApi.START + "?show=token");
+        });
         return providers;
     }
 

@@ -4,16 +4,18 @@ import io.slipway.http.Headers;
 import io.slipway.http.HtmlPage;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /**
  * The login form. Browsers without a login get it at the address that they requested. They send this address with the
  * form ({@code Referer}), and {@link LoginRedirect} returns to it.
+ *
+ * @param sso whether it also offers single sign-on
  */
-final class LoginPage {
+record LoginPage(boolean sso) {
     private static final HtmlPage PAGE = HtmlPage.load(LoginPage.class, "login.html");
-
-    private LoginPage() {}
 
     /** Whether a browser requests a page. Programs, and scripts and images in pages, accept other types. */
     static boolean isPageRequest(HttpRequest request) {
@@ -22,7 +24,7 @@ final class LoginPage {
     }
 
     /** The response to a request for a page that needs a login. */
-    static HttpResponse.Full loginRequired(HttpRequest request) {
+    HttpResponse.Full loginRequired(HttpRequest request) {
         HttpResponse.Full form = form(401, "", "", LoginRedirect.of(request));
         return new HttpResponse.Full(401, form.headers().with("WWW-Authenticate", "acsjwt"), form.body());
     }
@@ -34,9 +36,20 @@ final class LoginPage {
      * @param uid the user name of the last attempt; may be empty
      * @param destination where to go after the login
      */
-    static HttpResponse.Full form(int status, String problem, String uid, String destination) {
-        HttpResponse.Full page =
-                PAGE.response(status, Map.of("problem", problem, "destination", destination, "uid", uid));
+    HttpResponse.Full form(int status, String problem, String uid, String destination) {
+        HttpResponse.Full page = PAGE.response(
+                status,
+                Map.of(
+                        "problem",
+                        problem,
+                        "destination",
+                        destination,
+                        "uid",
+                        uid,
+                        "sso",
+                        sso ? "" : "hidden",
+                        "query",
+                        URLEncoder.encode(destination, StandardCharsets.UTF_8)));
         Headers headers = page.headers().with("Cache-Control", "no-store").with("Referrer-Policy", "same-origin");
         return new HttpResponse.Full(status, headers, page.body());
     }

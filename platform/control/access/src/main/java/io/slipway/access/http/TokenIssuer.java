@@ -71,7 +71,8 @@ record TokenIssuer(Login login, Sessions sessions, Audit audit, Supplier<Account
                 .thenApply(user -> newToken(request, user, until));
     }
 
-    private Sessions.Issued newToken(HttpRequest request, User user, Instant until) {
+    /** For a user whose credentials have been checked. */
+    Sessions.Issued newToken(HttpRequest request, User user, Instant until) {
         Sessions.Issued issued = sessions.open(user, until)
                 .orElseThrow(() -> new AuthError(
                         503, AuthError.Code.ERR_NO_LEADER, "there is no signing key yet; try again in a moment"));

@@ -102,7 +102,8 @@ final class TokensApi {
         directory
                 .accounts()
                 .user(caller.identity().name())
-                .ifPresent(user -> body.set("grants", UsersApi.grants(user)));
+                .ifPresent(user -> users.putGroups(body, user)
+                        .set("grants", UsersApi.grants(caller.identity().grants())));
         return done(200, body);
     }
 

@@ -7,6 +7,7 @@ import io.slipway.access.passwords.Passwords;
 import io.slipway.access.permissions.Grant;
 import io.slipway.access.permissions.Role;
 import io.slipway.access.tokens.Tokens;
+import io.slipway.access.users.Accounts;
 import io.slipway.access.users.AuthError;
 import io.slipway.access.users.Directory;
 import io.slipway.access.users.User;
@@ -15,6 +16,7 @@ import io.slipway.http.HttpResponse;
 import io.slipway.http.Router;
 import io.slipway.json.Json;
 import io.slipway.marathonapi.PathId;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -52,7 +54,7 @@ final class UsersApi {
                 GRANTS,
                 (request, path) -> Bodies.guarded(() -> {
                     ObjectNode body = Json.object();
-                    body.set("array", grants(find(path.get("uid"))));
+                    body.set("array", grants(find(path.get("uid")).grants()));
                     return done(200, body);
                 }));
         router.on(
@@ -129,7 +131,7 @@ final class UsersApi {
                 : CompletableFuture.supplyAsync(() -> password.map(passwords::hash), cryptoExecutor);
     }
 
-    private static Grant grant(String role, String path) {
+    static Grant grant(String role, String path) {
         Role known = Role.of(role)
                 .orElseThrow(
                         () -> AuthError.invalid("role '" + role + "': expected admin, operator, developer or viewer"));
@@ -140,28 +142,41 @@ final class UsersApi {
         }
     }
 
-    private static ObjectNode user(User user) {
+    private ObjectNode user(User user) {
         ObjectNode json = Json.object()
                 .put("uid", user.uid())
                 .put("url", PATH + "/" + user.uid())
                 .put("description", user.description())
-                .put("is_remote", false)
                 .put("is_service", user.isService())
-                .put("provider_type", "internal")
-                .put("provider_id", "");
+                .put("provider_type", user.remote().isPresent() ? "oidc" : "internal")
+                .put("provider_id", user.remote().isPresent() ? "sso" : "");
         if (user.isService()) {
             json.put("public_key", user.publicKey());
         }
-        json.set("grants", grants(user));
-        return json;
+        json.set("grants", grants(user.grants()));
+        return putGroups(json, user);
     }
 
-    static ArrayNode grants(User user) {
+    /** Adds what the provider has said about a user. */
+    ObjectNode putGroups(ObjectNode json, User user) {
+        Accounts accounts = directory.accounts();
+        user.remote().ifPresent(remote -> {
+            json.put(
+                    "confirmed_until",
+                    accounts.confirmedUntil(user)
+                            .truncatedTo(ChronoUnit.SECONDS)
+                            .toString());
+            json.set("groups", Json.texts(remote.groups()));
+            json.set("group_grants", grants(accounts.grantsOfGroups(remote.groups())));
+        });
+        return json.put("is_remote", user.remote().isPresent());
+    }
+
+    static ArrayNode grants(List<Grant> grants) {
         ArrayNode array = Json.object().putArray("array");
-        user.grants()
-                .forEach(grant -> array.addObject()
-                        .put("role", grant.role().word())
-                        .put("path", grant.path().toString()));
+        grants.forEach(grant -> array.addObject()
+                .put("role", grant.role().word())
+                .put("path", grant.path().toString()));
         return array;
     }
 

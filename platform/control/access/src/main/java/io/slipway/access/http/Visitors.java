@@ -76,7 +76,9 @@ public record Visitors(Callers callers, boolean on, Metrics metrics, Supplier<Op
         }
         metrics.count("auth.refused", "status", "401");
         return new Refused(
-                LoginPage.isPageRequest(request) ? LoginPage.loginRequired(request) : Gate.unauthorized(unknown.why()));
+                LoginPage.isPageRequest(request)
+                        ? callers.loginPage().loginRequired(request)
+                        : Gate.unauthorized(unknown.why()));
     }
 
     private Refused forbidden(String why) {

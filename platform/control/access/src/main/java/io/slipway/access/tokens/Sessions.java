@@ -71,14 +71,16 @@ public final class Sessions {
         return tokens.verify(text, known::key, clock.now())
                 .flatMap(claims -> known.user(claims.uid())
                         .filter(user -> isValid(known, user, claims))
-                        .map(user -> new Session(user, claims)));
+                        .map(user -> new Session(known.withGroups(user), claims)));
     }
 
     /** The current state of a token's user; empty once the token is no longer valid. Reads memory only. */
     public Optional<User> present(Claims claims) {
         Accounts known = accounts.get();
         return claims.expires().isAfter(clock.now())
-                ? known.user(claims.uid()).filter(user -> isValid(known, user, claims))
+                ? known.user(claims.uid())
+                        .filter(user -> isValid(known, user, claims))
+                        .map(known::withGroups)
                 : Optional.empty();
     }
 
@@ -99,8 +101,19 @@ public final class Sessions {
                 .orElse(Doubt.NONE);
     }
 
-    private static boolean isValid(Accounts known, User user, Claims claims) {
-        if (known.isRevoked(claims.id())) {
+    /** Why a token is not valid, for its owner. */
+    public String problem(String text) {
+        Accounts known = accounts.get();
+        return tokens.verify(text, known::key, clock.now())
+                .flatMap(claims -> known.user(claims.uid()))
+                .filter(user -> !known.confirmedUntil(user).isAfter(clock.now()))
+                .map(user -> "the provider for single sign-on no longer confirms " + user.uid()
+                        + ", whose API tokens work again after the next login")
+                .orElse("the token is not valid: it has expired, was revoked, or is of another cluster");
+    }
+
+    private boolean isValid(Accounts known, User user, Claims claims) {
+        if (known.isRevoked(claims.id()) || !known.confirmedUntil(user).isAfter(clock.now())) {
             return false;
         }
         return claims.isApiToken()
@@ -108,6 +121,11 @@ public final class Sessions {
                         .filter(token -> token.uid().equals(user.uid()))
                         .isPresent()
                 : claims.stamp().equals(user.stamp());
+    }
+
+    /** Whether users can log in by single sign-on. */
+    public boolean hasProvider() {
+        return accounts.get().provider().isPresent();
     }
 
     /** How long a login is valid. */

@@ -1,5 +1,6 @@
 package io.slipway.access.users;
 
+import io.slipway.access.permissions.Grant;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +23,7 @@ public final class Accounts {
     private final Map<String, SigningKey> keys = new ConcurrentHashMap<>();
     private volatile String cluster = "";
     private volatile @Nullable SigningKey signing;
+    private volatile @Nullable Provider provider;
 
     /** The cluster id; empty until a master has led for the first time. */
     public String cluster() {
@@ -29,6 +32,41 @@ public final class Accounts {
 
     public Optional<User> user(String uid) {
         return Optional.ofNullable(users.get(uid));
+    }
+
+    /** Empty without single sign-on. */
+    public Optional<Provider> provider() {
+        return Optional.ofNullable(provider);
+    }
+
+    /** The user that the provider knows by this id. */
+    public Optional<User> bySubject(String subject) {
+        return users.values().stream()
+                .filter(user -> user.remote().map(RemoteAccount::subject).equals(Optional.of(subject)))
+                .findAny();
+    }
+
+    /** The roles that members of these groups of the provider have. */
+    public List<Grant> grantsOfGroups(List<String> groups) {
+        return provider().map(known -> known.grantsOf(groups)).orElse(List.of());
+    }
+
+    /** The user with the roles of its groups too. Not to be stored. */
+    public User withGroups(User user) {
+        return user.remote()
+                .map(remote ->
+                        user.withGrants(Stream.concat(user.grants().stream(), grantsOfGroups(remote.groups()).stream())
+                                .toList()))
+                .orElse(user);
+    }
+
+    /** Until when the tokens of a user work if the provider does not confirm the user again. */
+    public Instant confirmedUntil(User user) {
+        return user.remote()
+                .map(remote -> provider()
+                        .map(known -> remote.confirmed().plus(known.validFor()))
+                        .orElse(Instant.EPOCH))
+                .orElse(Instant.MAX);
     }
 
     /** All users, sorted by name. */
@@ -81,6 +119,10 @@ public final class Accounts {
         } else if (record instanceof AuthRecord.UserRemoved removed) {
             users.remove(removed.uid());
             removeTokens(removed.uid());
+        } else if (record instanceof AuthRecord.ProviderSet set) {
+            provider = set.provider();
+        } else if (record instanceof AuthRecord.ProviderRemoved) {
+            provider = null;
         } else if (record instanceof AuthRecord.TokenIssued issued) {
             tokens.put(issued.token().id(), issued.token());
         } else if (record instanceof AuthRecord.TokenRevoked one) {
@@ -109,6 +151,7 @@ public final class Accounts {
         if (!cluster.isEmpty()) {
             records.add(new AuthRecord.ClusterNamed(cluster));
         }
+        provider().ifPresent(known -> records.add(new AuthRecord.ProviderSet(known)));
         users().forEach(user -> records.add(new AuthRecord.UserSet(user)));
         keys().stream()
                 .filter(key -> !key.signs())

@@ -41,6 +41,8 @@ public final class AuthCore implements Core<AuthRecord> {
             .with("token-revoked", AuthRecord.TokenRevoked.class)
             .with("tokens-revoked", AuthRecord.TokensRevoked.class)
             .with("key", AuthRecord.KeyAdded.class)
+            .with("provider", AuthRecord.ProviderSet.class)
+            .with("provider-removed", AuthRecord.ProviderRemoved.class)
             .with("", Snapshot.class);
 
     private record Snapshot(List<ObjectNode> records) {}
@@ -97,6 +99,9 @@ public final class AuthCore implements Core<AuthRecord> {
     /** @throws AuthError if the user does not exist, or for a key of a person or a password of a service account */
     public Decision<AuthRecord, Void, User> change(String uid, Change change) {
         User user = existing(uid);
+        if (user.remote().isPresent()) {
+            throw AuthError.invalid("'" + uid + "' logs in by single sign-on; change the account at the provider");
+        }
         if (user.isService() ? change.passwordHash.isPresent() : change.publicKey.isPresent()) {
             throw AuthError.invalid(
                     user.isService()
@@ -150,15 +155,17 @@ public final class AuthCore implements Core<AuthRecord> {
         return done(changed, new AuthRecord.UserSet(changed));
     }
 
+    /** Users of the provider do not count: an admin must be able to log in while it is down. */
     private void requireOtherAdmin(User user, List<Grant> remaining) {
         Predicate<List<Grant>> admin = grants -> grants.contains(Grant.of(Role.ADMIN));
-        boolean others =
-                accounts.users().stream().anyMatch(one -> !one.uid().equals(user.uid()) && admin.test(one.grants()));
+        boolean others = accounts.users().stream()
+                .filter(one -> one.remote().isEmpty())
+                .anyMatch(one -> !one.uid().equals(user.uid()) && admin.test(one.grants()));
         if (admin.test(user.grants()) && !admin.test(remaining) && !others) {
             throw new AuthError(
                     409,
                     AuthError.Code.ERR_LAST_ADMIN,
-                    "'" + user.uid() + "' is the last admin, so nobody could manage users. Create another admin"
+                    "'" + user.uid() + "' is the last admin, so nobody could manage users. Create another local admin"
                             + " first: slipway auth user grant UID admin");
         }
     }

@@ -27,6 +27,8 @@ public final class AuthError extends RuntimeException {
         ERR_AUTH_OFF("Authentication Is Off"),
         /** No master leads, so the credentials cannot be checked. */
         ERR_NO_LEADER("No Leader"),
+        /** The provider for single sign-on cannot be reached, or its response cannot be used. */
+        ERR_PROVIDER("Provider Error"),
         /** The path does not exist. */
         ERR_NOT_FOUND("Not Found");
 

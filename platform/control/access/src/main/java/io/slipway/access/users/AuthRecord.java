@@ -1,6 +1,7 @@
 package io.slipway.access.users;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.slipway.runtime.format.Since;
 import java.time.Instant;
 
 /** A change of users, tokens or keys, as written to the log. */
@@ -13,6 +14,14 @@ public sealed interface AuthRecord {
 
     /** A user was deleted, with its API tokens. */
     record UserRemoved(String uid) implements AuthRecord {}
+
+    /** Single sign-on was set up or changed. */
+    @Since(level = 2, feature = "single sign-on")
+    record ProviderSet(Provider provider) implements AuthRecord {}
+
+    /** Single sign-on was turned off. */
+    @Since(level = 2, feature = "single sign-on")
+    record ProviderRemoved() implements AuthRecord {}
 
     /** An API token was created or used. */
     record TokenIssued(@JsonUnwrapped ApiToken token) implements AuthRecord {}

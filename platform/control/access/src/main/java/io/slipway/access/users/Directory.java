@@ -139,6 +139,28 @@ public final class Directory {
         return shell.submit((state, now) -> state.revoke(uid, grant));
     }
 
+    /** Sets up single sign-on or changes it. Another issuer removes the users of the one before. */
+    public CompletableFuture<Provider> setProvider(Provider provider) {
+        return shell.submit((state, now) -> new RemoteUsers(state.accounts()).configure(provider));
+    }
+
+    /** Turns single sign-on off and removes its users. Returns whether it was on. */
+    public CompletableFuture<Boolean> removeProvider() {
+        return shell.submit((state, now) -> new RemoteUsers(state.accounts()).remove());
+    }
+
+    /** Records a login at the provider. The first one creates the user, with an id made from {@code name}. */
+    public CompletableFuture<User> logIn(String issuer, String name, RemoteAccount remote) {
+        String stamp = ids.hex(16);
+        return shell.submit((state, now) -> new RemoteUsers(state.accounts()).logIn(issuer, name, remote, stamp));
+    }
+
+    /** Records what the provider says about a user now. Returns false if nothing was changed. */
+    public CompletableFuture<Boolean> update(String uid, RemoteAccount before, RemoteAccount after) {
+        String stamp = ids.hex(16);
+        return shell.submit((state, now) -> new RemoteUsers(state.accounts()).update(uid, before, after, stamp));
+    }
+
     /** A new API token, and the key to sign it with. */
     public record Issued(ApiToken token, SigningKey key) {}
 

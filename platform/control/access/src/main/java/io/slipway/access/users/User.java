@@ -3,8 +3,10 @@ package io.slipway.access.users;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.slipway.access.permissions.Grant;
 import io.slipway.access.permissions.Identity;
+import io.slipway.runtime.format.Since;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -16,6 +18,7 @@ import java.util.regex.Pattern;
  * @param stamp a new one revokes all tokens from logins. It is random, so that old tokens are not valid for a later
  *     account with the same name
  * @param grants the roles, sorted
+ * @param remote present if the user logs in at the provider, and then has neither password nor key
  */
 public record User(
         String uid,
@@ -24,12 +27,25 @@ public record User(
         @JsonProperty("public") String publicKey,
         String stamp,
         Instant created,
-        List<Grant> grants) {
+        List<Grant> grants,
+        @Since(level = 2, feature = "single sign-on") Optional<RemoteAccount> remote) {
     private static final Pattern UID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._@+-]{0,95}");
     private static final int DESCRIPTION_MAX = 500;
 
     public User {
         grants = grants.stream().distinct().sorted().toList();
+    }
+
+    /** A local user. */
+    public User(
+            String uid,
+            String description,
+            String passwordHash,
+            String publicKey,
+            String stamp,
+            Instant created,
+            List<Grant> grants) {
+        this(uid, description, passwordHash, publicKey, stamp, created, grants, Optional.empty());
     }
 
     /** @throws AuthError if {@code uid} or {@code description} is not valid */
@@ -54,11 +70,15 @@ public record User(
     }
 
     User withGrants(List<Grant> others) {
-        return new User(uid, description, passwordHash, publicKey, stamp, created, others);
+        return new User(uid, description, passwordHash, publicKey, stamp, created, others, remote);
     }
 
     User withStamp(String other) {
-        return new User(uid, description, passwordHash, publicKey, other, created, grants);
+        return new User(uid, description, passwordHash, publicKey, other, created, grants, remote);
+    }
+
+    User withRemote(RemoteAccount other) {
+        return new User(uid, description, passwordHash, publicKey, stamp, created, grants, Optional.of(other));
     }
 
     @Override

@@ -1,0 +1,64 @@
+package io.slipway.cli.auth;
+
+import io.slipway.cli.command.CommandException;
+import io.slipway.cli.connection.Context;
+import io.slipway.cli.connection.WebBrowser;
+import io.slipway.client.Accounts;
+import io.slipway.client.json.Json;
+import io.slipway.http.HttpResponse;
+import io.slipway.http.Query;
+import io.slipway.http.Router;
+import io.slipway.http.jetty.HttpServer;
+import io.slipway.http.jetty.HttpServerConfig;
+import io.slipway.runtime.files.Sha256;
+import io.slipway.runtime.id.Ids;
+import java.net.URI;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A login by single sign-on. A browser on this machine brings the code to a port on loopback; from any other, the user
+ * copies it.
+ */
+record BrowserLogin(Context context, Accounts accounts, URI cluster) {
+    private static final int TIMEOUT_MINUTES = 15;
+
+    /** Returns {@code uid} and {@code token}. */
+    Json run(Optional<WebBrowser> browser) {
+        String verifier = Ids.secure().hex(32);
+        String challenge = Sha256.of(verifier);
+        String address = cluster.resolve("/login/sso?challenge=" + challenge).toString();
+        if (browser.isPresent()) {
+            return through(browser.get(), address, verifier);
+        }
+        context.terminal().note("Open this address in a browser on any machine (for a local account, use --user):");
+        context.terminal()
+                .err()
+                .printf("%n  %s%n%nCode from the browser: ", address)
+                .flush();
+        return accounts.loginBySso(context.line().strip(), verifier);
+    }
+
+    private Json through(WebBrowser browser, String start, String verifier) {
+        CompletableFuture<Query> result = new CompletableFuture<>();
+        Router router = new Router().on("GET", "/" + Sha256.of(verifier), (request, path) -> {
+            result.complete(request.query());
+            return CompletableFuture.completedStage(
+                    HttpResponse.text(200, "Slipway: you can close this page. The result is in your terminal."));
+        });
+        try (HttpServer server = HttpServer.start(HttpServerConfig.loopback(0), router)) {
+            String address = start + "&port=" + server.port();
+            context.terminal().note("Continue in your browser (or use --no-browser; for a local account, --user):");
+            context.terminal().err().printf("%n  %s%n%n", address).flush();
+            browser.open(address);
+            Query answer = result.completeOnTimeout(Query.NONE, TIMEOUT_MINUTES, TimeUnit.MINUTES)
+                    .join();
+            String code = answer.first("code")
+                    .orElseThrow(() -> new CommandException("single sign-on failed: "
+                            + answer.first("error")
+                                    .orElse("the browser has not come back within " + TIMEOUT_MINUTES + " minutes")));
+            return accounts.loginBySso(code, verifier);
+        }
+    }
+}

@@ -1,0 +1,179 @@
+package io.slipway.cli.auth;
+
+import io.slipway.cli.command.CommandException;
+import io.slipway.cli.command.DurationConverter;
+import io.slipway.cli.connection.ApiCommand;
+import io.slipway.cli.connection.Context;
+import io.slipway.client.Master;
+import io.slipway.client.json.Json;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Sets up single sign-on, or changes it. */
+@Command(
+        name = "set",
+        description = {
+            "Sets up single sign-on, or changes it.",
+            "The leading master checks the provider first. Options that you leave out keep their values; without any, it only checks."
+        },
+        footer = {
+            "%nExamples:",
+            "  slipway auth sso set --issuer https://id.example --client-id slipway",
+            "  slipway auth sso set --client-secret-file secret.txt",
+            "  slipway auth sso set --role platform=admin --remove-role staff=viewer"
+        })
+final class SsoSet extends ApiCommand {
+    @Option(names = "--issuer", paramLabel = "URL", description = "Issuer of the provider.")
+    private @Nullable String issuer;
+
+    @Option(names = "--client-id", paramLabel = "ID", description = "Id of this cluster at the provider.")
+    private @Nullable String clientId;
+
+    @Option(
+            names = "--client-secret-file",
+            paramLabel = "FILE",
+            description = "File with the client secret, or - for standard input. Default: none, for a public client.")
+    private @Nullable Path secret;
+
+    @Option(
+            names = "--ca",
+            paramLabel = "FILE",
+            description = "Certificates of the provider's private CA (PEM). An empty file removes them.")
+    private @Nullable Path authority;
+
+    @Option(
+            names = "--address",
+            paramLabel = "URL",
+            description =
+                    "Where browsers reach this cluster. Repeatable. Default: the URL of this command and those of all masters.")
+    private List<String> addresses = List.of();
+
+    @Option(
+            names = "--role",
+            paramLabel = "GROUP=ROLE",
+            description = "Gives a group a role: admin, operator, viewer[:PATH] or developer:PATH. Repeatable.")
+    private List<String> added = List.of();
+
+    @Option(names = "--remove-role", paramLabel = "GROUP=ROLE", description = "Takes a role from a group. Repeatable.")
+    private List<String> removed = List.of();
+
+    @Option(
+            names = "--scope",
+            paramLabel = "SCOPE",
+            description =
+                    "Scope to ask for. Repeatable. Default: openid, profile, email, groups and offline_access, as far as the provider lists them.")
+    private List<String> scopes = List.of();
+
+    @Option(
+            names = "--name-claim",
+            paramLabel = "CLAIM",
+            description = "Claim with the user's name. Default: preferred_username.")
+    private @Nullable String nameClaim;
+
+    @Option(
+            names = "--groups-claim",
+            paramLabel = "CLAIM",
+            description = "Claim with the groups, such as realm_access.roles. Default: groups.")
+    private @Nullable String groupsClaim;
+
+    @Option(
+            names = "--recheck",
+            paramLabel = "TIME",
+            converter = DurationConverter.class,
+            description = "How often a user's groups are read again. Default: 5m.")
+    private @Nullable Duration recheck;
+
+    @Option(
+            names = "--valid-for",
+            paramLabel = "TIME",
+            converter = DurationConverter.class,
+            description = "How long tokens work after the provider last confirmed their user. Default: 12h.")
+    private @Nullable Duration validFor;
+
+    SsoSet(Context context) {
+        super(context);
+    }
+
+    @Override
+    protected void run() {
+        Map<String, Json> change = new LinkedHashMap<>();
+        change.put("addRoles", roles(added));
+        change.put("removeRoles", roles(removed));
+        change.put("scopes", Json.texts(scopes));
+        boolean first = !client().accounts().hasSso();
+        if (first && (issuer == null || clientId == null)) {
+            throw CommandException.usage(
+                    "--issuer and --client-id are needed to set up single sign-on. Create a client at the provider, with the redirect address "
+                            + uri(url()).resolve("/login/sso/callback"));
+        }
+        change.put("addresses", Json.texts(first && addresses.isEmpty() ? frontDoors() : addresses));
+        put(change, "issuer", issuer);
+        put(change, "clientId", clientId);
+        put(
+                change,
+                "clientSecret",
+                secret == null
+                        ? null
+                        : secret.toString().equals("-") ? context().line() : read(secret));
+        put(change, "ca", authority == null ? null : read(authority));
+        put(change, "nameClaim", nameClaim);
+        put(change, "groupsClaim", groupsClaim);
+        Optional.ofNullable(recheck).ifPresent(time -> change.put("recheckSeconds", Json.of(time.toSeconds())));
+        Optional.ofNullable(validFor).ifPresent(time -> change.put("validSeconds", Json.of(time.toSeconds())));
+        Json sso = client().accounts().changeSso(Json.object(change));
+        if (json()) {
+            terminal().json(sso);
+        } else {
+            terminal().line("Single sign-on is on.");
+            SsoCommand.print(terminal(), sso);
+        }
+    }
+
+    private static void put(Map<String, Json> change, String field, @Nullable String value) {
+        if (value != null) {
+            change.put(field, Json.of(value));
+        }
+    }
+
+    private List<String> frontDoors() {
+        return Stream.concat(
+                        Stream.of(url().split(",")),
+                        client().masters().list().stream().map(Master::url))
+                .map(String::strip)
+                .filter(address -> !address.isEmpty())
+                .toList();
+    }
+
+    private static Json roles(List<String> texts) {
+        return Json.array(texts.stream().map(SsoSet::role).toList());
+    }
+
+    /** The name of a group from LDAP has equals signs itself. */
+    private static Json role(String text) {
+        int equals = text.lastIndexOf('=');
+        if (equals < 1) {
+            throw CommandException.usage("'" + text + "': expected GROUP=ROLE, such as platform=admin");
+        }
+        String[] role = UserCommand.Add.parsed(text.substring(equals + 1));
+        return Json.object()
+                .with("group", text.substring(0, equals))
+                .with("role", role[0])
+                .with("path", role[1]);
+    }
+
+    private static String read(Path file) {
+        try {
+            return Files.readString(file).strip();
+        } catch (IOException e) {
+            throw new CommandException("cannot read " + file + ": " + e);
+        }
+    }
+}

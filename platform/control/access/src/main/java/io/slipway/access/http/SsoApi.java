@@ -1,0 +1,240 @@
+package io.slipway.access.http;
+
+import io.slipway.access.sso.LoginAttempt;
+import io.slipway.access.sso.SingleSignOn;
+import io.slipway.access.users.AuthError;
+import io.slipway.access.users.Provider;
+import io.slipway.http.HttpRequest;
+import io.slipway.http.HttpResponse;
+import io.slipway.http.Router;
+import io.slipway.json.JsonCodec;
+import io.slipway.json.JsonException;
+import java.lang.reflect.RecordComponent;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** {@code /acs/api/v1/sso}: the settings of single sign-on. For admins only; it never returns the client secret. */
+record SsoApi(SingleSignOn sso) {
+    static final String PATH = "/acs/api/v1/sso";
+
+    private static final Duration TIME_MAX = Duration.ofDays(30);
+    private static final Provider DEFAULTS = new Provider(
+            "",
+            "",
+            "",
+            "",
+            List.of(),
+            new Provider.ClaimNames(List.of(), "preferred_username", "groups"),
+            List.of(),
+            Duration.ofMinutes(5),
+            Duration.ofHours(12),
+            "");
+
+    /** A request. What it leaves out stays as it is. */
+    private record Change(
+            Optional<String> issuer,
+            Optional<String> clientId,
+            Optional<String> clientSecret,
+            Optional<String> ca,
+            List<String> addresses,
+            List<String> scopes,
+            Optional<String> nameClaim,
+            Optional<String> groupsClaim,
+            List<RoleOfGroup> addRoles,
+            List<RoleOfGroup> removeRoles,
+            Optional<Long> recheckSeconds,
+            Optional<Long> validSeconds) {}
+
+    private record RoleOfGroup(String group, String role, Optional<String> path) {
+        Provider.GroupRole parsed() {
+            return new Provider.GroupRole(required("group", group), UsersApi.grant(role, path.orElse("/")));
+        }
+    }
+
+    private record View(
+            String issuer,
+            String clientId,
+            boolean hasClientSecret,
+            boolean hasCa,
+            List<String> addresses,
+            List<String> redirectUris,
+            List<String> scopes,
+            String nameClaim,
+            String groupsClaim,
+            List<RoleOfGroup> roles,
+            long recheckSeconds,
+            long validSeconds,
+            String problem) {}
+
+    static AuthError off() {
+        return new AuthError(
+                404,
+                AuthError.Code.ERR_NOT_FOUND,
+                "this cluster has no single sign-on; an admin sets it up with 'slipway auth sso set'");
+    }
+
+    void register(Router router) {
+        router.on(
+                        "GET",
+                        PATH,
+                        (request, path) -> Bodies.guarded(() -> CompletableFuture.completedFuture(
+                                view(sso.provider().orElseThrow(SsoApi::off)))))
+                .on("PATCH", PATH, (request, path) -> Bodies.guarded(() -> configure(changed(read(request)))))
+                .on(
+                        "DELETE",
+                        PATH,
+                        (request, path) ->
+                                Bodies.guarded(() -> sso.remove().thenApply(done -> HttpResponse.empty(204))));
+    }
+
+    /** Clients take a 502 for a change that may have been made. */
+    private CompletableFuture<HttpResponse> configure(Provider wanted) {
+        return sso.configure(wanted)
+                .thenApply(this::view)
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
+                        Bodies.cause(failure) instanceof AuthError error && error.status() == 502
+                                ? new AuthError(
+                                        400,
+                                        error.code(),
+                                        error.getMessage()
+                                                + ". Nothing was changed. The client's redirect addresses are "
+                                                + String.join(", ", redirects(wanted)))
+                                : failure));
+    }
+
+    private static Change read(HttpRequest request) {
+        List<String> fields = Stream.of(Change.class.getRecordComponents())
+                .map(RecordComponent::getName)
+                .toList();
+        try {
+            return JsonCodec.PLAIN.read(Bodies.read(request, fields), Change.class);
+        } catch (JsonException e) {
+            throw AuthError.invalid(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** The secret, the users and the names of groups belong to one issuer, so that cannot be changed. */
+    private Provider changed(Change change) {
+        Provider old = sso.provider().orElse(DEFAULTS);
+        String issuer = url("issuer", change.issuer.orElse(old.issuer())).toString();
+        if (!old.issuer().isEmpty() && !old.issuer().equals(issuer)) {
+            throw new AuthError(
+                    409,
+                    AuthError.Code.ERR_INVALID_DATA,
+                    "single sign-on uses the issuer " + old.issuer()
+                            + ". To use another one, first remove it with its users: slipway auth sso remove");
+        }
+        List<String> addresses = change.addresses.isEmpty()
+                ? old.addresses()
+                : change.addresses.stream().map(SsoApi::address).distinct().toList();
+        if (addresses.isEmpty()) {
+            throw AuthError.invalid("addresses: expected at least one at which browsers reach this cluster");
+        }
+        Duration recheck = change.recheckSeconds.map(Duration::ofSeconds).orElse(old.recheck());
+        Duration valid = change.validSeconds.map(Duration::ofSeconds).orElse(old.validFor());
+        if (recheck.compareTo(SingleSignOn.PERIOD) < 0
+                || recheck.compareTo(valid.dividedBy(2)) > 0
+                || valid.compareTo(TIME_MAX) > 0) {
+            throw AuthError.invalid("a check every " + recheck.toSeconds() + " s that is valid for " + valid.toSeconds()
+                    + " s: expected at least " + SingleSignOn.PERIOD.toSeconds()
+                    + " s, and a validity from twice that time to " + TIME_MAX.toDays() + " days");
+        }
+        return new Provider(
+                issuer,
+                required("clientId", change.clientId.orElse(old.clientId())),
+                change.clientSecret.orElse(old.clientSecret()).strip(),
+                change.ca.orElse(old.authority()),
+                addresses,
+                claims(change, old.claims()),
+                roles(change, old),
+                recheck,
+                valid,
+                old.key().isEmpty() ? sso.random() + sso.random() : old.key());
+    }
+
+    private static Provider.ClaimNames claims(Change change, Provider.ClaimNames old) {
+        change.scopes.forEach(scope -> required("scopes", scope));
+        return new Provider.ClaimNames(
+                change.scopes.isEmpty() ? old.scopes() : change.scopes,
+                required("nameClaim", change.nameClaim.orElse(old.name())),
+                required("groupsClaim", change.groupsClaim.orElse(old.groups())));
+    }
+
+    private static List<Provider.GroupRole> roles(Change change, Provider old) {
+        List<Provider.GroupRole> roles = new ArrayList<>(old.roles());
+        for (RoleOfGroup role : change.removeRoles) {
+            if (!roles.remove(role.parsed())) {
+                throw AuthError.invalid("the group '" + role.group + "' is not "
+                        + role.parsed().grant() + "; see 'slipway auth sso show'");
+            }
+        }
+        change.addRoles.forEach(role -> roles.add(role.parsed()));
+        return roles;
+    }
+
+    private static String required(String field, @Nullable String value) {
+        if (value == null || value.isBlank()) {
+            throw AuthError.invalid(field + ": expected a value");
+        }
+        return value;
+    }
+
+    private static URI url(String field, String text) {
+        try {
+            URI url = new URI(required(field, text));
+            if (url.getHost() != null && text.matches("https?://[^?#@]+")) {
+                return url;
+            }
+        } catch (URISyntaxException e) {
+            // reported below
+        }
+        throw AuthError.invalid(
+                field + " '" + text + "': expected a URL such as https://host.example, without a query");
+    }
+
+    /** As a browser names it in {@code Host}. */
+    private static String address(String text) {
+        URI url = url("addresses", text);
+        String defaultPort = url.getScheme().equals("https") ? ":443$" : ":80$";
+        return url.getScheme() + "://"
+                + url.getRawAuthority().toLowerCase(Locale.ROOT).replaceFirst(defaultPort, "");
+    }
+
+    private static List<String> redirects(Provider provider) {
+        return provider.addresses().stream()
+                .map(address -> address + LoginAttempt.CALLBACK)
+                .toList();
+    }
+
+    private HttpResponse view(Provider provider) {
+        List<RoleOfGroup> roles = provider.roles().stream()
+                .map(one -> new RoleOfGroup(
+                        one.group(),
+                        one.grant().role().word(),
+                        Optional.of(one.grant().path().toString())))
+                .toList();
+        View view = new View(
+                provider.issuer(),
+                provider.clientId(),
+                !provider.clientSecret().isEmpty(),
+                !provider.authority().isEmpty(),
+                provider.addresses(),
+                redirects(provider),
+                provider.claims().scopes(),
+                provider.claims().name(),
+                provider.claims().groups(),
+                roles,
+                provider.recheck().toSeconds(),
+                provider.validFor().toSeconds(),
+                sso.problem());
+        return Bodies.json(200, JsonCodec.PLAIN.tree(view));
+    }
+}

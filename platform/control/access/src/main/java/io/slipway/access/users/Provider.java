@@ -1,0 +1,66 @@
+package io.slipway.access.users;
+
+import io.slipway.access.permissions.Grant;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * The OpenID Connect provider of the cluster.
+ *
+ * @param clientSecret empty for a public client
+ * @param authority the certificates that the provider is trusted by (PEM); empty for those of the JVM
+ * @param addresses the front doors to which the provider sends browsers back, without a path
+ * @param recheck how often the provider is asked for a user's groups
+ * @param validFor how long a user's tokens work after the provider last confirmed the user
+ * @param key signs the logins that are under way, so that every master can continue them
+ */
+public record Provider(
+        String issuer,
+        String clientId,
+        String clientSecret,
+        String authority,
+        List<String> addresses,
+        ClaimNames claims,
+        List<GroupRole> roles,
+        Duration recheck,
+        Duration validFor,
+        String key) {
+    public Provider {
+        addresses = List.copyOf(addresses);
+        roles = roles.stream().distinct().toList();
+    }
+
+    /**
+     * What the provider is asked for.
+     *
+     * @param name the claim with the user's name
+     * @param groups the claim with the user's groups; dots lead into objects
+     */
+    public record ClaimNames(List<String> scopes, String name, String groups) {
+        public ClaimNames {
+            scopes = List.copyOf(scopes);
+        }
+    }
+
+    /** A role that all members of a group have. */
+    public record GroupRole(String group, Grant grant) {}
+
+    /** The roles of a member of these groups, without those in teams. */
+    public List<Grant> grantsOf(List<String> groups) {
+        return roles.stream()
+                .filter(role -> groups.contains(role.group))
+                .map(GroupRole::grant)
+                .toList();
+    }
+
+    /** A copy that asks for other scopes. */
+    public Provider withScopes(List<String> scopes) {
+        ClaimNames asked = new ClaimNames(scopes, claims.name, claims.groups);
+        return new Provider(issuer, clientId, clientSecret, authority, addresses, asked, roles, recheck, validFor, key);
+    }
+
+    @Override
+    public String toString() {
+        return "provider " + issuer;
+    }
+}
