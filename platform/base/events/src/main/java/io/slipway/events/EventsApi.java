@@ -11,12 +11,15 @@ import io.slipway.http.Query;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Shows;
+import io.slipway.http.paths.Sight;
 import io.slipway.json.Json;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * {@code GET /system/events}: the event log. Without {@code since} it returns the latest {@code limit} events (default
@@ -27,7 +30,8 @@ public final class EventsApi implements HttpHandler {
     /** What it serves. */
     public static final Component COMPONENT = Component.of("events", "/system/events")
             .serves("GET", "/system/events", Need.VIEW, "what the cluster decided")
-            .followers("GET HEAD", "/system/events(/.*)?", Follower.READ);
+            .followers("GET HEAD", "/system/events(/.*)?", Follower.READ)
+            .shows("/system/events", Shows.OWN);
 
     private static final int LIMIT = 100;
     private static final int LIMIT_MAX = 1000;
@@ -64,7 +68,27 @@ public final class EventsApi implements HttpHandler {
                 java.util.List.of(query.first("kind").orElse("").split(",")));
         Predicate<JsonNode> wanted =
                 event -> kinds.contains("") || kinds.contains(event.path("kind").asText());
-        return log.read(since, (int) limit, wanted).thenApply(events -> answer(events, since));
+        return log.read(since, (int) limit, wanted.and(seenBy(Sight.of(request))))
+                .thenApply(events -> answer(events, since));
+    }
+
+    /** Selects the events about workloads that the caller sees, and those about no workload. */
+    public static Predicate<JsonNode> seenBy(Sight sight) {
+        return event -> !sight.isLimited()
+                || event.propertyStream()
+                        .allMatch(field ->
+                                sees(sight, field.getKey(), field.getValue().asText()));
+    }
+
+    private static boolean sees(Sight sight, String field, String value) {
+        return value.isEmpty()
+                || switch (field) {
+                    case "app", "apps", "service", "path", "team" ->
+                        Stream.of(value.split("[, ]+")).allMatch(sight::sees);
+                    case "job" -> sight.seesJob(value);
+                    case "task" -> sight.seesTask(value);
+                    default -> true;
+                };
     }
 
     private static long number(Query query, String name, long otherwise) {

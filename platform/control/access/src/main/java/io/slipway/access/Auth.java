@@ -93,8 +93,14 @@ public final class Auth implements AutoCloseable {
                 cryptoExecutor,
                 keys);
         Tokens tokens = new Tokens();
-        Sessions sessions = new Sessions(directory::accounts, tokens, ids, loop.clock(), AuthConfig.LOGIN);
-        this.callers = new Callers(sessions, config.joinToken(), directory::use);
+        Sessions sessions = new Sessions(
+                directory::accounts,
+                tokens,
+                ids,
+                loop.clock(),
+                AuthConfig.LOGIN,
+                groups -> config.sights().teams().get().grantsOfGroups(groups));
+        this.callers = new Callers(sessions, config.joinToken(), directory::use, config.sights());
         this.events = context.events();
         this.audit = new Audit(auditLog.lines(), config.paths());
         Login login =
@@ -117,7 +123,7 @@ public final class Auth implements AutoCloseable {
                         cryptoExecutor,
                         loop.clock(),
                         new AuditApi(auditLog.last()),
-                        new SingleSignOn(directory, context, providerThreads, AuthConfig.LOGIN))
+                        new SingleSignOn(directory, context, providerThreads, sessions))
                 : routes.routesWithoutLogin(cluster);
     }
 

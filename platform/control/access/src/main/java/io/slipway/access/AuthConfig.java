@@ -2,6 +2,7 @@ package io.slipway.access;
 
 import io.slipway.access.passwords.Passwords;
 import io.slipway.access.users.Directory;
+import io.slipway.access.visibility.Sights;
 import io.slipway.http.BearerToken;
 import io.slipway.http.paths.PathTable;
 import java.time.Duration;
@@ -22,6 +23,7 @@ import java.util.function.Supplier;
  * @param passwordCost the bcrypt cost: a hash takes 2^cost rounds
  * @param paths the permission that each request at the front door needs; paths without an entry are for admins only
  * @param awaited why no master leads, while this master may not know all users and tokens; else empty
+ * @param sights the teams, and what they see of each other
  */
 public record AuthConfig(
         boolean on,
@@ -33,7 +35,8 @@ public record AuthConfig(
         Supplier<Optional<String>> authority,
         int passwordCost,
         PathTable paths,
-        Supplier<Optional<String>> awaited) {
+        Supplier<Optional<String>> awaited,
+        Sights sights) {
     /** How long a login is valid, as in DC/OS. */
     public static final Duration LOGIN = Duration.ofDays(5);
 
@@ -52,31 +55,41 @@ public record AuthConfig(
                 Optional::empty,
                 Passwords.COST,
                 new PathTable(List.of()),
-                Optional::empty);
+                Optional::empty,
+                Sights.NO_TEAMS);
     }
 
     /** A copy with a first admin. */
     public AuthConfig withFirst(Optional<Directory.First> admin) {
-        return new AuthConfig(on, secure, version, address, joinToken, admin, authority, passwordCost, paths, awaited);
+        return new AuthConfig(
+                on, secure, version, address, joinToken, admin, authority, passwordCost, paths, awaited, sights);
     }
 
     /** A copy with another bcrypt cost. */
     public AuthConfig withPasswordCost(int cost) {
-        return new AuthConfig(on, secure, version, address, joinToken, first, authority, cost, paths, awaited);
+        return new AuthConfig(on, secure, version, address, joinToken, first, authority, cost, paths, awaited, sights);
     }
 
     /** A copy with the permissions that requests need. */
     public AuthConfig withPaths(PathTable table) {
-        return new AuthConfig(on, secure, version, address, joinToken, first, authority, passwordCost, table, awaited);
+        return new AuthConfig(
+                on, secure, version, address, joinToken, first, authority, passwordCost, table, awaited, sights);
     }
 
     /** A copy for TLS. */
     public AuthConfig withTls(Supplier<Optional<String>> pem) {
-        return new AuthConfig(on, true, version, address, joinToken, first, pem, passwordCost, paths, awaited);
+        return new AuthConfig(on, true, version, address, joinToken, first, pem, passwordCost, paths, awaited, sights);
     }
 
     /** A copy that can tell whether a master leads. */
     public AuthConfig withAwaited(Supplier<Optional<String>> leader) {
-        return new AuthConfig(on, secure, version, address, joinToken, first, authority, passwordCost, paths, leader);
+        return new AuthConfig(
+                on, secure, version, address, joinToken, first, authority, passwordCost, paths, leader, sights);
+    }
+
+    /** A copy that knows the teams. */
+    public AuthConfig withSights(Sights other) {
+        return new AuthConfig(
+                on, secure, version, address, joinToken, first, authority, passwordCost, paths, awaited, other);
     }
 }

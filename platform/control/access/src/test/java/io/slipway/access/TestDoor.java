@@ -7,8 +7,11 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.slipway.access.http.AuthApi;
 import io.slipway.access.http.Visitors;
 import io.slipway.access.passwords.Passwords;
+import io.slipway.access.policy.PolicyState;
 import io.slipway.access.secrets.Secrets;
+import io.slipway.access.teams.TeamsView;
 import io.slipway.access.users.Directory;
+import io.slipway.access.visibility.Sights;
 import io.slipway.http.BearerToken;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpHandler;
@@ -17,6 +20,7 @@ import io.slipway.http.HttpResponse;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Need;
 import io.slipway.http.paths.PathTable;
+import io.slipway.http.paths.Shows;
 import io.slipway.replication.memory.MemoryDisk;
 import io.slipway.replication.memory.MemoryLog;
 import io.slipway.runtime.component.ComponentContext;
@@ -60,7 +64,9 @@ public final class TestDoor {
             .serves("POST", "/mesos/**", Need.OPERATE, "")
             .serves("GET", "/agent/*/files/*", Need.FILES, "")
             .serves("GET", "/agent/*/**", Need.VIEW, "")
-            .serves("POST", "/system/v1/masters", Need.OPERATE, "");
+            .serves("POST", "/system/v1/masters", Need.OPERATE, "")
+            .shows("/v2/(apps|events)", Shows.OWN)
+            .shows("/mesos/api/v1", Shows.MESOS_TASKS);
 
     /** What requests at this door need. */
     public static final PathTable PATHS = new PathTable(List.of(AuthApi.COMPONENT, Secrets.COMPONENT, OTHERS));
@@ -81,6 +87,9 @@ public final class TestDoor {
 
     /** The events: kind, names and values. */
     public final List<String> events = new ArrayList<>();
+
+    public TeamsView teams = TeamsView.EMPTY;
+    public PolicyState policies = PolicyState.EMPTY;
 
     private final MemoryDisk disk = new MemoryDisk();
     private final Random random = new Random(DOORS.incrementAndGet());
@@ -103,6 +112,7 @@ public final class TestDoor {
                 .withFirst(Optional.of(first))
                 .withPasswordCost(CHEAP)
                 .withPaths(PATHS)
+                .withSights(new Sights(() -> teams, () -> policies))
                 .withAwaited(() -> awaited);
         Auth auth = Auth.on(
                 Runnable::run,

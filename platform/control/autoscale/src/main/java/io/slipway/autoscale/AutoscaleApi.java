@@ -9,6 +9,8 @@ import io.slipway.http.HttpResponse;
 import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Shows;
+import io.slipway.http.paths.Sight;
 import io.slipway.json.Json;
 import io.slipway.marathonapi.AutoscaleJson;
 import io.slipway.marathonapi.Timestamps;
@@ -23,8 +25,9 @@ public final class AutoscaleApi implements HttpHandler {
     private static final String PATH = "/slipway/v1/autoscale";
 
     /** Its paths. */
-    public static final Component COMPONENT =
-            Component.of("autoscale", PATH).serves("GET", PATH + "/**", Need.VIEW, "decisions of the autoscaler");
+    public static final Component COMPONENT = Component.of("autoscale", PATH)
+            .serves("GET", PATH + "/**", Need.VIEW, "decisions of the autoscaler")
+            .shows(PATH + "(/.*)?", Shows.OWN);
 
     private final Autoscaler autoscaler;
     private final Router router = new Router();
@@ -35,9 +38,11 @@ public final class AutoscaleApi implements HttpHandler {
         router.on(
                 "GET",
                 PATH,
-                (request, at) -> respond(all -> HttpResponse.json(
-                        200, Json.bytes(Json.object().set("apps", Json.array(all, AutoscaleApi::write))))));
-        router.on("GET", PATH + "/{app...}", (request, at) -> respond(all -> one("/" + at.get("app"), all)));
+                (request, at) -> respond(
+                        request,
+                        all -> HttpResponse.json(
+                                200, Json.bytes(Json.object().set("apps", Json.array(all, AutoscaleApi::write))))));
+        router.on("GET", PATH + "/{app...}", (request, at) -> respond(request, all -> one("/" + at.get("app"), all)));
     }
 
     @Override
@@ -45,12 +50,18 @@ public final class AutoscaleApi implements HttpHandler {
         return router.handle(request);
     }
 
-    private CompletionStage<HttpResponse> respond(Function<List<Autoscaler.Status>, HttpResponse> response) {
+    private CompletionStage<HttpResponse> respond(
+            HttpRequest request, Function<List<Autoscaler.Status>, HttpResponse> response) {
+        Sight sight = Sight.of(request);
         return autoscaler.status().handle((all, failure) -> {
             if (failure instanceof NotLeadingException) {
                 return RetryResponses.notLeading(Measurements.message(failure));
             }
-            return failure == null ? response.apply(all) : RetryResponses.retryLater(Measurements.message(failure));
+            return failure == null
+                    ? response.apply(all.stream()
+                            .filter(status -> sight.sees(status.app().id().toString()))
+                            .toList())
+                    : RetryResponses.retryLater(Measurements.message(failure));
         });
     }
 

@@ -8,6 +8,7 @@ import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Shows;
 import io.slipway.json.Json;
 import io.slipway.replication.LogException;
 import io.slipway.runtime.version.Build;
@@ -28,7 +29,8 @@ public final class AboutApi implements HttpHandler {
     /** What it serves. */
     public static final Component COMPONENT = Component.of("about", PATH)
             .serves("GET", PATH, Need.VIEW, "version, id and features of the cluster")
-            .followers("", PATH, Follower.HERE);
+            .followers("", PATH, Follower.HERE)
+            .shows(PATH, Shows.NO_DEFINITIONS);
 
     private final Router router = new Router().on("GET", PATH, (request, path) -> answer());
     private final Supplier<String> cluster;

@@ -5,6 +5,7 @@ import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Shows;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.ChangeReview;
 import io.slipway.membership.RetryResponses;
@@ -31,6 +32,8 @@ public record AgentsApi(
         NestedContainers nested,
         BiFunction<AgentId, TaskId, CompletableFuture<Optional<List<TaskInfo>>>> tasks)
         implements HttpHandler {
+    private static final String ANY = "/agent/[^/]+(/slave\\(1\\))?";
+
     /** What it serves. */
     public static final Component COMPONENT = Component.of("agents", "/agent")
             .serves("GET", "/agent/*/files/browse", Need.FILES, "files of tasks")
@@ -46,7 +49,12 @@ public record AgentsApi(
             .serves("POST", "/agent/*/images/prune", Need.OPERATE, "deleting unused images")
             .serves("", "/agent/*/exec/**", Need.EXEC, "commands in tasks")
             .serves("POST", "/agent/*/exec-as", Need.OPERATE, "commands in tasks as another user")
-            .serves("GET", "/agent/*/**", Need.VIEW, "an agent's state");
+            .serves("GET", "/agent/*/**", Need.VIEW, "an agent's state")
+            .shows(ANY + "/(api/v1|state(\\.json)?)", Shows.MESOS_TASKS)
+            .shows(
+                    ANY + "/(containers|monitor/statistics|health|java|disk/(volume|sandboxes)|metrics(/.*)?)",
+                    Shows.NO_DEFINITIONS)
+            .shows(ANY + "/(system/(health/v1|process)|mesos_dns/v1/.*|net/v1/vips/node)", Shows.NO_DEFINITIONS);
 
     private static final String PREFIX = "/agent/";
 

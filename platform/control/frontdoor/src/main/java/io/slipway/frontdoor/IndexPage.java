@@ -8,6 +8,7 @@ import io.slipway.http.HttpResponse;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Shows;
 import io.slipway.ui.UiPages;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -20,7 +21,8 @@ public final class IndexPage implements HttpHandler {
             .serves("HEAD", "/", Need.OPEN, "the canonical address, for the dcos CLI")
             .serves("GET", "/", Need.VIEW, "the page of the cluster")
             .followers("", "/", Follower.HERE)
-            .measured();
+            .measured()
+            .shows("/", Shows.NO_DEFINITIONS);
 
     private final HttpResponse.Full page =
             HtmlPage.load(IndexPage.class, "index.html").response(200, Map.of());

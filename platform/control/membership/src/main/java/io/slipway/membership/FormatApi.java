@@ -7,6 +7,7 @@ import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Shows;
 import io.slipway.json.Json;
 import io.slipway.replication.FormatLevel;
 import io.slipway.replication.FormatLevelException;
@@ -33,7 +34,8 @@ public final class FormatApi implements HttpHandler {
             .serves("GET", PATH, Need.VIEW, "the format level of the log")
             .serves("POST", FINALIZE, Need.ADMINISTER, "finalizing an upgrade")
             .followers("GET HEAD", PATH, Follower.READ)
-            .measured(MastersApi.PREFIX);
+            .measured(MastersApi.PREFIX)
+            .shows(PATH, Shows.NO_DEFINITIONS);
 
     private static final Logger LOG = LoggerFactory.getLogger(FormatApi.class);
     private static final int PROBLEMS_SHOWN = 10;

@@ -10,6 +10,7 @@ import io.slipway.http.HttpResponse;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Shows;
 import io.slipway.json.Json;
 import io.slipway.json.JsonException;
 import io.slipway.replication.LogException;
@@ -49,7 +50,8 @@ public final class MastersApi implements HttpHandler {
             .serves("GET", PREFIX + "/masters/**", Need.VIEW, "the masters")
             .serves("POST DELETE", PREFIX + "/masters/**", Need.OPERATE, "adding and removing masters")
             .followers("GET HEAD", PREFIX + "/(masters|backup)", Follower.READ)
-            .measured(PREFIX);
+            .measured(PREFIX)
+            .shows(PREFIX + "/masters(/.*)?", Shows.NO_DEFINITIONS);
 
     /** A member that has been silent for longer is not counted for the majority that a change needs. */
     static final Duration SILENCE_MAX = Duration.ofSeconds(5);

@@ -1,9 +1,11 @@
 package io.slipway.overview;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.events.EventsApi;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.Query;
+import io.slipway.http.paths.Sight;
 import io.slipway.json.Json;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.PathId;
@@ -18,6 +20,7 @@ import io.slipway.overview.rows.ReleaseRows;
 import io.slipway.overview.rows.ServiceRows;
 import io.slipway.overview.rows.WhoDeployed;
 import io.slipway.scheduler.http.LabelSelector;
+import io.slipway.scheduler.snapshot.SchedulerSnapshot;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,34 +61,35 @@ final class Lists {
 
     Lists(Sources sources) {
         this.sources = sources;
-        add("services", "id", request -> done(services(request.query())));
+        add("services", "id", request -> done(services(services(request), request.query())));
         add(
                 "instances",
                 "index",
-                request -> done(InstanceRows.of(sources.scheduler().get(), path(request.query(), "service"))));
+                request -> done(InstanceRows.of(snapshot(request), path(request.query(), "service"))));
         add(
                 "releases",
                 "-started",
-                request -> done(ReleaseRows.of(sources.scheduler().get(), path(request.query(), "service"))));
+                request -> done(ReleaseRows.of(snapshot(request), path(request.query(), "service"))));
         add("nodes", "host", request -> nodes().thenApply(nodes -> nodes(nodes, request.query())));
         add(
                 "tasks",
                 "name",
                 request -> nodes().thenApply(nodes ->
                         nodes.tasks(request.query().first("node").orElse(""))));
-        add("jobs", "id", request -> sources.jobs().get().thenApplyAsync(JobRows::of));
-        add("events", "-number", request -> events(request.query()));
+        add("jobs", "id", request -> sources.jobs().get().thenApplyAsync(jobs -> JobRows.of(jobs, Sight.of(request))));
+        add("events", "-number", request -> events(request.query(), Sight.of(request)));
         from("health", "-severity", "/system/health/v1/report", JsonRows::health);
         from("vips", "id", "/net/v1/vips/table", json -> JsonRows.of(json.path("vips"), "vip", "protocol"));
         from("routes", "id", "/net/v1/endpoints", json -> JsonRows.of(json.path("apps"), "id"));
         from("roles", "id", "/mesos/roles", json -> JsonRows.of(json.path("roles"), "name"));
         from("users", "id", "/acs/api/v1/users", json -> JsonRows.of(json.path("array"), "uid"));
         from("audit", "-id", "/system/v1/audit?last=1000", json -> JsonRows.of(json.path("audit")));
-        from(
+        add(
                 "secrets",
                 "id",
-                "/secrets/v1/secret/default?list=true",
-                json -> JsonRows.secrets(json.path("array"), services().secretUsers()));
+                request -> get(request, "/secrets/v1/secret/default?list=true")
+                        .thenApply(json -> JsonRows.secrets(
+                                json.path("array"), services(request).secretUsers())));
         add(
                 "tokens",
                 "-created",
@@ -113,8 +117,12 @@ final class Lists {
         return kind.rows().apply(request).thenApply(rows -> Page.of(rows, query));
     }
 
-    ServiceRows services() {
-        return new ServiceRows(sources.scheduler().get());
+    private SchedulerSnapshot snapshot(HttpRequest caller) {
+        return sources.scheduler().get().within(Sight.of(caller));
+    }
+
+    ServiceRows services(HttpRequest caller) {
+        return new ServiceRows(snapshot(caller));
     }
 
     CompletableFuture<NodeRows> nodes() {
@@ -135,15 +143,15 @@ final class Lists {
     }
 
     /** One level of the tree; with a filter all services below the group. */
-    private List<Row> services(Query query) {
+    private static List<Row> services(ServiceRows rows, Query query) {
         PathId group = path(query, "group");
         String label = query.first("label").orElse("");
         if (label.isEmpty()
                 && !query.flag("flat", false)
                 && !ListQuery.of(query, "id").filters()) {
-            return services().children(group);
+            return rows.children(group);
         }
-        return services().below(group, label.isEmpty() ? labels -> true : LabelSelector.parse(label));
+        return rows.below(group, label.isEmpty() ? labels -> true : LabelSelector.parse(label));
     }
 
     private static List<Row> nodes(NodeRows nodes, Query query) {
@@ -162,7 +170,7 @@ final class Lists {
     }
 
     /** Only {@code older} reads the files of the log. */
-    private CompletionStage<List<Row>> events(Query query) {
+    private CompletionStage<List<Row>> events(Query query, Sight sight) {
         String about = query.first("about").orElse("");
         long since =
                 query.flag("older", false) ? -1 : Math.max(0, sources.events().lastId() - EVENTS);
@@ -170,7 +178,9 @@ final class Lists {
                 .read(
                         since,
                         EVENTS,
-                        event -> !WhoDeployed.isRequest(event) && (about.isEmpty() || JsonRows.isAbout(event, about)))
+                        EventsApi.seenBy(sight)
+                                .and(event -> !WhoDeployed.isRequest(event)
+                                        && (about.isEmpty() || JsonRows.isAbout(event, about))))
                 .thenCompose(events -> sources.events()
                         .read(since, EVENTS, WhoDeployed.forAnyOf(events))
                         .thenApplyAsync(requests -> JsonRows.events(WhoDeployed.join(events, requests))));

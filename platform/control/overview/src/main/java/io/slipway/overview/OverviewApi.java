@@ -12,6 +12,8 @@ import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Shows;
+import io.slipway.http.paths.Sight;
 import io.slipway.json.Json;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.PathId;
@@ -47,7 +49,11 @@ public final class OverviewApi implements HttpHandler {
     public static final Component COMPONENT = Component.of("overview", PATH)
             .serves("GET", PATH + "/**", Need.VIEW, "lists and changes; lists of other APIs need their permissions too")
             .followers("", PATH + "/stream", Follower.HERE)
-            .followers("GET HEAD", PATH + "/(services(/.*)?|instances|releases)", Follower.READ);
+            .followers("GET HEAD", PATH + "/(services(/.*)?|instances|releases)", Follower.READ)
+            .shows(PATH + "(/(services(/.*)?|instances|releases|jobs|events|routes|secrets|search|usage))?", Shows.OWN)
+            .shows(
+                    PATH + "/(nodes(/.*)?|tasks|health|vips|roles|users|audit|tokens|changes|stream)",
+                    Shows.NO_DEFINITIONS);
 
     private static final int PROBLEMS_MAX = 10;
     private static final int HITS_MAX = 20;
@@ -72,7 +78,7 @@ public final class OverviewApi implements HttpHandler {
         ChangeStream stream = new ChangeStream(
                 context.loop(), since -> leader.send(HttpRequest.get(PATH + "/changes?since=" + since)));
         router.on("GET", PATH + "/stream", (request, path) -> CompletableFuture.completedStage(stream.open()));
-        on("", (request, path) -> summary());
+        on("", (request, path) -> summary(request));
         on(
                 "/changes",
                 (request, path) -> log.after(request.query().first("since").orElse("")));
@@ -82,7 +88,7 @@ public final class OverviewApi implements HttpHandler {
         on(
                 "/services/{id...}",
                 (request, path) ->
-                        CompletableFuture.completedStage(lists.services().details(Lists.path(path.get("id")))));
+                        CompletableFuture.completedStage(lists.services(request).details(Lists.path(path.get("id")))));
         on("/nodes/{id}", (request, path) -> lists.nodes().thenApply(nodes -> node(nodes, path.get("id"))));
     }
 
@@ -125,12 +131,12 @@ public final class OverviewApi implements HttpHandler {
     }
 
     /** The services are read while the master takes its snapshot. */
-    private CompletionStage<ObjectNode> summary() {
+    private CompletionStage<ObjectNode> summary(HttpRequest request) {
         CompletableFuture<ObjectNode> ofNodes = lists.nodes().thenApply(nodes -> {
             ObjectNode json = Json.object().set("nodes", worst(nodes.all(), NodeRows.problems()));
             return json.set("capacity", nodes.capacity());
         });
-        ServiceRows services = lists.services();
+        ServiceRows services = lists.services(request);
         ObjectNode json = Json.object();
         json.set("services", worst(services.below(PathId.ROOT, labels -> true), ServiceStatus.problems()));
         json.set("deployments", Json.array(services.deployments(any -> true), one -> one));
@@ -157,9 +163,11 @@ public final class OverviewApi implements HttpHandler {
                 .thenCombineAsync(sources.jobs().get(), (nodes, jobs) -> {
                     ObjectNode json = Json.object()
                             .set("nodes", Page.of(nodes.all(), query).json());
-                    return json.set("jobs", Page.of(JobRows.of(jobs), query).json());
+                    return json.set(
+                            "jobs",
+                            Page.of(JobRows.of(jobs, Sight.of(request)), query).json());
                 });
-        Page services = Page.of(lists.services().below(PathId.ROOT, labels -> true), query);
+        Page services = Page.of(lists.services(request).below(PathId.ROOT, labels -> true), query);
         return others.thenApply(json -> json.set("services", services.json()));
     }
 

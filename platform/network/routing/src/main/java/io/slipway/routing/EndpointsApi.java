@@ -12,6 +12,8 @@ import io.slipway.http.HttpResponse;
 import io.slipway.http.VersionedFeed;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Shows;
+import io.slipway.http.paths.Sight;
 import io.slipway.json.Json;
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.DrainLabels;
@@ -30,8 +32,9 @@ public final class EndpointsApi implements HttpHandler, AutoCloseable {
     private static final String PATH = "/net/v1/endpoints";
 
     /** What it serves. */
-    public static final Component COMPONENT =
-            Component.of("endpoints", PATH).serves("GET", PATH, Need.VIEW, "apps for load balancers, with their tasks");
+    public static final Component COMPONENT = Component.of("endpoints", PATH)
+            .serves("GET", PATH, Need.VIEW, "apps for load balancers, with their tasks")
+            .shows(PATH, Shows.ROUTES);
 
     private static final Duration WAIT = Duration.ofSeconds(10);
 
@@ -65,8 +68,19 @@ public final class EndpointsApi implements HttpHandler, AutoCloseable {
         // Not on the feed's thread.
         return versions.awaitChange(known, WAIT)
                 .thenApplyAsync(any -> versions.page("", (none, apps, version) -> page(apps, version))
-                        .map(page -> HttpResponse.json(200, page))
+                        .map(page -> HttpResponse.json(200, within(Sight.of(request), page)))
                         .orElseGet(() -> HttpResponse.message(503, "this master is stopping")));
+    }
+
+    /** The page is written once for all callers. */
+    private static byte[] within(Sight sight, byte[] page) {
+        if (!sight.isLimited()) {
+            return page;
+        }
+        JsonNode json = Json.parse(page);
+        json.withArrayProperty("apps")
+                .removeIf(app -> !sight.sees(app.path("id").asText()));
+        return Json.bytes(json);
     }
 
     /** Answers the requests that wait, which would delay the end of the server. */

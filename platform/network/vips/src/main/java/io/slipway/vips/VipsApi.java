@@ -7,6 +7,7 @@ import io.slipway.http.HttpResponse;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Shows;
 import io.slipway.json.Json;
 import io.slipway.vips.copy.VipChanges;
 import io.slipway.vips.table.VipJson;
@@ -31,7 +32,8 @@ public record VipsApi(VipChanges changes, Supplier<Optional<NodeVips>> node) imp
             .serves("GET", ALL, Need.VIEW, "virtual IPs, as dcos-net lists them")
             .serves("GET", TABLE, Need.VIEW, "virtual IPs with all backends, and labels without effect")
             .serves("GET", NODE, Need.VIEW, "this master's connections to virtual IPs")
-            .followers("", NODE, Follower.HERE);
+            .followers("", NODE, Follower.HERE)
+            .shows(String.join("|", ALL, TABLE, NODE), Shows.NO_DEFINITIONS);
 
     @Override
     public CompletionStage<? extends HttpResponse> handle(HttpRequest request) {

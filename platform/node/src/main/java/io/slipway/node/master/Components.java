@@ -23,6 +23,7 @@ import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.Need;
 import io.slipway.http.paths.PathTable;
+import io.slipway.http.paths.Shows;
 import io.slipway.http.paths.Started;
 import io.slipway.jobs.Jobs;
 import io.slipway.jobs.http.JobsApi;
@@ -70,7 +71,8 @@ import java.util.Optional;
 public final class Components {
     private static final Component PROCESS = Component.of("process", "/system/process")
             .serves("GET", "/system/process", Need.VIEW, "this process")
-            .followers("", "/system/process", Follower.HERE);
+            .followers("", "/system/process", Follower.HERE)
+            .shows("/system/process", Shows.NO_DEFINITIONS);
 
     /** If the prefix of one component is below that of another, the longer one comes first. */
     static final List<Wiring> ALL = List.of(

@@ -7,6 +7,7 @@ import io.slipway.access.enforcement.LaunchPolicy;
 import io.slipway.access.policy.Policies;
 import io.slipway.access.secrets.Secrets;
 import io.slipway.access.teams.Teams;
+import io.slipway.access.visibility.Sights;
 import io.slipway.admission.Admission;
 import io.slipway.events.EventFile;
 import io.slipway.http.HttpHandler;
@@ -77,6 +78,7 @@ record SharedComponents(
         MarathonApi marathon = new MarathonApi(
                 scheduler.api(), hub, info(config, config.scheduler()), process.metrics(), process.clock());
         AuthConfig authConfig = config.auth()
+                .withSights(new Sights(teams::view, policies::state))
                 .withAwaited(() -> MissingLeader.describe(base.leadership(), base.raft()))
                 .withPaths(Components.PATHS);
         Auth auth = auth(process, authConfig, base.home(), log, base.events());

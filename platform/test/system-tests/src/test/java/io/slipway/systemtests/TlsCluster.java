@@ -29,7 +29,7 @@ import java.util.concurrent.TimeUnit;
 /** A master and an agent over TLS, two processes; the agent joins with a token, and the first admin is logged in. */
 final class TlsCluster implements AutoCloseable {
     static final String ADMIN_PASSWORD = "correct horse battery";
-    private static final String ADMIN_HASH = "$2a$04$W7csPA47Z5IMchns3jb.WeV/cSsJEzfiloB.2ehP4pbYNxu/V8ZLG";
+    static final String ADMIN_HASH = "$2a$04$W7csPA47Z5IMchns3jb.WeV/cSsJEzfiloB.2ehP4pbYNxu/V8ZLG";
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final Duration YEAR = Duration.ofDays(365);
 

@@ -22,6 +22,9 @@ public enum Need {
     DNS_CLIENTS("dig and host (apt-get install bind9-dnsutils bind9-host)", programs("dig", "host")),
     DOCKER("Docker (apt-get install docker.io iptables)", programs("dockerd", "docker", "iptables")),
     GIT("Git (apt-get install git)", programs("git")),
+    GLEWLWYD(
+            "Glewlwyd (.ci/glewlwyd)",
+            programs("sqlite3") + " && \"$HOME/.cache/glewlwyd/usr/bin/glewlwyd\" --version"),
     HAPROXY("HAProxy (apt-get install haproxy)", programs("/usr/sbin/haproxy")),
     HISTORY("a clone with its Git history (git fetch --unshallow)", "git cat-file -e " + PreviousRelease.COMMIT),
     IMAGES(

@@ -15,15 +15,22 @@ import java.util.regex.Pattern;
  * @param followers how followers handle requests; the first match is used, and other requests are forwarded to the
  *     leader
  * @param routes the route names in metrics: a request has the longest of these paths that it equals or is below
+ * @param shown what paths show to callers from whom other teams are hidden; the first match is used
  */
 public record Component(
-        String name, List<String> prefixes, List<ServedPath> paths, List<FollowerRule> followers, List<String> routes) {
+        String name,
+        List<String> prefixes,
+        List<ServedPath> paths,
+        List<FollowerRule> followers,
+        List<String> routes,
+        List<ShownPath> shown) {
     /** Copies the lists. */
     public Component {
         prefixes = List.copyOf(prefixes);
         paths = List.copyOf(paths);
         followers = List.copyOf(followers);
         routes = List.copyOf(routes);
+        shown = List.copyOf(shown);
     }
 
     /**
@@ -44,7 +51,7 @@ public record Component(
      * forward all requests to the leader.
      */
     public static Component of(String name, String... prefixes) {
-        return new Component(name, List.of(prefixes), List.of(), List.of(), List.of(prefixes));
+        return new Component(name, List.of(prefixes), List.of(), List.of(), List.of(prefixes), List.of());
     }
 
     /**
@@ -56,7 +63,12 @@ public record Component(
      */
     public Component serves(String methods, String path, Need need, String what) {
         return new Component(
-                name, prefixes, with(paths, new ServedPath(split(methods), path, need, what)), followers, routes);
+                name,
+                prefixes,
+                with(paths, new ServedPath(split(methods), path, need, what)),
+                followers,
+                routes,
+                shown);
     }
 
     /**
@@ -71,12 +83,26 @@ public record Component(
                 prefixes,
                 paths,
                 with(followers, new FollowerRule(split(methods), Pattern.compile(path), does)),
-                routes);
+                routes,
+                shown);
+    }
+
+    /** @param path matches the whole path of the request */
+    public record ShownPath(Pattern path, Shows shows) {}
+
+    /**
+     * A copy with paths that stay readable for callers from whom other teams are hidden.
+     *
+     * @param path a regular expression for the whole path
+     */
+    public Component shows(String path, Shows shows) {
+        return new Component(
+                name, prefixes, paths, followers, routes, with(shown, new ShownPath(Pattern.compile(path), shows)));
     }
 
     /** A copy with other route names in metrics than its prefixes. */
     public Component measured(String... as) {
-        return new Component(name, prefixes, paths, followers, List.of(as));
+        return new Component(name, prefixes, paths, followers, List.of(as), shown);
     }
 
     private static Set<String> split(String methods) {

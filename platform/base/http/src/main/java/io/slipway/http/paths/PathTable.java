@@ -16,6 +16,7 @@ public final class PathTable {
     private final List<ServedPath> rows;
     private final List<Component.FollowerRule> followers;
     private final List<String> routes;
+    private final List<Component.ShownPath> shown;
 
     /** Creates the table for these components. */
     public PathTable(List<Component> components) {
@@ -24,6 +25,9 @@ public final class PathTable {
                 .toList();
         followers = components.stream()
                 .flatMap(component -> component.followers().stream())
+                .toList();
+        shown = components.stream()
+                .flatMap(component -> component.shown().stream())
                 .toList();
         routes = components.stream()
                 .flatMap(component -> component.routes().stream())
@@ -45,6 +49,16 @@ public final class PathTable {
     private Optional<ServedPath> find(String method, String path) {
         List<String> segments = PathSegments.canonical(path);
         return rows.stream().filter(row -> row.fits(method, segments)).findFirst();
+    }
+
+    /** What a request shows to a caller from whom other teams are hidden. */
+    public Shows shows(HttpRequest request) {
+        String path = "/" + String.join("/", PathSegments.canonical(request.path()));
+        return shown.stream()
+                .filter(rule -> rule.path().matcher(path).matches() && !path.contains("/../"))
+                .findFirst()
+                .map(Component.ShownPath::shows)
+                .orElse(Shows.NOTHING);
     }
 
     /** How followers handle a request. */

@@ -84,9 +84,9 @@ final class AuthLogin extends ApiCommand {
     private URI answering() {
         List<String> masters = List.of(url().split(","));
         for (String master : masters.subList(0, masters.size() - 1)) {
-            Optional<String> authority = context().clusters().at(url()).flatMap(SavedClusters.Cluster::authority);
+
             if (context()
-                    .transport(master.strip(), authority)
+                    .transport(master.strip())
                     .send(HttpRequest.get("/ping"))
                     .orTimeout(PING_SECONDS, TimeUnit.SECONDS)
                     .handle((response, failure) -> failure == null)

@@ -6,6 +6,7 @@ import io.slipway.cli.terminal.Terminal;
 import io.slipway.client.json.Json;
 import java.time.Duration;
 import java.util.Locale;
+import picocli.CommandLine.Command;
 
 /** The settings of single sign-on. */
 @Command(

@@ -11,7 +11,7 @@ export async function loadSession() {
     return { features: { auth: true } }; // a user without a role
   });
   const user = about.features.auth ? await get('/acs/api/v1/auth/whoami') : null;
-  const next = { about, user: user?.uid, grants: user ? user.grants ?? [] : [{ role: 'admin' }] };
+  const next = { about, user: user?.uid, remote: user?.is_remote, grants: user ? user.grants ?? [] : [{ role: 'admin' }] };
   if (JSON.stringify(next) !== JSON.stringify(session.get())) session.set(next);
   return next;
 }

@@ -117,7 +117,7 @@ const Audit = () => html`
   <${List} list=${useList('audit', { sort: '-id' })} label="The last 1,000 entries" columns=${AUDIT} />`;
 
 export function Page({ parts: [id] }) {
-  const { user } = session.use();
+  const { user, remote } = session.use();
   const tabs = [['', 'Users', Users], ['tokens', 'Tokens', Tokens], ['audit', 'Audit log', Audit]]
     .filter(([one]) => may.administer() || one === 'tokens')
     .map(([one, name, View]) => ({ id: one, name, View, to: `/ui/users/${one}` }));
@@ -125,7 +125,7 @@ export function Page({ parts: [id] }) {
   const change = values => send('POST', '/acs/api/v1/auth/password', { old: values.old, new: values.new });
   return html`
     <${Heading} title="Users and tokens">
-      ${user && !user.is_remote && html`
+      ${user && !remote && html`
         <${Action} label="Change my password" confirm="Change" run=${change} done="Changed your password.">
           <${Password} name="old" label="Present password" autocomplete="current-password" />
           <${Password} name="new" label="New password" />

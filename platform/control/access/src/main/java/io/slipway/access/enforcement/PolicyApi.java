@@ -14,6 +14,8 @@ import io.slipway.http.HttpResponse;
 import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Shows;
+import io.slipway.http.paths.Sight;
 import io.slipway.json.Json;
 import io.slipway.json.JsonCodec;
 import io.slipway.json.JsonException;
@@ -38,7 +40,8 @@ public final class PolicyApi {
     public static final Component COMPONENT = Component.of("policies", PREFIX)
             .serves("GET", PREFIX + "/report", Need.OPERATE, "the workloads that break their policy")
             .serves("GET", PREFIX + "/**", Need.VIEW, "policies")
-            .serves("POST", PREFIX, Need.ADMINISTER, "changing and enforcing policies");
+            .serves("POST", PREFIX, Need.ADMINISTER, "changing and enforcing policies")
+            .shows(PREFIX + "(/effective)?", Shows.OWN);
 
     private static final JsonCodec JSON =
             new JsonCodec(JsonForms.text(PathId.class, PathId::absolute), JsonForms.text(Permit.class, Permit::parse));
@@ -93,7 +96,7 @@ public final class PolicyApi {
         return new All(
                 judge.policies().enforces(),
                 judge.policies().hidesDefinitions(),
-                entries(judge, PathId.ROOT, who(request)));
+                entries(judge, PathId.ROOT, Sight.of(request)));
     }
 
     private static Effective effective(Judge judge, HttpRequest request) {
@@ -104,17 +107,16 @@ public final class PolicyApi {
                 judge.confines(path),
                 judge.teams().unixUser(path).map(UnixUser::name),
                 judge.policies().storageMb(path),
-                entries(judge, path, who(request)),
+                entries(judge, path, Sight.of(request)),
                 Baseline.PERMITS);
     }
 
     /** Rules tell what workloads ask for, so they are hidden with the definitions. */
-    private static List<Entry> entries(Judge judge, PathId around, Identity who) {
+    private static List<Entry> entries(Judge judge, PathId around, Sight sight) {
         PolicyState state = judge.policies();
         return state.policies().keySet().stream()
                 .filter(path -> areRelated(path, around))
-                .filter(path -> !state.hidesDefinitions()
-                        || who.grants().stream().anyMatch(grant -> areRelated(path, grant.path())))
+                .filter(path -> path.isRoot() || sight.sees(path.toString()))
                 .map(path ->
                         new Entry(path, judge.confines(path), state.at(path).rules(), state.storageMb(path)))
                 .toList();

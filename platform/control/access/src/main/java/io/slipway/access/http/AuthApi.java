@@ -16,6 +16,7 @@ import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.Need;
 import io.slipway.http.paths.PathTable;
+import io.slipway.http.paths.Shows;
 import io.slipway.runtime.metrics.Metrics;
 import io.slipway.runtime.time.Clock;
 import java.util.Optional;
@@ -50,7 +51,8 @@ public final class AuthApi {
             .followers("", "/login|/acs/api/v1/auth/(login|providers|jwks|whoami)", Follower.HERE)
             .followers("", SsoLoginApi.START, Follower.HERE)
             .followers("", "/metadata|/(ca|dcos-metadata|pkgpanda)/.*", Follower.HERE)
-            .measured("/acs/api/v1/auth", "/acs/api/v1/users", "/acs/api/v1/tokens", "/login");
+            .measured("/acs/api/v1/auth", "/acs/api/v1/users", "/acs/api/v1/tokens", "/login")
+            .shows("/metadata|/pkgpanda/.*", Shows.NO_DEFINITIONS);
 
     private final Directory directory;
     private final Callers callers;
@@ -117,7 +119,7 @@ public final class AuthApi {
             AuditApi auditApi,
             SingleSignOn sso) {
         Router router = open(cluster);
-        UsersApi users = new UsersApi(directory, passwords, cryptoExecutor);
+        UsersApi users = new UsersApi(directory, sessions, passwords, cryptoExecutor);
         users.register(router);
         new SsoApi(sso).register(router);
         new SsoLoginApi(sso, tokenIssuer, clock, cluster.secure).register(router);

@@ -3,10 +3,13 @@ package io.slipway.access.http;
 import io.slipway.access.permissions.Identity;
 import io.slipway.access.tokens.Sessions;
 import io.slipway.access.users.User;
+import io.slipway.access.visibility.Sights;
 import io.slipway.http.BearerToken;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.Peer;
+import io.slipway.http.paths.Sight;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -29,15 +32,21 @@ public final class Callers {
     private final Sessions sessions;
     private final Optional<BearerToken> joinToken;
     private final Consumer<String> onUse;
+    private final Sights sights;
 
     /**
      * @param joinToken authenticates agents without a certificate
      * @param onUse gets the id of each valid token
      */
-    public Callers(Sessions sessions, Optional<BearerToken> joinToken, Consumer<String> onUse) {
+    public Callers(Sessions sessions, Optional<BearerToken> joinToken, Consumer<String> onUse, Sights sights) {
+        this.sights = sights;
         this.sessions = sessions;
         this.joinToken = joinToken;
         this.onUse = onUse;
+    }
+
+    Sight sight(Identity who) {
+        return sights.of(who);
     }
 
     /** The form for a browser that is not logged in. */
@@ -97,12 +106,15 @@ public final class Callers {
                         () -> new Caller.Unknown("invalid Authorization header: expected 'token=...' or 'Bearer ...'"));
     }
 
-    private static Caller byPeer(HttpRequest request, Peer peer) {
+    private Caller byPeer(HttpRequest request, Peer peer) {
         return task(request).orElseGet(() -> Caller.Known.node(Identity.node(peer.toString())));
     }
 
-    private static Optional<Caller> task(HttpRequest request) {
-        return request.headers().first(TASK).map(id -> Caller.Known.node(Identity.task(id)));
+    private Optional<Caller> task(HttpRequest request) {
+        return request.headers()
+                .first(TASK)
+                .map(id -> new Caller.Known(
+                        sights.task(id), "", Instant.MAX, false, false, () -> Optional.of(sights.task(id))));
     }
 
     /** The token in an {@code Authorization} field. */

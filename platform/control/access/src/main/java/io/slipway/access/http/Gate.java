@@ -8,12 +8,14 @@ import io.slipway.access.permissions.ResultReview;
 import io.slipway.access.permissions.Verdict;
 import io.slipway.access.tokens.Sessions;
 import io.slipway.access.users.AuthError;
+import io.slipway.access.visibility.LimitedReads;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.paths.Need;
 import io.slipway.http.paths.PathTable;
+import io.slipway.http.paths.Sight;
 import io.slipway.marathonapi.ChangeReview;
 import io.slipway.runtime.metrics.Meter;
 import io.slipway.runtime.metrics.Metrics;
@@ -35,6 +37,7 @@ import java.util.concurrent.CompletionStage;
  *   <li>Allowed requests are passed on with the token in {@code Authorization} and without the cookie, so that every
  *       master they are forwarded to applies the same rules.
  *   <li>Changes of apps and commands in tasks carry a {@link ChangeReview}, which checks the results.
+ *   <li>{@link LimitedReads} hides the definitions of other teams.
  * </ul>
  *
  * <p>{@link Visitors} authorizes requests to the services of apps instead. Thread-safe.
@@ -115,11 +118,11 @@ public final class Gate implements HttpHandler {
             return refuse(request, known, verdict.status(), verdict.why());
         }
         HttpRequest passed = withoutCookie(request, known).with(Requester.class, known.requester());
-        return inside.handle(
-                        need == Need.CHANGE || need == Need.EXEC || need == Need.SECRET
-                                ? reviewed(passed, known)
-                                : passed)
-                .thenApply(answer -> responses.watched(answer, () -> isStillAllowed(known, need, request)));
+        Sight sight = callers.sight(known.identity());
+        boolean judged = need == Need.CHANGE || need == Need.EXEC || need == Need.SECRET;
+        return new LimitedReads(paths, inside)
+                .handle(judged ? reviewed(passed, known) : passed, need, known.identity(), sight)
+                .thenApply(answer -> responses.watched(answer, () -> isStillAllowed(known, need, request, sight)));
     }
 
     /** Adds the check of the results of a change to the request. */
@@ -127,9 +130,10 @@ public final class Gate implements HttpHandler {
         return request.with(ChangeReview.class, new ResultReview(known.present()));
     }
 
-    private static boolean isStillAllowed(Caller.Known known, Need need, HttpRequest request) {
+    private boolean isStillAllowed(Caller.Known known, Need need, HttpRequest request, Sight sight) {
         Optional<Identity> present = known.present().get();
         return present.isPresent()
+                && callers.sight(present.get()).equals(sight)
                 && (present.get().equals(known.identity())
                         || Verdict.of(present.get(), need, request).allows());
     }

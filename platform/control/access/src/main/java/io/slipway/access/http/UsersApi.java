@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.access.passwords.Passwords;
 import io.slipway.access.permissions.Grant;
 import io.slipway.access.permissions.Role;
+import io.slipway.access.tokens.Sessions;
 import io.slipway.access.tokens.Tokens;
 import io.slipway.access.users.Accounts;
 import io.slipway.access.users.AuthError;
@@ -30,11 +31,13 @@ final class UsersApi {
     private static final String GRANTS = ONE + "/grants";
 
     private final Directory directory;
+    private final Sessions sessions;
     private final Passwords passwords;
     private final Executor cryptoExecutor;
 
-    UsersApi(Directory directory, Passwords passwords, Executor cryptoExecutor) {
+    UsersApi(Directory directory, Sessions sessions, Passwords passwords, Executor cryptoExecutor) {
         this.directory = directory;
+        this.sessions = sessions;
         this.passwords = passwords;
         this.cryptoExecutor = cryptoExecutor;
     }
@@ -167,7 +170,7 @@ final class UsersApi {
                             .truncatedTo(ChronoUnit.SECONDS)
                             .toString());
             json.set("groups", Json.texts(remote.groups()));
-            json.set("group_grants", grants(accounts.grantsOfGroups(remote.groups())));
+            json.set("group_grants", grants(sessions.grantsOfGroups(remote.groups())));
         });
         return json.put("is_remote", user.remote().isPresent());
     }

@@ -40,7 +40,12 @@ public record Identity(String name, Kind kind, List<Grant> grants) {
 
     /** A task. It can read. */
     public static Identity task(String id) {
-        return new Identity(TASK + id, Kind.TASK, List.of(Grant.of(Role.VIEWER)));
+        return task(id, PathId.ROOT);
+    }
+
+    /** A task that is a viewer of one path. */
+    public static Identity task(String id, PathId viewed) {
+        return new Identity(TASK + id, Kind.TASK, List.of(new Grant(Role.VIEWER, viewed)));
     }
 
     /** Whether the caller is a user or a service account. */

@@ -7,6 +7,7 @@ import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.Router;
+import io.slipway.http.paths.Sight;
 import io.slipway.json.Json;
 import io.slipway.json.JsonException;
 import io.slipway.marathonapi.ChangeReview;
@@ -36,13 +37,13 @@ final class SecretsApi {
 
     static Router routes(Secrets secrets) {
         Router router = new Router();
-        router.on("GET", STORE, (request, path) -> done(list(secrets, "")));
+        router.on("GET", STORE, (request, path) -> done(list(secrets, "", request)));
         router.on(
                 "GET",
                 ONE,
                 (request, path) -> guarded(() -> {
                     String name = path.get("path");
-                    return done(isList(request) ? list(secrets, name) : read(secrets, name));
+                    return done(isList(request) ? list(secrets, name, request) : read(secrets, name));
                 }));
         router.on(
                 "PUT",
@@ -66,10 +67,12 @@ final class SecretsApi {
         return request.query().first("list").filter("true"::equals).isPresent();
     }
 
-    private static HttpResponse list(Secrets secrets, String folder) {
+    private static HttpResponse list(Secrets secrets, String folder, HttpRequest request) {
         ObjectNode body = Json.object();
         ArrayNode array = body.putArray("array");
-        secrets.below(folder).forEach(array::add);
+        secrets.below(folder).stream()
+                .filter(name -> Sight.of(request).sees(folder + "/" + name))
+                .forEach(array::add);
         return json(200, body);
     }
 

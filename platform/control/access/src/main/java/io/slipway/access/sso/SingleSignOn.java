@@ -1,5 +1,6 @@
 package io.slipway.access.sso;
 
+import io.slipway.access.tokens.Sessions;
 import io.slipway.access.users.Accounts;
 import io.slipway.access.users.ApiToken;
 import io.slipway.access.users.AuthError;
@@ -52,7 +53,7 @@ public final class SingleSignOn {
     private final ComponentContext context;
     private final Clock clock;
     private final Executor threads;
-    private final Duration login;
+    private final Sessions sessions;
     private final AtomicBoolean checking = new AtomicBoolean();
 
     /** When users were last checked, with or without success. */
@@ -63,16 +64,13 @@ public final class SingleSignOn {
 
     private record Discovered(Provider provider, OidcClient client, Instant at) {}
 
-    /**
-     * @param threads wait for the provider
-     * @param login how long a login is valid
-     */
-    public SingleSignOn(Directory directory, ComponentContext context, Executor threads, Duration login) {
+    /** @param threads wait for the provider */
+    public SingleSignOn(Directory directory, ComponentContext context, Executor threads, Sessions sessions) {
         this.directory = directory;
         this.context = context;
         this.clock = context.loop().clock();
         this.threads = threads;
-        this.login = login;
+        this.sessions = sessions;
         context.metrics().declare(METERS);
         EventLoop.Timer unused = context.loop().every(PERIOD, this::checkDueUsers);
     }
@@ -148,7 +146,7 @@ public final class SingleSignOn {
     private CompletableFuture<User> admit(Provider provider, OidcClient.Granted granted, Consumer<String> onRefusal) {
         Person person = granted.person().get();
         Accounts accounts = directory.accounts();
-        if (accounts.grantsOfGroups(person.groups()).isEmpty()
+        if (sessions.grantsOfGroups(person.groups()).isEmpty()
                 && accounts.bySubject(person.subject()).isEmpty()) {
             onRefusal.accept(RemoteAccount.PREFIX + person.name());
             throw withoutRole(provider, person);
@@ -156,7 +154,7 @@ public final class SingleSignOn {
         Instant now = clock.now();
         RemoteAccount remote = new RemoteAccount(person.subject(), person.groups(), now, now, granted.refreshToken());
         return directory.logIn(provider.issuer(), person.name(), remote).thenApply(user -> {
-            if (accounts.withGroups(user).grants().isEmpty()) {
+            if (sessions.withGroups(user).grants().isEmpty()) {
                 onRefusal.accept(user.uid());
                 throw withoutRole(provider, person);
             }
@@ -197,7 +195,7 @@ public final class SingleSignOn {
             RemoteAccount remote = user.remote()
                     .filter(one ->
                             !one.refreshToken().isEmpty() && !one.confirmed().isAfter(due))
-                    .filter(one -> one.loggedIn().plus(login).isAfter(now) || withTokens.contains(user.uid()))
+                    .filter(one -> one.loggedIn().plus(sessions.life()).isAfter(now) || withTokens.contains(user.uid()))
                     .orElse(null);
             if (remote != null
                     && directory.isLeading()

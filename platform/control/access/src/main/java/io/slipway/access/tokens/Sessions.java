@@ -1,5 +1,6 @@
 package io.slipway.access.tokens;
 
+import io.slipway.access.permissions.Grant;
 import io.slipway.access.users.Accounts;
 import io.slipway.access.users.ApiToken;
 import io.slipway.access.users.SigningKey;
@@ -9,8 +10,11 @@ import io.slipway.runtime.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Issues tokens, and finds the user of a valid token. Thread-safe. */
 public final class Sessions {
@@ -19,9 +23,20 @@ public final class Sessions {
     private final Ids ids;
     private final Clock clock;
     private final Duration life;
+    private final Function<List<String>, List<Grant>> teamRoles;
 
-    /** @param life how long a login is valid */
-    public Sessions(Supplier<Accounts> accounts, Tokens tokens, Ids ids, Clock clock, Duration life) {
+    /**
+     * @param life how long a login is valid
+     * @param teamRoles the roles that teams give to groups of the provider
+     */
+    public Sessions(
+            Supplier<Accounts> accounts,
+            Tokens tokens,
+            Ids ids,
+            Clock clock,
+            Duration life,
+            Function<List<String>, List<Grant>> teamRoles) {
+        this.teamRoles = teamRoles;
         this.accounts = accounts;
         this.tokens = tokens;
         this.ids = ids;
@@ -71,7 +86,7 @@ public final class Sessions {
         return tokens.verify(text, known::key, clock.now())
                 .flatMap(claims -> known.user(claims.uid())
                         .filter(user -> isValid(known, user, claims))
-                        .map(user -> new Session(known.withGroups(user), claims)));
+                        .map(user -> new Session(withGroups(user), claims)));
     }
 
     /** The current state of a token's user; empty once the token is no longer valid. Reads memory only. */
@@ -80,7 +95,7 @@ public final class Sessions {
         return claims.expires().isAfter(clock.now())
                 ? known.user(claims.uid())
                         .filter(user -> isValid(known, user, claims))
-                        .map(known::withGroups)
+                        .map(this::withGroups)
                 : Optional.empty();
     }
 
@@ -99,6 +114,23 @@ public final class Sessions {
                 .filter(claims -> !known.isRevoked(claims.id()))
                 .map(claims -> Doubt.UNHEARD)
                 .orElse(Doubt.NONE);
+    }
+
+    /** The roles of a member of these groups of the provider, in the cluster and in teams. */
+    public List<Grant> grantsOfGroups(List<String> groups) {
+        Stream<Grant> inCluster = accounts.get().provider().stream().flatMap(known -> known.grantsOf(groups).stream());
+        return Stream.concat(inCluster, teamRoles.apply(groups).stream())
+                .distinct()
+                .toList();
+    }
+
+    /** The user with the roles of its groups too. These are never stored, so that a change counts at once. */
+    public User withGroups(User user) {
+        return user.remote()
+                .map(remote ->
+                        user.withGrants(Stream.concat(user.grants().stream(), grantsOfGroups(remote.groups()).stream())
+                                .toList()))
+                .orElse(user);
     }
 
     /** Why a token is not valid, for its owner. */

@@ -1,6 +1,5 @@
 package io.slipway.access.users;
 
-import io.slipway.access.permissions.Grant;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -9,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,20 +42,6 @@ public final class Accounts {
         return users.values().stream()
                 .filter(user -> user.remote().map(RemoteAccount::subject).equals(Optional.of(subject)))
                 .findAny();
-    }
-
-    /** The roles that members of these groups of the provider have. */
-    public List<Grant> grantsOfGroups(List<String> groups) {
-        return provider().map(known -> known.grantsOf(groups)).orElse(List.of());
-    }
-
-    /** The user with the roles of its groups too. Not to be stored. */
-    public User withGroups(User user) {
-        return user.remote()
-                .map(remote ->
-                        user.withGrants(Stream.concat(user.grants().stream(), grantsOfGroups(remote.groups()).stream())
-                                .toList()))
-                .orElse(user);
     }
 
     /** Until when the tokens of a user work if the provider does not confirm the user again. */

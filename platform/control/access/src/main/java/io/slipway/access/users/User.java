@@ -69,7 +69,8 @@ public record User(
         return new Identity(uid, isService() ? Identity.Kind.SERVICE : Identity.Kind.USER, grants);
     }
 
-    User withGrants(List<Grant> others) {
+    /** A copy with other roles. */
+    public User withGrants(List<Grant> others) {
         return new User(uid, description, passwordHash, publicKey, stamp, created, others, remote);
     }
 

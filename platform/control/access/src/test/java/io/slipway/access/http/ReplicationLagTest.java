@@ -16,6 +16,7 @@ import io.slipway.access.users.AuthCore;
 import io.slipway.access.users.AuthRecord;
 import io.slipway.access.users.SigningKey;
 import io.slipway.access.users.User;
+import io.slipway.access.visibility.Sights;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
@@ -43,7 +44,8 @@ class ReplicationLagTest {
     private final AuthCore core = new AuthCore();
     private final Passwords passwords = new Passwords(4);
     private final ReplicationLag lag = new ReplicationLag(loop, () -> false, Optional::empty);
-    private final Sessions sessions = new Sessions(core::accounts, new Tokens(), ids, loop.clock(), Duration.ofDays(5));
+    private final Sessions sessions =
+            new Sessions(core::accounts, new Tokens(), ids, loop.clock(), Duration.ofDays(5), groups -> List.of());
     private final Audit audit = new Audit((kind, fields) -> {}, TestDoor.PATHS);
     private final TokenIssuer tokenIssuer = new TokenIssuer(
             new Login(core::accounts, passwords, Runnable::run, loop.clock(), metrics, lag.awaited()),
@@ -53,7 +55,7 @@ class ReplicationLagTest {
             lag);
     private final Gate gate = new Gate(
             TestDoor.PATHS,
-            new Callers(sessions, Optional.empty(), token -> {}),
+            new Callers(sessions, Optional.empty(), token -> {}, Sights.NO_TEAMS),
             new BasicAuth(tokenIssuer, sessions, "salt"),
             new LongLivedResponses(loop),
             lag,

@@ -12,6 +12,9 @@ import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.PathSegments;
+import io.slipway.http.paths.Shows;
+import io.slipway.http.paths.Sight;
 import io.slipway.jobs.Jobs;
 import io.slipway.jobs.decision.Operations;
 import io.slipway.jobs.definition.JobJson;
@@ -50,14 +53,17 @@ public final class JobsApi implements HttpHandler {
     public static final Component COMPONENT = Component.of("jobs", JOBS, SCHEDULED)
             .serves("GET", JOBS + "/**", Need.VIEW, "jobs, their schedules and runs")
             .serves("POST PUT DELETE", JOBS + "/**", Need.CHANGE, "changing, starting and stopping jobs: by their ids")
-            .serves("POST PUT", SCHEDULED + "/**", Need.CHANGE, "changing jobs with their schedules: by their ids");
+            .serves("POST PUT", SCHEDULED + "/**", Need.CHANGE, "changing jobs with their schedules: by their ids")
+            .shows(JOBS + "(/.*)?", Shows.OWN);
 
     /** The same API as a service, as in DC/OS. */
     public static final Component SERVICE = Component.of("jobs, as a service", PREFIX)
             .serves("GET", PREFIX + "/**", Need.VIEW, "the same as without this prefix")
             .serves("", PREFIX + "/**", Need.CHANGE, "the same as without this prefix")
             .followers("", "(?s)" + PREFIX + "(/.*)?", Follower.ASK)
-            .measured(PREFIX, PREFIX + JOBS, PREFIX + SCHEDULED);
+            .measured(PREFIX, PREFIX + JOBS, PREFIX + SCHEDULED)
+            .shows(PREFIX + "/v1/(queue|jobs(/.*)?)", Shows.OWN)
+            .shows(PREFIX + "/(ping|info|leader|v1/metrics)", Shows.NO_DEFINITIONS);
 
     private static final Set<String> SCHEDULES = Set.of("schedules");
 
@@ -89,7 +95,7 @@ public final class JobsApi implements HttpHandler {
                         "/leader",
                         (request, path) -> done(json(200, Json.object().put("leader", leader))))
                 .on("GET", "/v1/metrics", (request, path) -> done(metricsPage.answer(request)))
-                .on("GET", "/v1/queue", (request, path) -> queue());
+                .on("GET", "/v1/queue", (request, path) -> queue(request));
     }
 
     private void jobRoutes() {
@@ -97,7 +103,9 @@ public final class JobsApi implements HttpHandler {
             Set<String> embeds = embeds(request);
             Page page = Page.of(request, "offset", "limit");
             Page runs = Page.ofHistory(request);
-            return jobs.read().thenApply(state -> HttpResponse.json(200, views.list(state, page, embeds, runs)));
+            return jobs.read()
+                    .thenApply(state ->
+                            HttpResponse.json(200, views.list(state, seen(state, request), page, embeds, runs)));
         });
         router.on("POST", JOBS, (request, path) -> create(request, false));
         router.on("GET", JOBS + "/{id}", (request, path) -> {
@@ -223,12 +231,12 @@ public final class JobsApi implements HttpHandler {
                                 views.run(usable(request, operations, path).stop(path.get("id"), path.get("run")))));
     }
 
-    private CompletionStage<HttpResponse> queue() {
+    private CompletionStage<HttpResponse> queue(HttpRequest request) {
         return jobs.read()
                 .thenApply(state -> json(
                         200,
                         Json.array(
-                                state.jobs().values().stream()
+                                seen(state, request).stream()
                                         .filter(entry ->
                                                 entry.runs().values().stream().anyMatch(Run::needsTask))
                                         .toList(),
@@ -307,11 +315,26 @@ public final class JobsApi implements HttpHandler {
     public CompletionStage<? extends HttpResponse> handle(HttpRequest request) {
         CompletionStage<? extends HttpResponse> answer;
         try {
+            checkSight(request);
             answer = router.handle(request);
         } catch (RuntimeException e) {
             answer = CompletableFuture.failedFuture(e);
         }
         return answer.<HttpResponse>thenApply(response -> response).exceptionally(JobsApi::failed);
+    }
+
+    private static void checkSight(HttpRequest request) {
+        List<String> path = PathSegments.of(request.path());
+        if (path.size() > 2 && !Sight.of(request).seesJob(path.get(2))) {
+            throw new ApiError(403, Sight.hidden("Job '" + path.get(2) + "'"));
+        }
+    }
+
+    private static List<JobEntry> seen(JobsState state, HttpRequest request) {
+        Sight sight = Sight.of(request);
+        return state.jobs().values().stream()
+                .filter(entry -> sight.seesJob(entry.job().id()))
+                .toList();
     }
 
     private static HttpResponse failed(Throwable failure) {

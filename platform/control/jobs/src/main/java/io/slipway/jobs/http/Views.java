@@ -85,11 +85,11 @@ final class Views {
      * The list of jobs, written one by one because their histories are large. As in Metronome, a job only has {@code
      * activeRuns} if there are some; the command line of DC/OS shows any other job as running.
      */
-    byte[] list(JobsState state, Page page, Set<String> embeds, Page runs) {
+    byte[] list(JobsState state, List<JobEntry> entries, Page page, Set<String> embeds, Page runs) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (JsonGenerator out = Json.generator(bytes)) {
             out.writeStartArray();
-            for (JobEntry entry : page.from(state.jobs().values())) {
+            for (JobEntry entry : page.from(entries)) {
                 ObjectNode json = job(state, entry, embeds, runs);
                 if (entry.runs().isEmpty()) {
                     json.remove("activeRuns");

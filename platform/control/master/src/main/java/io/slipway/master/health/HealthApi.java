@@ -11,6 +11,7 @@ import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Shows;
 import io.slipway.json.Json;
 import io.slipway.runtime.health.UnitHealth;
 import java.util.List;
@@ -35,7 +36,8 @@ public final class HealthApi implements HttpHandler {
     public static final Component COMPONENT = Component.of("health", "/system/health/v1")
             .serves("GET", "/system/health/v1/**", Need.VIEW, "the health of the cluster")
             .followers("", "/system/health/v1", Follower.HERE)
-            .followers("GET HEAD", "/system/health(/.*)?", Follower.READ);
+            .followers("GET HEAD", "/system/health(/.*)?", Follower.READ)
+            .shows("/system/health/v1(/.*)?", Shows.NO_DEFINITIONS);
 
     private static final String HELP = "'slipway diagnose' bundles logs, state and health of the cluster";
 

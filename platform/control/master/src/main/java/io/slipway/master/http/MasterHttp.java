@@ -5,6 +5,7 @@ import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Shows;
 import io.slipway.runtime.id.Ids;
 
 /** The master's HTTP API; to be mounted below {@code /mesos}. */
@@ -50,7 +51,12 @@ public final class MasterHttp {
                     "/mesos/metrics/snapshot",
                     "/mesos/api/v1",
                     "/mesos/api/v1/scheduler",
-                    "/mesos/api/v1/agent");
+                    "/mesos/api/v1/agent")
+            .shows("/mesos(/master)?/(api/v1|state|frameworks|tasks)(\\.json)?", Shows.MESOS_TASKS)
+            .shows(
+                    "/mesos(/master)?/(state-summary|slaves|roles|shares|allocation|metrics/snapshot|version|flags"
+                            + "|system/stats|health|redirect|quota|weights|maintenance/(schedule|status))(\\.json)?",
+                    Shows.NO_DEFINITIONS);
 
     private MasterHttp() {}
 

@@ -12,12 +12,20 @@ import java.util.concurrent.CopyOnWriteArrayList;
 public final class WatchedWrites {
     /** The kind of change, by the beginning of the path. */
     private static final Map<String, String> KINDS = Map.of(
-            "/v1/jobs", "jobs",
-            "/v0/scheduled-jobs", "jobs",
-            "/service/metronome/", "jobs",
-            "/secrets/v1/", "secrets",
-            "/acs/api/v1/users", "users",
-            "/acs/api/v1/tokens", "users");
+            "/v1/jobs",
+            "jobs",
+            "/v0/scheduled-jobs",
+            "jobs",
+            "/service/metronome/",
+            "jobs",
+            "/secrets/v1/",
+            "secrets",
+            "/acs/api/v1/users",
+            "users",
+            "/acs/api/v1/sso",
+            "users",
+            "/acs/api/v1/tokens",
+            "users");
 
     private final Set<String> changed = ConcurrentHashMap.newKeySet();
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();

@@ -1,6 +1,7 @@
 package io.slipway.overview.rows;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import io.slipway.http.paths.Sight;
 import io.slipway.jobs.state.JobEntry;
 import io.slipway.jobs.state.JobsState;
 import io.slipway.jobs.state.Run;
@@ -21,9 +22,12 @@ public final class JobRows {
 
     private JobRows() {}
 
-    /** All jobs. */
-    public static List<Row> of(JobsState state) {
-        return state.jobs().values().stream().map(JobRows::row).toList();
+    /** The jobs that the caller sees. */
+    public static List<Row> of(JobsState state, Sight sight) {
+        return state.jobs().values().stream()
+                .filter(entry -> sight.seesJob(entry.job().id()))
+                .map(JobRows::row)
+                .toList();
     }
 
     private static Row row(JobEntry entry) {

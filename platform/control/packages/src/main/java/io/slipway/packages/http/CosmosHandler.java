@@ -15,6 +15,7 @@ import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Shows;
 import io.slipway.packages.bundle.BundleApi;
 import io.slipway.packages.bundle.BundleCopies;
 import io.slipway.packages.bundle.BundleStore;
@@ -63,7 +64,11 @@ public final class CosmosHandler implements HttpHandler {
             .serves("POST", "/package/repository/*", Need.OPERATE, "changing the list of repositories")
             .serves("POST", "/cosmos/service/describe", Need.VIEW, "reading about a service")
             .serves("POST", "/cosmos/service/update", Need.DEVELOP, "changing a service: by its id")
-            .followers("", "/capabilities", Follower.HERE);
+            .followers("", "/capabilities", Follower.HERE)
+            .shows("/package/list|/cosmos/service/describe", Shows.OWN)
+            .shows(
+                    "/capabilities|/package/(bundles|resource|search|list-versions|describe|render|repository/list)",
+                    Shows.NO_DEFINITIONS);
 
     public static final List<Meter> METERS =
             List.of(Meter.counter("packages.requests", "Calls of the package API.", "path", "status"));

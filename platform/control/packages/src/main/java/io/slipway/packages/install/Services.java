@@ -38,7 +38,8 @@ public final class Services {
     /** All installed packages, sorted by name and id. Fails with a {@link CosmosException}. */
     public CompletableFuture<List<Installed>> list(Caller caller) {
         return marathon.get(caller, "/v2/apps?label=" + PackageLabels.NAME)
-                .thenApply(answer -> Installed.in(answer.path("apps")));
+                .thenApply(answer -> Installed.in(answer.withArrayProperty("apps")
+                        .removeIf(app -> !caller.sight().sees(app.path("id").asText()))));
     }
 
     /** The installed package with this app id. Fails with a {@link CosmosException}. */

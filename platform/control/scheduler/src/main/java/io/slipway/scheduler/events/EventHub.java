@@ -1,8 +1,10 @@
 package io.slipway.scheduler.events;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.http.HttpResponse.StreamSink;
 import io.slipway.http.ServerSentEvents;
+import io.slipway.http.paths.Sight;
 import io.slipway.marathonapi.ApiEvent;
 import io.slipway.marathonapi.EventJson;
 import io.slipway.marathonapi.MarathonFields;
@@ -18,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -68,15 +71,21 @@ public final class EventHub {
      * @param lastEventId the id of the last event that the client received; empty for none
      * @param strict whether it fails on fields of apps that Marathon does not have
      */
-    public record Subscription(String remoteAddress, Set<String> types, String lastEventId, boolean strict) {
+    public record Subscription(
+            String remoteAddress, Set<String> types, String lastEventId, boolean strict, Sight sight) {
         /** For a client that takes all fields. */
         public Subscription(String remoteAddress, Set<String> types, String lastEventId) {
-            this(remoteAddress, types, lastEventId, false);
+            this(remoteAddress, types, lastEventId, false, Sight.ALL);
         }
 
         /** Copies the set. */
         public Subscription {
             types = Set.copyOf(types);
+        }
+
+        private boolean wants(Frame frame) {
+            return wants(frame.type)
+                    && (frame.about.isEmpty() || frame.about.stream().anyMatch(sight::sees));
         }
 
         private boolean wants(String type) {
@@ -88,8 +97,26 @@ public final class EventHub {
         return !type.equals(ApiEvent.ReleaseChanged.TYPE);
     }
 
+    /** The apps, pods and groups that an event names.  */
+    private static List<String> about(ObjectNode json) {
+        JsonNode steps = json.path("plan").path("steps");
+        return Stream.of(
+                        Stream.of(
+                                json.path("appId"),
+                                json.path("runSpecId"),
+                                json.path("groupId"),
+                                json.path("appDefinition").path("id")),
+                        json.path("appIds").valueStream(),
+                        steps.findValues("app").stream(),
+                        steps.findValues("pod").stream())
+                .flatMap(ids -> ids)
+                .filter(JsonNode::isTextual)
+                .map(JsonNode::asText)
+                .toList();
+    }
+
     /** @param strict the form for strict clients; null if it is the same */
-    private record Frame(long number, String type, byte[] bytes, byte @Nullable [] strict) {
+    private record Frame(long number, String type, List<String> about, byte[] bytes, byte @Nullable [] strict) {
         byte[] bytesFor(Subscription subscription) {
             return subscription.strict && strict != null ? strict : bytes;
         }
@@ -134,14 +161,15 @@ public final class EventHub {
     /** @param number 0 for an event without an id */
     private void sendToAll(long number, ApiEvent event) {
         ObjectNode json = EventJson.write(event);
-        Frame frame = number == 0 ? new Frame(0, event.type(), withoutId(json), null) : frame(number, json);
+        Frame frame =
+                number == 0 ? new Frame(0, event.type(), about(json), withoutId(json), null) : frame(number, json);
         if (number > 0) {
             keepForReplay(frame);
         }
         metrics.count("scheduler.events.published", "type", event.type());
         List<StreamSink> closed = new ArrayList<>();
         listeners.forEach((sink, subscription) -> {
-            if (subscription.wants(frame.type) && !sink.send(frame.bytesFor(subscription))) {
+            if (subscription.wants(frame) && !sink.send(frame.bytesFor(subscription))) {
                 closed.add(sink);
             }
         });
@@ -175,7 +203,7 @@ public final class EventHub {
         }
         boolean open = sink.send(withoutId(first));
         for (Frame frame : missed.frames) {
-            open = open && (!subscription.wants(frame.type) || sink.send(frame.bytesFor(subscription)));
+            open = open && (!subscription.wants(frame) || sink.send(frame.bytesFor(subscription)));
         }
         if (!open) {
             return;
@@ -264,11 +292,11 @@ public final class EventHub {
         String id = epoch + "-" + number;
         byte[] bytes = ServerSentEvents.event(type, id, json.toString());
         if (!json.has("appDefinition")) {
-            return new Frame(number, type, bytes, null);
+            return new Frame(number, type, about(json), bytes, null);
         }
         MarathonFields.API_POST_EVENT.retainIn(json);
         byte[] strict = ServerSentEvents.event(type, id, json.toString());
-        return new Frame(number, type, bytes, strict.length == bytes.length ? null : strict);
+        return new Frame(number, type, about(json), bytes, strict.length == bytes.length ? null : strict);
     }
 
     /** Without an id in the event, the client keeps its last one. */

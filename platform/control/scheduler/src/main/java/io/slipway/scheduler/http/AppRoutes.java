@@ -3,6 +3,7 @@ package io.slipway.scheduler.http;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.http.HttpResponse;
+import io.slipway.http.paths.Sight;
 import io.slipway.json.Json;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.AppDefinition;
@@ -59,7 +60,7 @@ final class AppRoutes {
             return route.only("DELETE", () -> tasks.deleteOne(route, route.id(2), route.part(0)));
         }
         if (route.part(0).equals("versions") && route.parts().size() > 1) {
-            return route.only("GET", () -> versions(route.id(1)));
+            return route.only("GET", () -> versions(route, route.id(1)));
         }
         if (route.part(1).equals("versions") && route.parts().size() > 2) {
             return route.only("GET", () -> version(route, route.id(2), route.time(0)));
@@ -98,7 +99,7 @@ final class AppRoutes {
     }
 
     private CompletableFuture<HttpResponse> list(Route route) {
-        Snapshot snapshot = scheduler.snapshot();
+        Snapshot snapshot = route.seen(scheduler);
         Predicate<AppDefinition> wanted = filter(route);
         Embeds embeds = Embeds.of(route.request()).inList();
         AppInfoJson info = new AppInfoJson(snapshot);
@@ -131,14 +132,14 @@ final class AppRoutes {
         Snapshot snapshot = scheduler.snapshot();
         AppDefinition app = snapshot.root().app(id).orElseThrow(() -> ApiError.unknownApp(id));
         ObjectNode body = Json.object();
-        body.set(
-                "app",
-                new AppInfoJson(snapshot).write(app, Embeds.of(route.request()).single()));
+        ObjectNode json =
+                new AppInfoJson(snapshot).write(app, Embeds.of(route.request()).single());
+        body.set("app", Sight.of(route.request()).sees(id.toString()) ? json : AppOutline.of(json));
         return done(route.json(200, MarathonFields.ENVELOPE, body));
     }
 
     private CompletableFuture<HttpResponse> below(Route route) {
-        Snapshot snapshot = scheduler.snapshot();
+        Snapshot snapshot = route.seen(scheduler);
         PathId id = route.id(1);
         Embeds embeds = Embeds.of(route.request()).inList();
         AppInfoJson info = new AppInfoJson(snapshot);
@@ -250,8 +251,8 @@ final class AppRoutes {
                         Answers.json(200, Json.object().put("paused", pause).put("changed", changed)));
     }
 
-    private CompletableFuture<HttpResponse> versions(PathId app) {
-        List<Instant> versions = scheduler.snapshot().appVersions(app);
+    private CompletableFuture<HttpResponse> versions(Route route, PathId app) {
+        List<Instant> versions = route.seen(scheduler).appVersions(app);
         if (versions.isEmpty()) {
             throw ApiError.unknownApp(app);
         }
@@ -263,7 +264,7 @@ final class AppRoutes {
 
     private CompletableFuture<HttpResponse> version(Route route, PathId app, Instant version) {
         AppDefinition found =
-                scheduler.snapshot().appAt(app, version).orElseThrow(() -> ApiError.unknownVersion(app, version));
+                route.seen(scheduler).appAt(app, version).orElseThrow(() -> ApiError.unknownVersion(app, version));
         return done(route.json(200, MarathonFields.APP, AppJson.write(found)));
     }
 

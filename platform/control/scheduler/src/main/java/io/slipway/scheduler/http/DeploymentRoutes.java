@@ -33,13 +33,13 @@ final class DeploymentRoutes {
 
     private CompletableFuture<HttpResponse> list(Route route) {
         ArrayNode list = JsonNodeFactory.instance.arrayNode();
-        scheduler.snapshot().deployments().forEach(deployment -> list.add(DeploymentJson.write(deployment)));
+        route.seen(scheduler).deployments().forEach(deployment -> list.add(DeploymentJson.write(deployment)));
         return AppRoutes.done(route.json(200, MarathonFields.DEPLOYMENT, list));
     }
 
     /** Not in Marathon: returns one deployment by its id. */
     private CompletableFuture<HttpResponse> show(Route route, String id) {
-        DeploymentInfo deployment = scheduler.snapshot().deployments().stream()
+        DeploymentInfo deployment = route.seen(scheduler).deployments().stream()
                 .filter(one -> one.id().equals(id))
                 .findFirst()
                 .orElseThrow(() -> ApiError.unknownDeployment(id));

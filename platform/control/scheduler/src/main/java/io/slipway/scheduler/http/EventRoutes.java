@@ -2,6 +2,7 @@ package io.slipway.scheduler.http;
 
 import io.slipway.http.Headers;
 import io.slipway.http.HttpResponse;
+import io.slipway.http.paths.Sight;
 import io.slipway.marathonapi.Additions;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.scheduler.events.EventHub;
@@ -30,7 +31,8 @@ final class EventRoutes {
                 route.request().remoteAddress(),
                 Set.copyOf(route.request().query().all("event_type")),
                 route.request().headers().first("Last-Event-ID").orElse(""),
-                route.client() == Additions.Client.STRICT);
+                route.client() == Additions.Client.STRICT,
+                Sight.of(route.request()));
         Headers headers = Headers.of(
                 "Content-Type", "text/event-stream", "Cache-Control", "no-cache, no-store", "X-Accel-Buffering", "no");
         return AppRoutes.done(new HttpResponse.Stream(200, headers, sink -> hub.attach(sink, subscription)));

@@ -38,7 +38,7 @@ final class GroupRoutes {
             return route.only("GET", () -> apps(route, route.id(1)));
         }
         if (route.part(0).equals("versions")) {
-            return route.only("GET", () -> versions(route.id(1)));
+            return route.only("GET", () -> versions(route, route.id(1)));
         }
         if (route.part(1).equals("versions")) {
             return route.only("GET", () -> version(route, route.id(2), route.time(0)));
@@ -46,7 +46,7 @@ final class GroupRoutes {
         route.allow(Set.of("GET", "POST", "PUT", "PATCH", "DELETE"));
         PathId group = route.id(0);
         return switch (route.method()) {
-            case "GET" -> show(route, scheduler.snapshot(), find(scheduler.snapshot(), group));
+            case "GET" -> show(route, scheduler.snapshot(), find(route.seen(scheduler), group));
             case "POST" -> update(route, group, true);
             case "PUT" -> update(route, group, false);
             case "PATCH" -> enforceRole(route, group);
@@ -87,7 +87,7 @@ final class GroupRoutes {
     }
 
     private CompletableFuture<HttpResponse> apps(Route route, PathId id) {
-        Snapshot snapshot = scheduler.snapshot();
+        Snapshot snapshot = route.seen(scheduler);
         AppInfoJson info = new AppInfoJson(snapshot);
         Embeds embeds = Embeds.of(route.request()).inList();
         ArrayNode apps = JsonNodeFactory.instance.arrayNode();
@@ -95,8 +95,8 @@ final class GroupRoutes {
         return AppRoutes.done(route.json(200, MarathonFields.APP, apps));
     }
 
-    private CompletableFuture<HttpResponse> versions(PathId group) {
-        Snapshot snapshot = scheduler.snapshot();
+    private CompletableFuture<HttpResponse> versions(Route route, PathId group) {
+        Snapshot snapshot = route.seen(scheduler);
         List<Instant> versions = snapshot.groupVersions(group);
         if (versions.isEmpty()) {
             find(snapshot, group);
@@ -107,7 +107,7 @@ final class GroupRoutes {
     }
 
     private CompletableFuture<HttpResponse> version(Route route, PathId group, Instant version) {
-        Snapshot snapshot = scheduler.snapshot();
+        Snapshot snapshot = route.seen(scheduler);
         Group found = snapshot.groupAt(group, version).orElseThrow(() -> ApiError.unknownGroupVersion(group, version));
         return show(route, snapshot, found);
     }

@@ -9,6 +9,7 @@ import io.slipway.http.Overload;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Shows;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.replication.NotLeadingException;
 import io.slipway.runtime.metrics.Metrics;
@@ -65,7 +66,10 @@ public final class MarathonApi implements HttpHandler {
                     "/v2/leader",
                     "/v2/plugins",
                     "/v2/pods",
-                    ReleaseRoutes.RESOURCE);
+                    ReleaseRoutes.RESOURCE)
+            .shows("/v2/(apps|pods(::status)?|groups|tasks|deployments|queue|events)(/.*)?", Shows.OWN)
+            .shows(ReleaseRoutes.RESOURCE + "(/.*)?", Shows.OWN)
+            .shows("/v2/(info|leader|plugins)|/(help|metrics)(/.*)?", Shows.NO_DEFINITIONS);
 
     /** The same API below its path in DC/OS. Permissions and followers treat both paths alike; only metrics differ. */
     public static final Component SERVICE = Component.of("scheduler, as a service", "/service/marathon")
@@ -115,7 +119,7 @@ public final class MarathonApi implements HttpHandler {
     @Override
     public CompletionStage<HttpResponse> handle(HttpRequest request) {
         boolean head = request.method().equals("HEAD");
-        HttpRequest effective = head ? withMethod(request, "GET") : request;
+        HttpRequest effective = head ? request.withMethod("GET") : request;
         CompletableFuture<HttpResponse> answer;
         try {
             answer = dispatch(effective);
@@ -208,16 +212,5 @@ public final class MarathonApi implements HttpHandler {
             return new HttpResponse.Stream(stream.status(), headers, stream.body());
         }
         return new HttpResponse.Full(response.status(), headers, new byte[0]);
-    }
-
-    private static HttpRequest withMethod(HttpRequest request, String method) {
-        return new HttpRequest(
-                method,
-                request.path(),
-                request.query(),
-                request.headers(),
-                request.body(),
-                request.remoteAddress(),
-                request.peer());
     }
 }

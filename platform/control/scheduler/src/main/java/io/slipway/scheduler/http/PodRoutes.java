@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.http.HttpResponse;
+import io.slipway.http.paths.Sight;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.AppRequests;
 import io.slipway.marathonapi.NodeCoverage;
@@ -58,9 +59,12 @@ final class PodRoutes {
 
     CompletableFuture<HttpResponse> handle(Route route) {
         Target target = Target.of(route);
+        if (!target.id.isRoot() && !Sight.of(route.request()).sees(target.id.toString())) {
+            throw unknown(target.id);
+        }
         return switch (target.aspect) {
             case "" -> target.id.isRoot() ? all(route) : one(route, target.id);
-            case "status" -> route.only("GET", () -> target.id.isRoot() ? allStatus() : status(target.id));
+            case "status" -> route.only("GET", () -> target.id.isRoot() ? allStatus(route) : status(target.id));
             case "versions" ->
                 route.only(
                         "GET", () -> target.detail.isEmpty() ? versions(target.id) : version(target.id, target.detail));
@@ -76,7 +80,7 @@ final class PodRoutes {
             return create(route);
         }
         ArrayNode pods = JsonNodeFactory.instance.arrayNode();
-        scheduler.snapshot().root().allPods().values().forEach(pod -> pods.add(PodJson.write(pod)));
+        route.seen(scheduler).root().allPods().values().forEach(pod -> pods.add(PodJson.write(pod)));
         return AppRoutes.done(Answers.json(200, pods));
     }
 
@@ -142,9 +146,9 @@ final class PodRoutes {
                         .toList());
     }
 
-    private CompletableFuture<HttpResponse> allStatus() {
+    private CompletableFuture<HttpResponse> allStatus(Route route) {
         ArrayNode all = JsonNodeFactory.instance.arrayNode();
-        Snapshot snapshot = scheduler.snapshot();
+        Snapshot snapshot = route.seen(scheduler);
         snapshot.root().allPods().values().forEach(pod -> all.add(status(snapshot, pod)));
         return AppRoutes.done(Answers.json(200, all));
     }

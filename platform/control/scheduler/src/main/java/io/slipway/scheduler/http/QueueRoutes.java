@@ -36,7 +36,7 @@ final class QueueRoutes {
         boolean offers = route.request().query().all("embed").contains("lastUnusedOffers");
         ObjectNode body = Json.object();
         ArrayNode queue = body.putArray("queue");
-        scheduler.snapshot().queue().forEach(item -> queue.add(QueueJson.write(item, offers)));
+        route.seen(scheduler).queue().forEach(item -> queue.add(QueueJson.write(item, offers)));
         return AppRoutes.done(route.json(200, MarathonFields.ENVELOPE, body));
     }
 }

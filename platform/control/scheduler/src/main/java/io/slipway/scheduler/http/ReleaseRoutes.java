@@ -32,18 +32,19 @@ final class ReleaseRoutes {
     CompletableFuture<HttpResponse> handle(Route route) {
         if (route.isEmpty()) {
             route.allow(Set.of("GET", "POST"));
-            return route.method().equals("GET") ? list() : create(route);
+            return route.method().equals("GET") ? list(route) : create(route);
         }
         if (route.parts().size() == 2 && ACTIONS.contains(route.part(0))) {
             return route.only("POST", () -> act(route, route.part(0), route.part(1)));
         }
-        return route.only("GET", () -> AppRoutes.done(answer(200, String.join("/", route.parts()))));
+        return route.only(
+                "GET", () -> AppRoutes.done(answer(route.seen(scheduler), 200, String.join("/", route.parts()))));
     }
 
-    private CompletableFuture<HttpResponse> list() {
+    private CompletableFuture<HttpResponse> list(Route route) {
         ObjectNode body = Json.object();
         ArrayNode list = body.putArray("releases");
-        scheduler.snapshot().releases().forEach(release -> list.insert(0, write(release)));
+        route.seen(scheduler).releases().forEach(release -> list.insert(0, write(release)));
         return AppRoutes.done(Answers.json(200, body));
     }
 
@@ -85,7 +86,11 @@ final class ReleaseRoutes {
     }
 
     private HttpResponse.Full answer(int status, String id) {
-        return scheduler.snapshot().releases().stream()
+        return answer(scheduler.snapshot(), status, id);
+    }
+
+    private static HttpResponse.Full answer(Snapshot snapshot, int status, String id) {
+        return snapshot.releases().stream()
                 .filter(release -> release.id().equals(id))
                 .findFirst()
                 .map(release -> Answers.json(status, write(release)))

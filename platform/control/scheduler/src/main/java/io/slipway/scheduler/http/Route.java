@@ -3,6 +3,7 @@ package io.slipway.scheduler.http;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
+import io.slipway.http.paths.Sight;
 import io.slipway.marathonapi.Additions;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.ChangeReview;
@@ -72,6 +73,11 @@ record Route(HttpRequest request, List<String> parts) {
     /** What the request keeps of the present definitions. */
     Additions additions(SchedulerApi scheduler) {
         return new Additions(client(), scheduler.snapshot().root());
+    }
+
+    /** The present state, as far as the caller sees it. */
+    Snapshot seen(SchedulerApi scheduler) {
+        return scheduler.snapshot().within(Sight.of(request));
     }
 
     boolean flag(String name, boolean otherwise) {

@@ -1,5 +1,6 @@
 package io.slipway.scheduler.http;
 
+import io.slipway.http.paths.Sight;
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.DeploymentInfo;
 import io.slipway.marathonapi.Group;
@@ -87,4 +88,7 @@ public interface Snapshot {
 
     /** The framework's id; empty if the scheduler is not registered. */
     Optional<String> frameworkId();
+
+    /** The part that a caller sees. */
+    Snapshot within(Sight sight);
 }

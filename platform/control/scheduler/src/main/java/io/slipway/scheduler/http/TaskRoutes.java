@@ -52,7 +52,7 @@ final class TaskRoutes {
     }
 
     private CompletableFuture<HttpResponse> list(Route route) {
-        Snapshot snapshot = scheduler.snapshot();
+        Snapshot snapshot = route.seen(scheduler);
         Set<String> statuses = new LinkedHashSet<>(route.request().query().all("status"));
         statuses.addAll(route.request().query().all("status[]"));
         statuses.retainAll(Set.of("running", "staging"));
@@ -100,7 +100,7 @@ final class TaskRoutes {
     /** {@code /v2/apps/{id}/tasks}. */
     CompletableFuture<HttpResponse> ofApps(Route route, PathId id, boolean group) {
         route.allow(Set.of("GET", "DELETE"));
-        Snapshot snapshot = scheduler.snapshot();
+        Snapshot snapshot = route.seen(scheduler);
         Collection<PathId> apps = List.of(id);
         if (group) {
             apps = snapshot.root()

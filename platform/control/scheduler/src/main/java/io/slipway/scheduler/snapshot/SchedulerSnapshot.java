@@ -1,5 +1,6 @@
 package io.slipway.scheduler.snapshot;
 
+import io.slipway.http.paths.Sight;
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.DeploymentInfo;
 import io.slipway.marathonapi.Group;
@@ -32,6 +33,7 @@ import io.slipway.scheduler.release.Stage;
 import io.slipway.scheduler.state.SchedulerCore;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -39,6 +41,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -99,6 +103,58 @@ public record SchedulerSnapshot(
                 core.frameworkId(),
                 master,
                 clock);
+    }
+
+    /** A deployment only names its apps, and may lock the caller's. A release has commands, which may be of any app. */
+    @Override
+    public SchedulerSnapshot within(Sight sight) {
+        if (!sight.isLimited()) {
+            return this;
+        }
+        Predicate<PathId> seen = id -> !id.isRoot() && sight.sees(id.segments().get(0));
+        Group ownRoot = only(root(), seen);
+        List<Group> ownTrees = new AbstractList<>() { // most requests only need the first
+                    @Override
+                    public Group get(int index) {
+                        return index == 0 ? ownRoot : only(trees.get(index), seen);
+                    }
+
+                    @Override
+                    public int size() {
+                        return trees.size();
+                    }
+                };
+        return new SchedulerSnapshot(
+                takenAt,
+                ownTrees,
+                only(versions, seen),
+                only(instances, seen),
+                only(failures, seen),
+                active.stream()
+                        .filter(deployment -> deployment.affected().stream().anyMatch(seen))
+                        .toList(),
+                releases.stream()
+                        .filter(release ->
+                                release.plan().apps().keySet().stream().allMatch(seen))
+                        .toList(),
+                stats,
+                delays,
+                obstacles,
+                framework,
+                master,
+                clock);
+    }
+
+    private static Group only(Group root, Predicate<PathId> seen) {
+        return root.withApps(only(root.apps(), seen))
+                .withPods(only(root.pods(), seen))
+                .withGroups(only(root.groups(), seen));
+    }
+
+    private static <V> PersistentMap<PathId, V> only(Map<PathId, V> all, Predicate<PathId> seen) {
+        return PersistentMap.<PathId, V>copyOf(all.entrySet().stream()
+                .filter(entry -> seen.test(entry.getKey()))
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.slipway.scheduler.events;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.http.HttpResponse.StreamSink;
+import io.slipway.http.paths.Sight;
 import io.slipway.json.Json;
 import io.slipway.marathonapi.ApiEvent;
 import io.slipway.marathonapi.AppDefinition;
@@ -62,7 +63,7 @@ class EventHubTest {
     void aStrictListenerGetsAppsWithoutAdditions() {
         Listener usual = attach("", Set.of("api_post_event"));
         Listener strict = new Listener();
-        hub.attach(strict, new EventHub.Subscription("10.0.0.2", Set.of(), "", true));
+        hub.attach(strict, new EventHub.Subscription("10.0.0.2", Set.of(), "", true, Sight.ALL));
         AppDefinition app = AppJson.read(Json.parse("{\"id\":\"/a\",\"autoscale\":{\"max\":2}}"));
         hub.publish(new ApiEvent.ApiPost("10.0.0.3", "/v2/apps", app, time.now()));
         time.settle();

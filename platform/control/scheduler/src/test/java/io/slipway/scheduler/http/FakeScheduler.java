@@ -1,5 +1,6 @@
 package io.slipway.scheduler.http;
 
+import io.slipway.http.paths.Sight;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.AppSpecs;
@@ -284,6 +285,11 @@ final class FakeScheduler implements SchedulerApi {
     }
 
     private final class View implements Snapshot {
+        @Override
+        public Snapshot within(Sight sight) {
+            return this;
+        }
+
         private final Instant takenAt;
         private final Group root;
         private final List<Group> history;

@@ -11,6 +11,8 @@ import io.slipway.http.PathParameters;
 import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Shows;
+import io.slipway.http.paths.Sight;
 import io.slipway.json.Json;
 import io.slipway.json.JsonException;
 import io.slipway.marathonapi.ApiError;
@@ -39,6 +41,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /**
  * The API of the DC/OS service SDK for apps with plans, below {@code /services/APP/v1}. Clients use it at {@code
@@ -51,10 +54,14 @@ public final class ServicesApi implements HttpHandler {
     /** Its paths. The app that a change is about is in the path. */
     public static final Component COMPONENT = Component.of("service-plans", PREFIX)
             .serves("GET", PREFIX + "/**", Need.VIEW, "plans and nodes of stateful services")
-            .serves("POST", PREFIX + "/**", Need.CHANGE, "starting and changing plans, restarting and replacing nodes");
+            .serves("POST", PREFIX + "/**", Need.CHANGE, "starting and changing plans, restarting and replacing nodes")
+            .shows(PREFIX + "/.*", Shows.OWN);
 
     private static final String APP = PREFIX + "/{app...}/v1";
     private static final String ELEMENT_NOT_FOUND = "Element not found";
+    /** Clients of other teams need the addresses, and steps are checked by their app. */
+    private static final Pattern FOR_ALL = Pattern.compile("/v1/steps/[^/]+|(/(?!v1/)[^/]+)++/v1/endpoints(/[^/]+)?");
+
     private static final String RECOVERY = "recovery";
     private static final String PARAMETER = "[A-Za-z_][A-Za-z0-9_]*";
 
@@ -66,7 +73,7 @@ public final class ServicesApi implements HttpHandler {
     public ServicesApi(PlanEngine engine, SchedulerView scheduler) {
         this.engine = engine;
         this.scheduler = scheduler;
-        router.on("GET", PREFIX + "/v1/steps/{id}", (request, at) -> step(at.get("id")));
+        router.on("GET", PREFIX + "/v1/steps/{id}", (request, at) -> step(at.get("id"), Sight.of(request)));
         get("/plans", (service, at) -> done(json(200, service.plans())));
         get("/plans/{plan}", (service, at) -> plan(service, at.get("plan")));
         PodRoutes pods = new PodRoutes(engine);
@@ -135,6 +142,11 @@ public final class ServicesApi implements HttpHandler {
 
     @Override
     public CompletionStage<? extends HttpResponse> handle(HttpRequest request) {
+        String below = request.path()
+                .substring(Math.min(PREFIX.length(), request.path().length()));
+        if (!Sight.of(request).sees(below) && !FOR_ALL.matcher(below).matches()) {
+            return done(HttpResponse.message(403, Sight.hidden(request.path())));
+        }
         CompletableFuture<HttpResponse> response = new CompletableFuture<>();
         try {
             router.handle(request)
@@ -366,9 +378,10 @@ public final class ServicesApi implements HttpHandler {
     }
 
     /** What a node has to do; its parameters are in the record, not in the request that names the step. */
-    private CompletionStage<HttpResponse> step(String id) {
+    private CompletionStage<HttpResponse> step(String id, Sight sight) {
         return engine.step(id)
-                .thenApply(found -> found.map(at -> {
+                .thenApply(found -> found.filter(at -> sight.sees(at.run().app()))
+                        .map(at -> {
                             ObjectNode json = Json.object()
                                     .put("id", id)
                                     .put("app", at.run().app())

@@ -18,6 +18,7 @@ import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Shows;
 import io.slipway.json.Json;
 import java.util.List;
 import java.util.Locale;
@@ -43,7 +44,8 @@ public final class MesosDnsApi implements HttpHandler {
             .serves("GET", ZoneChanges.PATH, Need.NODE, "names for the other masters")
             .serves("GET", "/mesos_dns/v1/**", Need.VIEW, "names of tasks and nodes")
             .followers("", "/mesos_dns/v1/(records|config|version|resolve)", Follower.HERE)
-            .followers("GET HEAD", "/mesos_dns/v1/(hosts|services)/.*", Follower.READ);
+            .followers("GET HEAD", "/mesos_dns/v1/(hosts|services)/.*", Follower.READ)
+            .shows("/mesos_dns/v1/.*", Shows.NO_DEFINITIONS);
 
     /** Of the pages with all records, of which a task has about twenty. */
     static final int TASKS_MAX = 20_000;

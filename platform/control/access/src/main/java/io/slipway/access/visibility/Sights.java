@@ -1,0 +1,59 @@
+package io.slipway.access.visibility;
+
+import io.slipway.access.permissions.Identity;
+import io.slipway.access.permissions.Targets;
+import io.slipway.access.policy.PolicyState;
+import io.slipway.access.teams.TeamsView;
+import io.slipway.http.paths.PathSegments;
+import io.slipway.http.paths.Sight;
+import io.slipway.marathonapi.PathId;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** Decides what a caller sees of other teams, by the present teams and switches. Thread-safe. */
+public record Sights(Supplier<TeamsView> teams, Supplier<PolicyState> policies) {
+    /** Hides nothing. */
+    public static final Sights NO_TEAMS = new Sights(() -> TeamsView.EMPTY, () -> PolicyState.EMPTY);
+
+    /** No workload can have this path. */
+    private static final PathId NOWHERE = PathId.ROOT.child("-");
+
+    private record TopLevels(Set<String> names) implements Sight {
+        @Override
+        public boolean sees(String path) {
+            List<String> segments = PathSegments.of(path);
+            return !segments.isEmpty() && names.contains(segments.get(0));
+        }
+
+        @Override
+        public boolean seesTask(String id) {
+            return names.contains(TeamsView.topLevel(Targets.ofTask(id)));
+        }
+    }
+
+    /**
+     * A task as a caller. What it cannot read on its agent it must not get from the API, so a confined one is only a
+     * viewer of its team. A task whose id names no path may be of any team.
+     */
+    public Identity task(String id) {
+        PolicyState state = policies.get();
+        PathId path = Targets.ofTask(id);
+        boolean confined =
+                state.enforces() && (path.isRoot() || teams.get().unixUser(path).isPresent());
+        return confined || state.hidesDefinitions()
+                ? Identity.task(id, path.isRoot() ? NOWHERE : PathId.ROOT.childTowards(path))
+                : Identity.task(id);
+    }
+
+    /** Equal sights see the same. */
+    public Sight of(Identity who) {
+        boolean limited = who.kind() == Identity.Kind.TASK || policies.get().hidesDefinitions();
+        return !limited || who.mayReadFiles(PathId.ROOT)
+                ? Sight.ALL
+                : new TopLevels(who.grants().stream()
+                        .map(grant -> TeamsView.topLevel(grant.path()))
+                        .collect(Collectors.toSet()));
+    }
+}
