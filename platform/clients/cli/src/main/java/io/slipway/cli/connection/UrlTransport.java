@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends requests with {@link java.net.HttpURLConnection}, the JDK's client that loads fastest. Requests are sent one
- * after the other on the caller's thread. Streams use the usual transport.
+ * after the other on the caller's thread. Streams, and PATCH, which it lacks, use the usual transport.
  */
 final class UrlTransport implements HttpTransport {
     private static final int CONNECT_TIMEOUT_MS = 5_000;
@@ -40,6 +40,9 @@ final class UrlTransport implements HttpTransport {
 
     @Override
     public CompletableFuture<HttpResponse.Full> send(HttpRequest request) {
+        if (request.method().equals("PATCH")) {
+            return usual().send(request);
+        }
         try {
             return CompletableFuture.completedFuture(exchange(request));
         } catch (IOException e) {
@@ -49,8 +52,11 @@ final class UrlTransport implements HttpTransport {
 
     @Override
     public StreamHandle stream(HttpRequest request, StreamListener listener) {
-        return new NetworkTransport(base, NetworkTransport.CONNECT_TIMEOUT, NetworkTransport.ANSWER_TIMEOUT, tls)
-                .stream(request, listener);
+        return usual().stream(request, listener);
+    }
+
+    private HttpTransport usual() {
+        return new NetworkTransport(base, NetworkTransport.CONNECT_TIMEOUT, NetworkTransport.ANSWER_TIMEOUT, tls);
     }
 
     private HttpResponse.Full exchange(HttpRequest request) throws IOException {
