@@ -140,6 +140,7 @@ public record SchedulerSnapshot(
                 stats,
                 delays,
                 obstacles,
+                preemptions,
                 framework,
                 master,
                 clock);
