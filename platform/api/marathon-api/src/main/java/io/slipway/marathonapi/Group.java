@@ -12,6 +12,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -98,6 +99,12 @@ public record Group(
     private void collect(Map<PathId, AppDefinition> all) {
         all.putAll(apps);
         groups.values().forEach(group -> group.collect(all));
+    }
+
+    /** Every app and pod at or below this group. */
+    public Stream<RunSpec> allRunSpecs() {
+        return allGroups().stream()
+                .flatMap(group -> Stream.<RunSpec>concat(group.apps.values().stream(), group.pods.values().stream()));
     }
 
     /** This group and every one below, parents first. */

@@ -9,7 +9,9 @@ import java.util.regex.Pattern;
  * host:shop.example.com}.
  */
 public record NetworkName(Kind kind, String value) implements Comparable<NetworkName> {
-    private static final int LENGTH_MAX = 253;
+    /** The maximum length of a name in DNS, and of one that is reserved. */
+    public static final int LENGTH_MAX = 253;
+
     private static final String DOMAIN = "[a-z0-9_-]+(\\.[a-z0-9_-]+)*";
 
     /** What resolves a name. */

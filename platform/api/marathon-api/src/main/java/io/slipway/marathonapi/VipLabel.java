@@ -53,4 +53,13 @@ public record VipLabel(String target, int port) {
     public boolean isAddress() {
         return NUMERIC.matcher(target).matches();
     }
+
+    /**
+     * Who holds the virtual IPs of an app. The apps of a deployment group share theirs, but not with other folders:
+     * those may be another team's.
+     */
+    public static String owner(PathId app, Map<String, String> labels) {
+        String group = labels.get("HAPROXY_DEPLOYMENT_GROUP");
+        return group == null ? app.toString() : "the deployment group " + group + " in " + app.parent();
+    }
 }

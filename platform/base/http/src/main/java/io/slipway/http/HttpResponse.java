@@ -5,6 +5,7 @@ import java.nio.channels.SeekableByteChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -26,6 +27,15 @@ public sealed interface HttpResponse {
         @Override
         public Full withHeaders(Headers others) {
             return new Full(status, others, body);
+        }
+
+        /** Adds warnings about a request that was accepted. Fields hold visible ASCII only (RFC 9110 section 5.5). */
+        public Full withWarnings(List<String> warnings) {
+            Headers all = headers;
+            for (String warning : warnings) {
+                all = all.with("X-Slipway-Warning", warning.replaceAll("[^ -~]", "?"));
+            }
+            return withHeaders(all);
         }
 
         /** The body as UTF-8. */

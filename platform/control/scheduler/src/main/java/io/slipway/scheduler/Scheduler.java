@@ -19,6 +19,7 @@ import io.slipway.runtime.health.UnitHealth;
 import io.slipway.runtime.id.Ids;
 import io.slipway.scheduler.analysis.Probes;
 import io.slipway.scheduler.decision.Effect;
+import io.slipway.scheduler.deployment.Deployment;
 import io.slipway.scheduler.http.SchedulerApi;
 import io.slipway.scheduler.http.SchedulerApi.Steering;
 import io.slipway.scheduler.http.Snapshot;
@@ -44,9 +45,11 @@ import org.jspecify.annotations.Nullable;
 public final class Scheduler implements AutoCloseable {
     private final Engine engine;
     private final SchedulerApi api;
+    private final Ids ids;
 
     private Scheduler(Engine engine, Ids ids) {
         this.engine = engine;
+        this.ids = ids;
         this.api = new EngineApi(engine, ids);
     }
 
@@ -99,6 +102,21 @@ public final class Scheduler implements AutoCloseable {
     /** All groups; empty unless it leads, because they may be out of date then. */
     public Optional<Group> groups() {
         return engine.isLeading() ? Optional.of(snapshot().root()) : Optional.empty();
+    }
+
+    /** See {@link Operations#openGroup}. */
+    public CompletableFuture<Group> openGroup(PathId id) {
+        return engine.submit(builder -> new Operations(builder, ids).openGroup(id));
+    }
+
+    /** See {@link Operations#closeGroup}. */
+    public CompletableFuture<Group> closeGroup(PathId id) {
+        return engine.submit(builder -> new Operations(builder, ids).closeGroup(id));
+    }
+
+    /** See {@link Operations#groupsWithVolumes}. */
+    public CompletableFuture<Operations.GroupsWithVolumes> groupsWithVolumes() {
+        return engine.submit(builder -> new Operations(builder, ids).groupsWithVolumes());
     }
 
     /** Where the checks of releases send their queries and commands. */

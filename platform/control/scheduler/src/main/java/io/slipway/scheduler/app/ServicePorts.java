@@ -2,6 +2,7 @@ package io.slipway.scheduler.app;
 
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.Container;
+import io.slipway.marathonapi.EdgeLabels;
 import io.slipway.marathonapi.GroupChanges;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.PortDefinition;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,8 +48,8 @@ public final class ServicePorts {
     public ServicePorts to(GroupChanges changes) {
         PersistentMap<Integer, PersistentMap<PathId, PathId>> all = apps;
         for (GroupChanges.OfApp app : changes.apps()) {
-            List<Integer> before = of(app.before());
-            List<Integer> after = of(app.after());
+            List<Integer> before = taken(app.before());
+            List<Integer> after = taken(app.after());
             if (!before.equals(after)) {
                 for (Integer port : before) {
                     PersistentMap<PathId, PathId> rest = of(all, port).without(app.id());
@@ -59,6 +61,14 @@ public final class ServicePorts {
             }
         }
         return new ServicePorts(all);
+    }
+
+    /** A port that a label takes at the load balancers must not be assigned to another app. */
+    private static List<Integer> taken(@Nullable RunSpec spec) {
+        return spec instanceof AppDefinition app
+                ? Stream.concat(app.servicePorts().stream(), EdgeLabels.ports(app).stream())
+                        .toList()
+                : List.of();
     }
 
     private static List<Integer> of(@Nullable RunSpec spec) {

@@ -14,12 +14,12 @@ public final class Remarks {
     private Remarks() {}
 
     /**
-     * Returns a warning for each missing dependency, unreadable label, and service port that another app has too.
+     * Returns a warning for each missing dependency, unreadable label, and service port or VIP that is taken.
      *
      * @param most the maximum number of warnings
      */
     public static List<String> on(Collection<PathId> apps, TreeIndex index, int most) {
-        List<String> remarks = new ArrayList<>();
+        List<String> remarks = new ArrayList<>(TakenVips.warnings(apps, index.root()));
         for (PathId id : new TreeSet<>(apps)) {
             if (remarks.size() >= most) {
                 break;

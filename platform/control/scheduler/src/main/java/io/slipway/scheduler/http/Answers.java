@@ -8,7 +8,6 @@ import io.slipway.json.Json;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.DeploymentJson;
 import io.slipway.marathonapi.Timestamps;
-import java.util.List;
 
 /** Builds the API's responses. */
 final class Answers {
@@ -42,20 +41,5 @@ final class Answers {
 
     static HttpResponse.Full with(HttpResponse.Full response, String name, String value) {
         return new HttpResponse.Full(response.status(), response.headers().with(name, value), response.body());
-    }
-
-    static HttpResponse.Full warned(HttpResponse.Full response, List<String> warnings) {
-        HttpResponse.Full warned = response;
-        for (String warning : warnings) {
-            warned = with(warned, "X-Slipway-Warning", printable(warning));
-        }
-        return warned;
-    }
-
-    /** Header fields hold visible ASCII only (RFC 9110 section 5.5). */
-    private static String printable(String text) {
-        StringBuilder result = new StringBuilder();
-        text.chars().forEach(c -> result.append(c >= ' ' && c < 127 ? (char) c : '?'));
-        return result.toString();
     }
 }

@@ -121,7 +121,7 @@ final class PodRoutes {
         PodSpecs.Parsed parsed = parse(body, id);
         return scheduler
                 .updatePod(parsed.pod(), false, ExpectedVersion.options(route, id))
-                .thenApply(deployment -> Answers.warned(changed(parsed, deployment, 200), kept));
+                .thenApply(deployment -> changed(parsed, deployment, 200).withWarnings(kept));
     }
 
     private static PodSpecs.Parsed parse(JsonNode body, @Nullable PathId id) {
@@ -139,9 +139,8 @@ final class PodRoutes {
                 Answers.json(status, PodJson.write(pod(parsed.pod().id()))),
                 "Marathon-Deployment-Id",
                 String.valueOf(deployment.id()));
-        return Answers.warned(
-                response,
-                parsed.unknown().stream()
+        return response.withWarnings(deployment.remarks())
+                .withWarnings(parsed.unknown().stream()
                         .map(field -> "the field " + field.path() + " is unknown and was ignored")
                         .toList());
     }

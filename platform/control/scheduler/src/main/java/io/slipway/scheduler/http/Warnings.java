@@ -78,6 +78,6 @@ final class Warnings {
     HttpResponse.Full on(HttpResponse.Full response, SchedulerApi.Deployment deployment) {
         List<String> warnings = new ArrayList<>(ofRequest);
         warnings.addAll(deployment.remarks());
-        return Answers.warned(response, warnings.subList(0, Math.min(LIMIT, warnings.size())));
+        return response.withWarnings(warnings.subList(0, Math.min(LIMIT, warnings.size())));
     }
 }

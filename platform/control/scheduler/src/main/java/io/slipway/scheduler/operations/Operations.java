@@ -38,6 +38,7 @@ import io.slipway.scheduler.http.SchedulerApi.Options;
 import io.slipway.scheduler.instance.Goal;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.instance.InstanceId;
+import io.slipway.scheduler.instance.VolumeLocation;
 import io.slipway.scheduler.journal.Entry;
 import io.slipway.scheduler.snapshot.TaskViews;
 import io.slipway.scheduler.state.SchedulerCore;
@@ -52,6 +53,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -334,7 +337,49 @@ public final class Operations {
             throw ValidationFailure.notValid(
                     "/enforceRole", "is only allowed for top-level groups, which " + id + " is not");
         }
-        Group root = core.root().update(id, version, group -> group.withEnforceRole(enforce));
+        return replaceTree(core.root().update(id, version, group -> group.withEnforceRole(enforce)));
+    }
+
+    /** Makes a top-level group enforce its role, and creates it if it is missing. */
+    public Decision<Entry, Effect, Group> openGroup(PathId id) {
+        Group root = core.root();
+        if (root.runSpec(id).isPresent()) {
+            throw ApiError.appAtPath(id);
+        }
+        return root.group(id).map(Group::enforceRole).orElse(false)
+                ? Decision.reply(root)
+                : replaceTree(root.update(id, version, group -> group.withEnforceRole(true)));
+    }
+
+    /** Removes a group without apps and tasks, if it exists, and destroys the volumes of its deleted apps. */
+    public Decision<Entry, Effect, Group> closeGroup(PathId id) {
+        Optional<Group> group = core.root().group(id);
+        if (group.filter(Group::hasApps).isPresent()
+                || core.instances().byApp().keySet().stream().anyMatch(app -> app.isWithin(id))) {
+            throw new ApiError(409, id + " still has apps or tasks; remove them, and wait until the tasks have ended");
+        }
+        builder.destroy(
+                keptVolumes().filter(volume -> volume.app().isWithin(id)).toList());
+        return group.isEmpty()
+                ? builder.decide(core.root())
+                : replaceTree(core.root().withoutGroup(id, version));
+    }
+
+    /** @param volumes the apps and pods with persistent volumes, also deleted ones */
+    public record GroupsWithVolumes(Group root, List<PathId> volumes) {}
+
+    /** The present state; a snapshot can lag, and has no volumes. */
+    public Decision<Entry, Effect, GroupsWithVolumes> groupsWithVolumes() {
+        return Decision.reply(new GroupsWithVolumes(
+                core.root(), keptVolumes().map(VolumeLocation::app).distinct().toList()));
+    }
+
+    private Stream<VolumeLocation> keptVolumes() {
+        return StreamSupport.stream(core.volumes().spliterator(), false).filter(volume -> !volume.doomed());
+    }
+
+    /** For changes that need no deployment. */
+    private Decision<Entry, Effect, Group> replaceTree(Group root) {
         builder.record(TreeDiff.between(core.root(), root, version));
         return builder.decide(root);
     }

@@ -3,7 +3,11 @@ package io.slipway.scheduler.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.slipway.marathonapi.AppDefinition;
+import io.slipway.marathonapi.AppSpecs;
+import io.slipway.marathonapi.AppUpdate;
+import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.GroupChanges;
 import io.slipway.marathonapi.GroupChanges.OfApp;
 import io.slipway.marathonapi.PathId;
@@ -113,5 +117,27 @@ class ServicePortsTest {
                         .mapToObj(port -> new PortDefinition(port, "tcp", null, Map.of()))
                         .toList())
                 .build();
+    }
+
+    @Test
+    void doesNotAssignAPortThatALabelHasTaken() {
+        AppDefinition labelled = AppDefinition.of(PathId.absolute("/a"))
+                .labels(Map.of("HAPROXY_0_PORT", "10000"))
+                .build();
+        AppDefinition open = AppSpecs.apply(
+                new AppUpdate(
+                        PathId.absolute("/b"),
+                        JsonNodeFactory.instance.objectNode().put("cmd", "run")),
+                null,
+                false);
+        GroupChanges changes = GroupChanges.all(Group.empty(PathId.ROOT, Instant.EPOCH)
+                .withApp(labelled, Instant.EPOCH)
+                .withApp(open, Instant.EPOCH));
+        assertThat(ServicePorts.NONE
+                        .to(changes)
+                        .assignment(changes)
+                        .complete(open, null)
+                        .servicePorts())
+                .containsExactly(10_001);
     }
 }

@@ -165,6 +165,19 @@ class MarathonApiTest extends MarathonApiCalls {
     }
 
     @Test
+    void warnsOfAVipThatIsTaken() {
+        String app = "{'id':'%s','cmd':'sleep 1','portDefinitions':[{'port':0,'labels':{'VIP_0':'%s'}}]}";
+        assertThat(all(post("/v2/apps", app.formatted("/shop/a", "/bank/ledger:80")), "X-Slipway-Warning"))
+                .isEmpty();
+        assertThat(all(post("/v2/apps", app.formatted("/shop/b", "/bank/ledger:81")), "X-Slipway-Warning"))
+                .isEmpty();
+        assertThat(all(post("/v2/apps", app.formatted("/bank/ledger", "BankLedger:80")), "X-Slipway-Warning"))
+                .singleElement()
+                .asString()
+                .startsWith("the VIP BankLedger:80 of /bank/ledger is also used by /shop/a");
+    }
+
+    @Test
     void warnsOfUnknownFieldsMissingDependenciesAndSharedPorts() {
         post("/v2/apps", "{'id':'/other','cmd':'sleep 1','portDefinitions':[{'port':10001}]}");
         HttpResponse.Full response = post(

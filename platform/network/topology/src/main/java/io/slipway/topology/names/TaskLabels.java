@@ -10,7 +10,6 @@ import io.slipway.scheduler.instance.InstanceId;
 import io.slipway.vips.table.Backend;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -21,7 +20,6 @@ public final class TaskLabels {
     /** The name of the framework of apps. */
     public static final String MARATHON = "marathon";
 
-    private static final String GROUP = "HAPROXY_DEPLOYMENT_GROUP";
     private static final Pattern OLD_NAME = Pattern.compile("vip_PORT([0-9]{1,2})");
     private static final Pattern OLD_VALUE = Pattern.compile("(tcp|udp)://(.*)");
 
@@ -53,7 +51,7 @@ public final class TaskLabels {
                 task.taskId().value(),
                 task.agentId().value(),
                 framework,
-                app.map(id -> owner(id, task.labels())).orElse("the framework " + framework),
+                app.map(id -> VipLabel.owner(id, task.labels())).orElse("the framework " + framework),
                 app.map(PathId::toString).orElse(""),
                 state(task, state, healthy).name(),
                 labels));
@@ -66,14 +64,6 @@ public final class TaskLabels {
             return Backend.State.UNCHECKED;
         }
         return state == TaskState.TASK_KILLING ? Backend.State.STOPPING : Backend.State.READY;
-    }
-
-    /**
-     * The apps of a deployment group share their virtual IPs, but not with other folders: those may be another team's.
-     */
-    public static String owner(PathId app, Map<String, String> labels) {
-        String group = labels.get(GROUP);
-        return group == null ? app.toString() : "the deployment group " + group + " in " + app.parent();
     }
 
     private static List<Entry.Port> labels(TaskInfo task, List<Integer> hostPorts) {

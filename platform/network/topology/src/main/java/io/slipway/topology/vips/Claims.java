@@ -64,7 +64,7 @@ final class Claims {
             for (String label : VipLabel.in(port.labels())) {
                 for (String protocol : port.protocol().split(",", -1)) {
                     claims.add(new Claim(
-                            TaskLabels.owner(app.id(), app.labels()), TaskLabels.MARATHON, label, protocol, null));
+                            VipLabel.owner(app.id(), app.labels()), TaskLabels.MARATHON, label, protocol, null));
                 }
             }
         }

@@ -1,0 +1,69 @@
+package io.slipway.marathonapi;
+
+import io.slipway.marathonapi.NetworkName.Kind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** What the {@code HAPROXY_} labels of an app take from load balancers that all apps share: edge and Marathon-LB. */
+public final class EdgeLabels {
+    private static final String PREFIX = "HAPROXY_";
+    private static final Pattern OWN_ROUTE =
+            Pattern.compile(PREFIX + "(GROUP|APP_ID|DEPLOYMENT_\\w+|[0-9]+_(GROUP|ENABLED"
+                    + "|VHOST|PATH|PORT|MODE|BALANCE|STICKY|REDIRECT_TO_HTTPS|USE_HSTS|BACKEND_NETWORK_ALLOWED_ACL"
+                    + "|HTTP_BACKEND_PROXYPASS_PATH|BACKEND_PROTOCOL|BACKEND_WEIGHT))");
+    private static final Pattern PLAIN = Pattern.compile("[\\w .,:/@~+=*-]*");
+    /** A wildcard, or an option of an ACL such as {@code -m reg}, matches hosts that the label does not name. */
+    private static final Pattern OTHER_HOSTS = Pattern.compile("\\*|(^|[, ])-");
+
+    private EdgeLabels() {}
+
+    /** Its hosts and service ports. */
+    static List<NameUse> names(AppDefinition app) {
+        Map<String, String> labels = app.labels();
+        List<NameUse> uses = new ArrayList<>();
+        List<Integer> ports = app.servicePorts();
+        for (int i = 0; i < ports.size(); i++) {
+            String prefix = PREFIX + i + "_";
+            String paths = labels.getOrDefault(prefix + "PATH", "");
+            for (String host : labels.getOrDefault(prefix + "VHOST", "").split("[,\\s]", -1)) {
+                uses.add(new NameUse(NetworkName.of(Kind.HOST, host), prefix + "VHOST", host + paths));
+            }
+            if ((labels.containsKey(PREFIX + "GROUP") || labels.containsKey(prefix + "GROUP"))
+                    && !labels.getOrDefault(prefix + "ENABLED", "").matches("(?i)false|f|no|n")) {
+                String port = labels.getOrDefault(prefix + "PORT", ports.get(i).toString());
+                uses.add(NameUse.of(Kind.PORT, prefix + "PORT", port.replaceAll("[^0-9]", "")));
+            }
+        }
+        uses.removeIf(use -> use.name().value().isEmpty());
+        return uses;
+    }
+
+    /** The ports that its labels give it instead of its service ports. */
+    public static List<Integer> ports(AppDefinition app) {
+        return app.labels().entrySet().stream()
+                .filter(label -> label.getKey().startsWith(PREFIX)
+                        && label.getKey().matches(PREFIX + "[0-9]+_PORT")
+                        && label.getValue().matches("[0-9]{1,5}"))
+                .map(label -> Integer.valueOf(label.getValue()))
+                .toList();
+    }
+
+    /**
+     * The labels whose effect need not stay within the app's own names, because Marathon-LB copies them into its
+     * configuration. Edge does not serve an app that has one.
+     */
+    public static List<String> configuring(AppDefinition app) {
+        return app.labels().entrySet().stream()
+                .filter(label -> label.getKey().startsWith(PREFIX) && !isOfOwnRoute(label.getKey(), label.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private static boolean isOfOwnRoute(String name, String value) {
+        return OWN_ROUTE.matcher(name).matches()
+                && PLAIN.matcher(value).matches()
+                && !(name.endsWith("_VHOST") && OTHER_HOSTS.matcher(value).find());
+    }
+}
