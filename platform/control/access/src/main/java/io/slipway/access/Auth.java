@@ -191,6 +191,11 @@ public final class Auth implements AutoCloseable {
                 : inside;
     }
 
+    /** The users and their roles. */
+    public Directory users() {
+        return directory;
+    }
+
     /** The paths of which somebody is a developer. */
     public Set<PathId> pathsOfDevelopers() {
         return directory.accounts().users().stream()

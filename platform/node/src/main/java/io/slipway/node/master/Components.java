@@ -3,6 +3,8 @@ package io.slipway.node.master;
 import io.slipway.access.enforcement.PolicyApi;
 import io.slipway.access.http.AuthApi;
 import io.slipway.access.secrets.Secrets;
+import io.slipway.access.teams.TeamParts;
+import io.slipway.access.teams.TeamsApi;
 import io.slipway.admission.JoinApi;
 import io.slipway.autoscale.AutoscaleApi;
 import io.slipway.autoscale.Autoscaler;
@@ -90,6 +92,7 @@ public final class Components {
                     context -> new TaskSecrets(
                             context.shared().master()::runs,
                             context.shared().secrets().api())),
+            Wiring.running(TeamsApi.COMPONENT, Components::teams),
             Wiring.serving(AuthApi.COMPONENT, context -> context.shared().auth().api()),
             Wiring.serving(MastersApi.COMPONENT, Components::masters),
             Wiring.serving(
@@ -202,6 +205,21 @@ public final class Components {
                 base.process().metrics(),
                 Distribution.VERSION,
                 base.config().frontDoor().toString());
+    }
+
+    private static Started teams(Wiring.Context context) {
+        SharedComponents shared = context.shared();
+        return TeamsApi.start(
+                context.base().component("teams"),
+                new TeamParts(
+                        shared.teams(),
+                        new MasterTeams(shared.master(), shared.scheduler(), shared.jobs()),
+                        shared.auth().users(),
+                        shared.auth().isOn(),
+                        shared.secrets(),
+                        shared.policies(),
+                        shared.enforcement().names(),
+                        shared.enforcement()::checkTeam));
     }
 
     private static Started autoscaler(Wiring.Context context) {

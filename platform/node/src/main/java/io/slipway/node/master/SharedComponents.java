@@ -4,6 +4,7 @@ import io.slipway.access.Auth;
 import io.slipway.access.AuthConfig;
 import io.slipway.access.enforcement.Enforcement;
 import io.slipway.access.enforcement.LaunchPolicy;
+import io.slipway.access.names.NameGuard;
 import io.slipway.access.policy.Policies;
 import io.slipway.access.secrets.Secrets;
 import io.slipway.access.teams.Teams;
@@ -106,6 +107,7 @@ record SharedComponents(
                         new ComponentContext(base.shared().loop(), process.ids(), process.metrics(), base.events()),
                         policies,
                         teams,
+                        new NameGuard(teams::view, auth::pathsOfDevelopers, process.metrics()),
                         new Inventories(master, scheduler, jobs, auth)),
                 plans,
                 names,

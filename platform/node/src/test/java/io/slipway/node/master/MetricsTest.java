@@ -6,6 +6,8 @@ import io.slipway.access.enforcement.Enforcement;
 import io.slipway.access.http.Gate;
 import io.slipway.access.login.Login;
 import io.slipway.access.sso.SingleSignOn;
+import io.slipway.access.names.NameGuard;
+import io.slipway.access.teams.TeamsApi;
 import io.slipway.agent.AgentMeters;
 import io.slipway.autoscale.Autoscaler;
 import io.slipway.events.EventFile;
@@ -54,6 +56,8 @@ class MetricsTest {
                     Gate.METERS,
                     Enforcement.METERS,
                     SingleSignOn.METERS,
+                    NameGuard.METERS,
+                    TeamsApi.METERS,
                     Login.METERS)
             .flatMap(List::stream)
             .toList();

@@ -1,5 +1,6 @@
 package io.slipway.access.enforcement;
 
+import io.slipway.access.names.NameGuard;
 import io.slipway.access.permissions.Identity;
 import io.slipway.access.permissions.Requester;
 import io.slipway.access.policy.Policies;
@@ -34,6 +35,7 @@ public final class Enforcement {
 
     private final Policies policies;
     private final Teams teams;
+    private final NameGuard names;
     private final Supplier<CompletableFuture<Inventory>> inventory;
     private final ComponentContext context;
 
@@ -42,13 +44,20 @@ public final class Enforcement {
             ComponentContext context,
             Policies policies,
             Teams teams,
+            NameGuard names,
             Supplier<CompletableFuture<Inventory>> inventory) {
         this.context = context;
         this.policies = policies;
         this.teams = teams;
+        this.names = names;
         this.inventory = inventory;
         context.metrics().declare(METERS);
         context.metrics().gauge("policy.enforced", () -> policies.state().enforces() ? 1 : 0);
+    }
+
+    /** The part of the check that is about names in the network. */
+    public NameGuard names() {
+        return names;
     }
 
     Judge judge() {
@@ -77,6 +86,7 @@ public final class Enforcement {
                 request.attached(ChangeReview.class).orElse(ChangeReview.NONE),
                 requester,
                 this::judge,
+                names,
                 kind -> context.metrics().count("policy.refused", "kind", kind));
     }
 
@@ -87,7 +97,9 @@ public final class Enforcement {
                         request.attached(ChangeReview.class).isPresent()
                                 ? known.with(ChangeReview.class, review)
                                 : known)
-                .thenApply(response -> response);
+                .thenApply(response -> response instanceof HttpResponse.Full full && full.status() < 300
+                        ? full.withWarnings(review.warnings())
+                        : response);
     }
 
     private CompletableFuture<Void> prepare(Identity who, List<Workload> workloads) {
@@ -141,7 +153,9 @@ public final class Enforcement {
     }
 
     CompletableFuture<Report> report() {
-        return inventory.get().thenApplyAsync(present -> Report.of(present, judge()));
+        return inventory
+                .get()
+                .thenApplyAsync(present -> Report.of(present, judge()).withNames(names.report(present.root())));
     }
 
     /** Users are assigned first, so that no task is refused for the lack of one. */

@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
  * To which path a framework belongs. The master writes that into the labels of each one that subscribes over HTTP, so
  * it is stored with the framework. Only the built-in schedulers have no path; each of their tasks has its own. Pure.
  */
-final class FrameworkPaths {
+public final class FrameworkPaths {
     /** Its path; the root for a framework of an operator that names none. */
     static final String PATH = "SLIPWAY_PATH";
 
@@ -44,7 +44,7 @@ final class FrameworkPaths {
     }
 
     /** The path that it names, or that of its package; else the root. */
-    static PathId of(FrameworkInfo framework) {
+    public static PathId of(FrameworkInfo framework) {
         String text = framework.labels().getOrDefault(PATH, framework.labels().getOrDefault(SERVICE, ""));
         return text.length() <= PATH_MAX && VALID.matcher(text).matches() ? PathId.absolute(text) : PathId.ROOT;
     }

@@ -1,5 +1,6 @@
 package io.slipway.access.enforcement;
 
+import io.slipway.access.names.NameGuard;
 import io.slipway.access.permissions.Targets;
 import io.slipway.access.policy.Permit;
 import io.slipway.access.policy.Policies;
@@ -55,6 +56,12 @@ public final class LaunchPolicy implements LaunchGuard {
         List<Wish> refused = judge.refused(new Workload(path, "task", origin, TaskWishes.of(tasks)));
         if (!refused.isEmpty()) {
             throw new Unauthorized(Wish.refusal(path, refused));
+        }
+        if (origin == Workload.Origin.DEVELOPER) {
+            tasks.forEach(task -> NameGuard.refusal(path, NameGuard.vips(task), judge.teams())
+                    .ifPresent(why -> {
+                        throw new Unauthorized(why);
+                    }));
         }
         UnixUser user = judge.teams().unixUser(path).orElseThrow(() -> withoutUser(path));
         boolean balances = EDGE.equals(first.labels().get(Workload.PACKAGE_LABEL))

@@ -143,7 +143,8 @@ public final class PolicyApi {
                 .exceptionally(PolicyApi::failure);
     }
 
-    static HttpResponse failure(Throwable failure) {
+    /** The answer to a change that was refused or interrupted; other failures are thrown again. */
+    public static HttpResponse failure(Throwable failure) {
         Throwable cause = Failures.cause(failure);
         if (cause instanceof ApiError error) {
             return HttpResponse.message(error.status(), String.valueOf(error.getMessage()));

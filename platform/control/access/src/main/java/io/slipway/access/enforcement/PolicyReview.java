@@ -1,5 +1,6 @@
 package io.slipway.access.enforcement;
 
+import io.slipway.access.names.NameGuard;
 import io.slipway.access.permissions.Identity;
 import io.slipway.access.permissions.Requester;
 import io.slipway.access.permissions.Targets;
@@ -41,14 +42,32 @@ final class PolicyReview implements ChangeReview, CallerRights {
     private final Requester requester;
     private final Supplier<Judge> judges;
     private final Consumer<String> onRefusal;
+    private final NameGuard names;
+    private volatile List<String> warnings = List.of();
     private final Set<Workload> unprepared = ConcurrentHashMap.newKeySet();
 
     /** @param onRefusal gets the kind of each workload that is refused */
-    PolicyReview(ChangeReview permissions, Requester requester, Supplier<Judge> judges, Consumer<String> onRefusal) {
+    PolicyReview(
+            ChangeReview permissions,
+            Requester requester,
+            Supplier<Judge> judges,
+            NameGuard names,
+            Consumer<String> onRefusal) {
+        this.names = names;
         this.permissions = permissions;
         this.requester = requester;
         this.judges = judges;
         this.onRefusal = onRefusal;
+    }
+
+    /** For the answer, if the change is made. */
+    List<String> warnings() {
+        return warnings;
+    }
+
+    private void checkNames(Group before, Group after) {
+        warnings = names.check(
+                requester.identity(), before, after, judges.get().policies().enforces());
     }
 
     List<Workload> unprepared() {
@@ -59,6 +78,7 @@ final class PolicyReview implements ChangeReview, CallerRights {
     public void check(Group before, Group after) {
         permissions.check(before, after);
         budget().check(before, after);
+        checkNames(before, after);
         requirePrepared(judged(before, after, Workload::of));
     }
 
@@ -66,12 +86,16 @@ final class PolicyReview implements ChangeReview, CallerRights {
     public void checkDryRun(Group before, Group after) {
         permissions.checkDryRun(before, after);
         budget().check(before, after);
+        checkNames(before, after);
         var unused = judged(before, after, Workload::of);
     }
 
     @Override
     public void checkJob(Group before, Group after) {
         permissions.checkJob(before, after);
+        if (judges.get().policies().enforces() && !requester.identity().mayOperate()) {
+            names.checkJob(before, after);
+        }
         requirePrepared(judged(before, after, Workload::ofJob));
     }
 

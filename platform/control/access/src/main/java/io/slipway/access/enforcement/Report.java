@@ -15,8 +15,9 @@ import java.util.stream.Collectors;
  *
  * @param refused those that cannot start tasks
  * @param isolated those whose next tasks are isolated, unlike their present ones
+ * @param names the names in the network that workloads keep, but that a developer could not add
  */
-record Report(boolean enforce, List<Refused> refused, List<Isolated> isolated) {
+record Report(boolean enforce, List<Refused> refused, List<Isolated> isolated, List<String> names) {
     /** The most workloads in one message. */
     static final int SHOWN_MAX = 20;
 
@@ -69,7 +70,12 @@ record Report(boolean enforce, List<Refused> refused, List<Isolated> isolated) {
                 workloads.stream()
                         .filter(isolating)
                         .map(one -> new Isolated(one.path(), one.kind()))
-                        .toList());
+                        .toList(),
+                List.of());
+    }
+
+    Report withNames(List<String> conflicts) {
+        return new Report(enforce, refused, isolated, conflicts);
     }
 
     /** @throws ApiError 409 with the list, if any workload is refused */

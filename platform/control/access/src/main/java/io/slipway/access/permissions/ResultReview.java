@@ -1,7 +1,6 @@
 package io.slipway.access.permissions;
 
 import io.slipway.marathonapi.ApiError;
-import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.ChangeReview;
 import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.PathId;
@@ -22,12 +21,11 @@ import org.jspecify.annotations.Nullable;
  *   <li>The caller must have the permission to change each app and group that is added, changed or removed.
  *   <li>To change what an app runs, the caller must have access to all secrets of the new definition, because it could
  *       print them. This does not apply to restarts and the number of instances.
- *   <li>No app can take over the service name of another one ({@link ServiceNames}).
  *   <li>Apps use the default role or the one of their top-level group, and {@code enforceRole} of groups cannot be
  *       changed.
  * </ul>
  *
- * <p>The cost depends on the size of the change; only a new service name needs a search of all apps. Thread-safe.
+ * <p>The cost depends on the size of the change. Thread-safe.
  *
  * @param who returns the caller with the permissions at the time of the change; empty if the credentials are no longer
  *     valid
@@ -127,12 +125,6 @@ public record ResultReview(Supplier<Optional<Identity>> who) implements ChangeRe
             } else if (is != null) {
                 secrets(was, is);
                 role(was, is);
-                if (is instanceof AppDefinition app) {
-                    AppDefinition earlier = was instanceof AppDefinition same ? same : null;
-                    ServiceNames.conflict(who, earlier, app, before, after).ifPresent(why -> {
-                        throw new ApiError(FORBIDDEN, why);
-                    });
-                }
             }
         }
 

@@ -4,6 +4,7 @@ import io.slipway.http.HttpHandler;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Need;
 import io.slipway.marathonapi.ChangeReview;
+import io.slipway.replication.Decision;
 import io.slipway.replication.LogException;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.replication.Shell;
@@ -12,6 +13,7 @@ import io.slipway.runtime.loop.EventLoop;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,6 +55,24 @@ public final class Secrets {
     /** The API of DC/OS, with absolute paths. */
     public HttpHandler api() {
         return SecretsApi.routes(this);
+    }
+
+    /** The paths of the secrets at and below a path. */
+    public List<String> within(String folder) {
+        return Stream.concat(
+                        core.find(folder).map(any -> folder).stream(),
+                        core.below(folder).stream().map(path -> folder + "/" + path))
+                .toList();
+    }
+
+    /** Deletes the secrets at and below a path. Fails like {@link Shell#submit}. */
+    public CompletableFuture<Boolean> removeWithin(String folder) {
+        return shell.submit((state, now) -> new Decision<>(
+                within(folder).stream()
+                        .<SecretRecord>map(SecretRecord.Removed::new)
+                        .toList(),
+                List.of(),
+                true));
     }
 
     List<String> below(String folder) {

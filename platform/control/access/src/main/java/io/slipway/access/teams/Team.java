@@ -46,4 +46,11 @@ public record Team(String name, String description, List<Member> groups, List<Re
     public PathId path() {
         return PathId.ROOT.child(name);
     }
+
+    /** Whether it has reserved a name, and {@code team} may use it. */
+    public boolean lets(String team, NetworkName wanted) {
+        return names.stream()
+                .anyMatch(one -> one.name().covers(wanted)
+                        && (name.equals(team) || one.sharedWith().contains(team)));
+    }
 }

@@ -1,6 +1,7 @@
 package io.slipway.access.teams;
 
 import io.slipway.marathonapi.PathId;
+import io.slipway.replication.Decision;
 import io.slipway.replication.LogException;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.replication.Shell;
@@ -47,6 +48,11 @@ public final class Teams {
     /** Stores a team, without the rest of its set-up. */
     public CompletableFuture<Team> put(Team team) {
         return shell.submit((state, now) -> state.put(team));
+    }
+
+    /** Fails unless this master leads. */
+    CompletableFuture<TeamsView> current() {
+        return shell.submit((state, now) -> Decision.reply(state.view()));
     }
 
     CompletableFuture<String> remove(String name) {

@@ -22,16 +22,16 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** Ann is a developer of /shop; the bank has an app, a secret, and the service names books and ci/web. */
+/** Ann is a developer of /shop; the bank has apps and a secret. */
 class ResultReviewTest {
     private static final Instant NOW = Instant.EPOCH;
 
     private final Group before = root(
-            app("/bank/a").labels(name("books")),
-            app("/bank/ci").labels(name("/ci/web/")),
+            app("/bank/a"),
+            app("/bank/ci"),
             app("/shop/a").cmd("run"),
             app("/shop/given").cmd("run").secrets(Map.of("s", "bank/vault")).instances(2),
-            app("/shop/web").labels(name("shop")));
+            app("/shop/web"));
 
     private static PathId id(String path) {
         return PathId.parse(path);
@@ -39,10 +39,6 @@ class ResultReviewTest {
 
     private static AppBuilder app(String path) {
         return AppDefinition.of(id(path));
-    }
-
-    private static Map<String, String> name(String name) {
-        return Map.of("DCOS_SERVICE_NAME", name, "DCOS_SERVICE_SCHEME", "http", "DCOS_SERVICE_PORT_INDEX", "0");
     }
 
     private static Group root(AppBuilder... apps) {
@@ -168,38 +164,6 @@ class ResultReviewTest {
     }
 
     @Test
-    void aServiceNameStaysWithItsApp() {
-        for (String taken : List.of("books", "/books/", "ci", "ci/web", "ci/web/admin", "books/new")) {
-            refused(with(app("/shop/new").labels(name(taken))), "may not take the service name");
-            refused(changed("/shop/web", app -> app.labels(name(taken))), "may not take the service name");
-        }
-        for (String free : List.of("shop", "other", "ci/web2", "booksellers", "")) {
-            allowed(with(app("/shop/new").labels(name(free))));
-        }
-        Map<String, String> half = Map.of("DCOS_SERVICE_NAME", "books");
-        Group prepared = with(app("/shop/new").labels(half));
-        allowed(prepared);
-        Group complete = prepared.withApp(app("/shop/new").labels(name("books")).build(), NOW);
-        assertThatThrownBy(() -> check(prepared, complete, developer("/shop"))).hasMessageContaining("'books'");
-
-        Group both = with(app("/shop/b").labels(name("books"))); // an operator gave it
-        Group scaled =
-                both.withApp(app("/shop/b").labels(name("books")).instances(3).build(), NOW);
-        assertThatCode(() -> check(both, scaled, developer("/shop"))).doesNotThrowAnyException();
-    }
-
-    @Test
-    void aServiceNameCanMoveBetweenTheirOwnApps() {
-        Group both = with(app("/shop/b").labels(name("books"))); // an operator gave it
-        Group moved = both.withoutApp(id("/shop/b"), NOW)
-                .withApp(app("/shop/c").labels(name("books")).build(), NOW);
-        Group another = both.withApp(app("/shop/c").labels(name("ci/web")).build(), NOW);
-
-        assertThatCode(() -> check(both, moved, developer("/shop"))).doesNotThrowAnyException();
-        assertThatThrownBy(() -> check(both, another, developer("/shop"))).hasMessageContaining("'ci/web'");
-    }
-
-    @Test
     void appsTakeTheRolesOfTheirOwnGroup() {
         allowed(changed("/shop/a", app -> app.role("shop")));
         allowed(changed("/shop/a", app -> app.role("slave_public")));
@@ -223,15 +187,6 @@ class ResultReviewTest {
                 enforced.withoutGroup(id("/shop"), NOW))) {
             assertThatThrownBy(() -> check(enforced, after, developer("/shop"))).hasMessageContaining("enforceRole");
         }
-    }
-
-    @Test
-    void theIdOfAnotherTeamsAppIsNoFreeServiceName() {
-        for (String taken : List.of("bank/a", "/bank/a/", "bank", "bank/a/v1")) {
-            refused(with(app("/shop/new").labels(name(taken))), "from /bank/a, which has 'bank/a'");
-        }
-        allowed(with(app("/shop/new").labels(name("shop/a"))));
-        allowed(with(app("/shop/new").labels(name("banking"))));
     }
 
     @Test

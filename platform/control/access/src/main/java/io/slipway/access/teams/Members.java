@@ -1,0 +1,62 @@
+package io.slipway.access.teams;
+
+import io.slipway.access.permissions.Grant;
+import io.slipway.access.permissions.Role;
+import io.slipway.access.users.Directory;
+import io.slipway.marathonapi.ApiError;
+import io.slipway.marathonapi.PathId;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+
+/** The members of teams: all users with a role at or below a team's path, however they got it. */
+record Members(Directory directory, boolean logins) {
+    /** @param path the team's, or one below it */
+    record Membership(String name, Role role, PathId path) {}
+
+    List<Membership> of(Team team) {
+        return directory.accounts().users().stream()
+                .flatMap(user -> user.grants().stream()
+                        .filter(grant -> grant.path().isWithin(team.path()))
+                        .map(grant -> new Membership(user.uid(), grant.role(), grant.path())))
+                .toList();
+    }
+
+    Set<String> names(Team team) {
+        return of(team).stream().map(Membership::name).collect(Collectors.toSet());
+    }
+
+    /** @throws ApiError if one of them is no user */
+    void check(List<Team.Member> members) {
+        for (Team.Member member : members) {
+            if (!logins) {
+                throw ApiError.unprocessable("'" + member.name() + "' cannot be a member, because this cluster has no"
+                        + " logins; leave members out, or turn logins on ('slipway up --auth', or auth = true)");
+            }
+            if (directory.accounts().user(member.name()).isEmpty()) {
+                throw ApiError.unprocessable("there is no user '" + member.name()
+                        + "'; add it first: slipway auth user add " + member.name());
+            }
+        }
+    }
+
+    /** Gives each of {@code added} its role in place of those that it has in the team. */
+    CompletableFuture<?> change(Team team, List<Team.Member> added, Collection<String> removed) {
+        List<Membership> wanted = added.stream()
+                .map(one -> new Membership(one.name(), one.role(), team.path()))
+                .toList();
+        List<CompletableFuture<?>> changes = new ArrayList<>();
+        wanted.forEach(one -> changes.add(directory.grant(one.name(), new Grant(one.role(), one.path()))));
+        for (Membership old : of(team)) {
+            boolean named = removed.contains(old.name())
+                    || added.stream().anyMatch(one -> one.name().equals(old.name()));
+            if (named && !wanted.contains(old)) {
+                changes.add(directory.revoke(old.name(), new Grant(old.role(), old.path())));
+            }
+        }
+        return CompletableFuture.allOf(changes.toArray(CompletableFuture<?>[]::new));
+    }
+}

@@ -1,0 +1,62 @@
+package io.slipway.access.teams;
+
+import io.slipway.marathonapi.Group;
+import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.RunSpec;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/**
+ * The parts of teams that the master and the schedulers keep. Every change can be repeated. The futures fail with
+ * {@link io.slipway.marathonapi.ApiError} if one is refused, and on a master that does not lead.
+ */
+public interface TeamCluster {
+    /** Amounts by the name of a resource, as in {@code /mesos/roles}; mem and disk in MiB. */
+    record Quota(Map<String, Double> limit, Map<String, Double> guarantee, Map<String, Double> consumed) {
+        /** What a team's quota can name. */
+        public static final List<String> RESOURCES =
+                List.of("cpus", "mem", "disk", "gpus", "cpus_revocable", "mem_revocable");
+
+        /** No limit, no guarantee and no use. */
+        public static final Quota NONE = new Quota(Map.of(), Map.of(), Map.of());
+    }
+
+    /**
+     * What the cluster has at one moment.
+     *
+     * @param volumes the apps and pods with persistent volumes, also deleted ones
+     * @param quotas by role
+     * @param active by role, in words: its tasks, and the frameworks and volumes that the schedulers do not know
+     */
+    record Inventory(
+            Group root,
+            List<PathId> jobs,
+            List<PathId> volumes,
+            Function<String, Quota> quotas,
+            Function<String, List<String>> active) {
+        List<RunSpec> specs(Team team) {
+            return root.group(team.path()).stream().flatMap(Group::allRunSpecs).toList();
+        }
+
+        List<PathId> jobs(Team team) {
+            return jobs.stream().filter(job -> job.isWithin(team.path())).toList();
+        }
+    }
+
+    CompletableFuture<Inventory> inventory();
+
+    /** All groups; empty unless this master leads. */
+    Optional<Group> groups();
+
+    /** Makes a top-level group enforce its role, and creates it if it is missing. */
+    CompletableFuture<Void> enforceRole(PathId group);
+
+    /** Removes a group that has neither definitions nor tasks, and destroys the volumes that are left below it. */
+    CompletableFuture<Void> removeGroup(PathId group);
+
+    /** @param force also below the present use, or above the resources of the cluster */
+    CompletableFuture<Void> setQuota(String role, Quota quota, boolean force);
+}

@@ -1,0 +1,164 @@
+package io.slipway.access.teams;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.slipway.access.names.NameConflict;
+import io.slipway.access.policy.PolicyState;
+import io.slipway.marathonapi.AppDefinition;
+import io.slipway.marathonapi.NameUse;
+import io.slipway.marathonapi.NetworkName;
+import io.slipway.marathonapi.NetworkName.Kind;
+import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.RunSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Describes teams for the API, from what all components have at one moment. */
+record TeamReport(TeamParts parts, TeamCluster.Inventory present) {
+    private static final int CONFLICTS_MAX = 20;
+
+    record Workloads(long apps, long pods, long jobs) {}
+
+    record Summary(
+            String name,
+            String description,
+            PathId path,
+            String role,
+            Optional<UnixUser> unixUser,
+            TeamCluster.Quota quota,
+            Workloads workloads) {}
+
+    /** @param usedBy the apps and pods of this team that have it */
+    record Name(NetworkName name, Optional<String> reservedFor, List<String> sharedWith, List<PathId> usedBy) {}
+
+    /** @param members and {@code groups} are null for readers outside the team */
+    record Details(
+            @JsonUnwrapped Summary summary,
+            @Nullable List<Members.Membership> members,
+            @Nullable List<Team.Member> groups,
+            List<String> secrets,
+            boolean enforced,
+            List<String> policy,
+            List<Name> names,
+            List<String> notes) {}
+
+    Summary summary(Team team) {
+        List<RunSpec> specs = present.specs(team);
+        long apps = specs.stream().filter(AppDefinition.class::isInstance).count();
+        return new Summary(
+                team.name(),
+                team.description(),
+                team.path(),
+                team.name(),
+                parts.teams().view().unixUser(team.path()),
+                present.quotas().apply(team.name()),
+                new Workloads(apps, specs.size() - apps, present.jobs(team).size()));
+    }
+
+    /** @param visible whether the reader may know of the app or secret at a path */
+    Details details(Team team, boolean member, Predicate<PathId> visible) {
+        PolicyState policies = parts.policies().state();
+        List<RunSpec> specs = present.specs(team).stream()
+                .filter(spec -> visible.test(spec.id()))
+                .toList();
+        List<String> policy = new ArrayList<>();
+        if (parts.logins()) {
+            policy.add("the baseline, " + (policies.enforces() ? "enforced" : "not enforced")
+                    + " ('slipway policy show " + team.path() + "')");
+            policy.addAll(visible.test(team.path()) ? policies.describe(team.path()) : List.of());
+        }
+        return new Details(
+                summary(team),
+                member ? parts.members().of(team) : null,
+                member ? team.groups() : null,
+                parts.secrets().within(team.name()).stream()
+                        .filter(secret -> visible.test(PathId.absolute(secret)))
+                        .toList(),
+                policies.enforces(),
+                policy,
+                names(team, specs),
+                notes(team, specs, visible));
+    }
+
+    /** Without the DNS names that every app has. */
+    private List<Name> names(Team team, List<RunSpec> specs) {
+        Map<NetworkName, Set<PathId>> users = new TreeMap<>();
+        specs.forEach(spec -> NameUse.of(spec)
+                .forEach(use -> users.computeIfAbsent(use.name(), any -> new TreeSet<>())
+                        .add(spec.id())));
+        Map<NetworkName, Name> names = new TreeMap<>();
+        users.forEach((name, ids) -> {
+            if (name.kind() != Kind.DNS) {
+                names.put(name, new Name(name, Optional.empty(), List.of(), List.copyOf(ids)));
+            }
+        });
+        for (Team owner : parts.teams().view().all()) {
+            owner.names().stream()
+                    .filter(one ->
+                            owner.name().equals(team.name()) || one.sharedWith().contains(team.name()))
+                    .forEach(one -> names.put(
+                            one.name(),
+                            new Name(
+                                    one.name(),
+                                    Optional.of(owner.name()),
+                                    one.sharedWith(),
+                                    List.copyOf(users.getOrDefault(one.name(), Set.of())))));
+        }
+        return List.copyOf(names.values());
+    }
+
+    private List<String> notes(Team team, List<RunSpec> specs, Predicate<PathId> visible) {
+        List<String> notes = new ArrayList<>();
+        if (!parts.logins()) {
+            notes.add(
+                    "This cluster has no logins, so only the team's role and quota have an effect. Everybody can change its"
+                            + " apps and use its secrets and names, and its tasks do not run as its Unix user.");
+        } else if (!parts.policies().state().enforces()) {
+            notes.add(
+                    "Policies are not enforced, so the team's tasks do not run as its Unix user yet, and who takes one of its"
+                            + " names only gets a warning. See 'slipway policy report'.");
+        }
+        List<PathId> outside = specs.stream()
+                .filter(spec -> !spec.role().equals(team.name()))
+                .map(RunSpec::id)
+                .toList();
+        if (!outside.isEmpty()) {
+            notes.add("Outside the team's quota, with an earlier role: " + TeamSetup.listed(outside)
+                    + ". Deploy them again without a role, or run" + " 'slipway app update APP role=" + team.name()
+                    + "'; that restarts them, and volumes keep their data.");
+        }
+        parts.names().conflicts(present.root()).stream()
+                .filter(one -> one.workload().isWithin(team.path())
+                        || (one.owner().isWithin(team.path()) && one.title() != NameConflict.Title.USE))
+                .filter(one -> visible.test(one.workload()))
+                .limit(CONFLICTS_MAX)
+                .forEach(one ->
+                        notes.add("Conflict: " + one.inWords() + ". It keeps the name until its definition drops it."));
+        return notes;
+    }
+
+    /** What a new team takes over with its path. */
+    List<String> takenOver(Team team) {
+        List<String> warnings = new ArrayList<>();
+        if (parts.policies().state().enforces()
+                && !(present.specs(team).isEmpty() && present.jobs(team).isEmpty())) {
+            warnings.add(team.path()
+                    + " has workloads already. Nothing is restarted; from their next start they have the team's policy and"
+                    + " run as its Unix user, who then owns their volumes");
+        }
+        List<PathId> deleted = present.volumes().stream()
+                .filter(app ->
+                        app.isWithin(team.path()) && present.root().runSpec(app).isEmpty())
+                .toList();
+        if (!deleted.isEmpty()) {
+            warnings.add("the team gets the volumes that are left of " + TeamSetup.listed(deleted));
+        }
+        return warnings;
+    }
+}

@@ -1,0 +1,162 @@
+package io.slipway.access.teams;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.access.enforcement.PolicyApi;
+import io.slipway.access.permissions.Identity;
+import io.slipway.access.permissions.Requester;
+import io.slipway.http.HttpRequest;
+import io.slipway.http.HttpResponse;
+import io.slipway.http.Router;
+import io.slipway.http.paths.Component;
+import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Started;
+import io.slipway.json.Json;
+import io.slipway.marathonapi.ApiError;
+import io.slipway.runtime.component.ComponentContext;
+import io.slipway.runtime.events.EventLog;
+import io.slipway.runtime.loop.EventLoop;
+import io.slipway.runtime.metrics.Meter;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** {@code /slipway/v1/teams}: lists, shows, sets up and removes teams. Thread-safe. */
+public final class TeamsApi {
+    private static final String PREFIX = "/slipway/v1/teams";
+
+    /** The paths of this API. */
+    public static final Component COMPONENT = Component.of("teams", PREFIX)
+            .serves("GET", PREFIX + "/**", Need.VIEW, "teams; their members only for members and operators")
+            .serves("PUT PATCH DELETE", PREFIX + "/*", Need.ADMINISTER, "setting up, changing and removing teams");
+
+    public static final List<Meter> METERS = List.of(Meter.gauge("teams.defined", "Teams of the cluster."));
+
+    private static final Duration RESTORE_PERIOD = Duration.ofSeconds(1);
+
+    private final TeamParts parts;
+    private final TeamSetup setup;
+
+    private record Listing(List<TeamReport.Summary> teams) {}
+
+    private TeamsApi(TeamParts parts, EventLog events) {
+        this.parts = parts;
+        this.setup = new TeamSetup(parts, events);
+    }
+
+    /** @param context can be shared with other components */
+    public static Started start(ComponentContext context, TeamParts parts) {
+        context.metrics().declare(METERS);
+        context.metrics()
+                .gauge("teams.defined", () -> parts.teams().view().teams().size());
+        TeamsApi api = new TeamsApi(parts, context.events());
+        EventLoop.Timer timer = context.loop().every(RESTORE_PERIOD, api.setup::restoreGroups);
+        String one = PREFIX + "/{name}";
+        Router router = new Router();
+        router.on("GET", PREFIX, (request, path) -> guarded(() -> api.list(request)));
+        router.on(
+                "GET",
+                one,
+                (request, path) ->
+                        guarded(() -> api.show(request, path.get("name"), new TeamSetup.Result(false, List.of()))));
+        for (String method : List.of("PUT", "PATCH")) {
+            router.on(
+                    method,
+                    one,
+                    (request, path) -> guarded(() -> api.setup
+                            .apply(
+                                    path.get("name"),
+                                    change(request),
+                                    method.equals("PUT"),
+                                    request.query().flag("force", false))
+                            .thenCompose(result -> api.show(request, path.get("name"), result))));
+        }
+        router.on(
+                "DELETE",
+                one,
+                (request, path) -> guarded(() -> api.setup
+                        .remove(path.get("name"), request.query().flag("wipe", false))
+                        .thenApply(done -> HttpResponse.empty(204))));
+        return Started.serving(router).withClose(timer::cancel);
+    }
+
+    private CompletableFuture<HttpResponse> list(HttpRequest request) {
+        return setup.inventory()
+                .thenApply(present -> HttpResponse.json(
+                        200,
+                        TeamsCore.JSON.bytes(new Listing(parts.teams().view().all().stream()
+                                .filter(team -> !hides() || isMember(request, team))
+                                .map(new TeamReport(parts, present)::summary)
+                                .toList()))));
+    }
+
+    private CompletableFuture<HttpResponse> show(HttpRequest request, String name, TeamSetup.Result result) {
+        return setup.inventory().thenApply(present -> {
+            Team team = parts.existing(name);
+            if (hides() && !isMember(request, team)) {
+                throw TeamParts.unknown(name);
+            }
+            TeamReport report = new TeamReport(parts, present);
+            TeamReport.Details details = report.details(
+                    team, isMember(request, team), path -> !hides() || reader(request, who -> who.mayReadFiles(path)));
+            return HttpResponse.json(result.created() ? 201 : 200, TeamsCore.JSON.bytes(details))
+                    .withWarnings(result.created() ? report.takenOver(team) : result.warnings());
+        });
+    }
+
+    private boolean hides() {
+        return parts.policies().state().hidesDefinitions();
+    }
+
+    private boolean isMember(HttpRequest request, Team team) {
+        return reader(
+                request,
+                who -> who.mayReadFiles(team.path())
+                        || who.grants().stream().anyMatch(grant -> grant.path().isWithin(team.path())));
+    }
+
+    /** Tasks can read the state of the cluster, but are members of no team. */
+    private boolean reader(HttpRequest request, Predicate<Identity> may) {
+        return !parts.logins()
+                || request.attached(Requester.class)
+                        .map(Requester::identity)
+                        .filter(Identity::hasAccount)
+                        .filter(may)
+                        .isPresent();
+    }
+
+    private static TeamChange change(HttpRequest request) {
+        JsonNode body = request.body().length == 0 ? Json.object() : Json.parse(request.body());
+        checkFields(body, TeamChange.class);
+        checkFields(body.path("remove"), TeamChange.Removal.class);
+        body.path("members").forEach(member -> checkFields(member, Team.Member.class));
+        body.path("groups").forEach(group -> checkFields(group, Team.Member.class));
+        body.path("names").forEach(name -> checkFields(name, Team.Reserved.class));
+        return TeamsCore.JSON.read(body, TeamChange.class);
+    }
+
+    private static void checkFields(JsonNode object, Class<?> type) {
+        List<String> known = Stream.of(type.getRecordComponents())
+                .map(field -> field.getName())
+                .toList();
+        object.fieldNames().forEachRemaining(name -> {
+            if (!known.contains(name)) {
+                throw ApiError.badRequest("field '" + name + "' is unknown; expected some of " + known);
+            }
+            object.path(name).forEach(item -> {
+                if (item.isNull()) {
+                    throw ApiError.badRequest("field '" + name + "' contains null; leave that entry out");
+                }
+            });
+        });
+    }
+
+    private static CompletionStage<HttpResponse> guarded(Supplier<CompletableFuture<HttpResponse>> work) {
+        return CompletableFuture.completedFuture(work)
+                .thenCompose(Supplier::get)
+                .exceptionally(PolicyApi::failure);
+    }
+}
