@@ -39,6 +39,7 @@ import io.slipway.cli.status.OpenCommand;
 import io.slipway.cli.status.StatusCommand;
 import io.slipway.cli.status.TopCommand;
 import io.slipway.cli.status.VersionCommand;
+import io.slipway.cli.team.TeamCommand;
 import io.slipway.cli.vip.VipCommand;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -107,6 +108,7 @@ public final class CommandTree {
         nouns.put("image", ImageCommand.class);
         nouns.put("vip", VipCommand.class);
         nouns.put("edge", EdgeCommand.class);
+        nouns.put("team", TeamCommand.class);
         nouns.put("quota", QuotaCommand.class);
         nouns.put("policy", PolicyCommand.class);
         nouns.put("secret", SecretCommand.class);

@@ -41,4 +41,9 @@ public record PolicyReport(Json json) {
                 .map(one -> one.get("kind").text("") + " " + one.get("path").text(""))
                 .toList();
     }
+
+    /** In words, the names in the network that workloads keep, but that a developer could not add. */
+    public List<String> names() {
+        return json.get("names").texts();
+    }
 }

@@ -131,6 +131,11 @@ public final class SlipwayClient {
         return new Nodes(api);
     }
 
+    /** Teams with their members, quotas and names. */
+    public Teams teams() {
+        return new Teams(api);
+    }
+
     /** Limits and guarantees of roles. */
     public Quotas quotas() {
         return new Quotas(api);

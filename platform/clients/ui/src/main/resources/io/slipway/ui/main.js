@@ -26,6 +26,7 @@ const PAGES = {
   builds: { name: 'Build agents', menu: 'Run', load: () => import('./pages/builds.js') },
   nodes: { name: 'Nodes', menu: 'Cluster', load: () => import('./pages/nodes.js') },
   networking: { name: 'Networking', menu: 'Cluster', load: () => import('./pages/networking.js') },
+  teams: { name: 'Teams', menu: 'Cluster', load: () => import('./pages/teams.js') },
   quotas: { name: 'Quotas', menu: 'Cluster', load: () => import('./pages/quotas.js') },
   secrets: { name: 'Secrets', menu: 'Cluster', load: () => import('./pages/secrets.js') },
   users: { name: 'Users and tokens', menu: 'Cluster', load: () => import('./pages/users.js') },

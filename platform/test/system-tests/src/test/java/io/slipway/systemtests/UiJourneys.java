@@ -265,6 +265,36 @@ abstract class UiJourneys extends UiPart {
         ui.seesNo("None recorded");
     }
 
+    @Test
+    @Order(8)
+    void aTeamIsSetUpChangedAndRemoved() {
+        ui.open("/ui/");
+        fillDialog(
+                "Teams",
+                "Create a team",
+                "Create",
+                "Name",
+                "lab",
+                "Developers",
+                "admin",
+                "Hosts",
+                "*.lab.example.com",
+                "CPUs, limit",
+                "2");
+        ui.sees("team-lab");
+        ui.sees("developer of /lab");
+        ui.ask("Reserve a name");
+        ui.fill("Name", "lab.example.org");
+        ui.confirm("Reserve");
+        ui.sees("host:lab.example.org");
+        ui.inspect("team");
+        ui.open("/ui/teams");
+        ui.sees("0 of 2");
+        ui.inspect("teams");
+        fillDialog("lab", "Remove the team", "Remove", "Type lab to confirm", "lab");
+        ui.sees("There are no teams");
+    }
+
     private void fillDialog(String page, String button, String confirmation, String... labelsAndValues) {
         ui.click(page);
         ui.ask(button);

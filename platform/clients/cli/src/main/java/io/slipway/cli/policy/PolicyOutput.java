@@ -46,6 +46,10 @@ final class PolicyOutput {
                     "  " + workload.kind() + " " + workload.path() + " (" + String.join(", ", workload.wishes()) + ")");
             terminal.line("    " + workload.command());
         }
+        if (!report.names().isEmpty()) {
+            terminal.line("These names stay in use. Remove them, or settle them with 'slipway team share':");
+            report.names().forEach(conflict -> terminal.line("  " + conflict));
+        }
         if (!report.isolated().isEmpty()) {
             terminal.line(
                     "Under enforced policies the next tasks of these are isolated, and their processes are not root:");

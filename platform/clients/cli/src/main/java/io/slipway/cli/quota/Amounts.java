@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Parses and formats amounts of resources. */
-final class Amounts {
+public final class Amounts {
     /** The resources that can be limited. */
     static final List<String> RESOURCES = List.of("cpus", "mem", "disk", "gpus", "cpus_revocable", "mem_revocable");
 
@@ -35,7 +35,7 @@ final class Amounts {
      * @param given by resource, as typed
      * @throws CommandException if an amount is not valid
      */
-    static Map<String, BigDecimal> merged(Map<String, BigDecimal> before, Map<String, String> given) {
+    public static Map<String, BigDecimal> merged(Map<String, BigDecimal> before, Map<String, String> given) {
         Map<String, BigDecimal> amounts = new TreeMap<>(before);
         given.forEach((resource, text) -> {
             if (!RESOURCES.contains(resource)) {
@@ -64,7 +64,8 @@ final class Amounts {
                 + (size ? "a number with m, g or t, such as 16g" : "a number, such as 8") + ", or " + NONE);
     }
 
-    static Table table(List<RoleQuota> quotas) {
+    /** A row for each role. */
+    public static Table table(List<RoleQuota> quotas) {
         Table table = new Table("ROLE", "CPUS", "MEM", "DISK", "GPUS", "GUARANTEED");
         for (RoleQuota quota : quotas) {
             table.row(
@@ -78,7 +79,8 @@ final class Amounts {
         return table;
     }
 
-    private static String use(RoleQuota quota, String resource) {
+    /** The use, and after a slash the limit. */
+    public static String use(RoleQuota quota, String resource) {
         OptionalDouble limit = quota.limit(resource);
         OptionalDouble borrowing = quota.borrowingLimit(resource);
         String booked = use(resource, quota.used(resource), limit);

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -36,36 +36,8 @@ final class QuotaSet extends ApiCommand {
     @Parameters(paramLabel = "ROLE", description = "Role, such as jenkins.")
     private String role = "";
 
-    @Option(names = "--cpus", paramLabel = "NUMBER", description = "Maximum CPUs. 'none' removes the limit.")
-    private @Nullable String cpus;
-
-    @Option(names = "--mem", paramLabel = "SIZE", description = "Maximum memory, such as 16g or 512m.")
-    private @Nullable String mem;
-
-    @Option(names = "--disk", paramLabel = "SIZE", description = "Maximum disk space, such as 100g.")
-    private @Nullable String disk;
-
-    @Option(names = "--gpus", paramLabel = "NUMBER", description = "Maximum GPUs.")
-    private @Nullable String gpus;
-
-    @Option(
-            names = "--borrow-cpus",
-            paramLabel = "NUMBER",
-            description = "Maximum CPUs of revocable tasks, in addition. Default, and with 'none': as --cpus.")
-    private @Nullable String borrowCpus;
-
-    @Option(
-            names = "--borrow-mem",
-            paramLabel = "SIZE",
-            description = "Maximum memory of revocable tasks, in addition. Default, and with 'none': as --mem.")
-    private @Nullable String borrowMem;
-
-    @Option(
-            names = "--guarantee",
-            paramLabel = "RESOURCE=AMOUNT",
-            split = ",",
-            description = "Resources that are reserved for the role.")
-    private Map<String, String> guarantee = new TreeMap<>();
+    @Mixin
+    private QuotaOptions given = new QuotaOptions();
 
     @Option(
             names = "--force",
@@ -79,14 +51,7 @@ final class QuotaSet extends ApiCommand {
 
     @Override
     protected void run() {
-        Map<String, String> limits = new TreeMap<>();
-        give(limits, "cpus", cpus);
-        give(limits, "mem", mem);
-        give(limits, "disk", disk);
-        give(limits, "gpus", gpus);
-        give(limits, "cpus_revocable", borrowCpus);
-        give(limits, "mem_revocable", borrowMem);
-        if (limits.isEmpty() && guarantee.isEmpty()) {
+        if (given.isEmpty()) {
             throw CommandException.usage("nothing to set: give --cpus, --mem, --disk, --gpus or --guarantee");
         }
         RoleQuota before = find();
@@ -94,8 +59,8 @@ final class QuotaSet extends ApiCommand {
             client().quotas()
                     .set(
                             role,
-                            Amounts.merged(amounts(before::limit), limits),
-                            Amounts.merged(amounts(before::guarantee), guarantee),
+                            Amounts.merged(amounts(before::limit), given.limits()),
+                            Amounts.merged(amounts(before::guarantee), given.guarantees()),
                             force);
         } catch (ClientException e) {
             if (e.status() != 409) {
@@ -132,11 +97,5 @@ final class QuotaSet extends ApiCommand {
         Amounts.RESOURCES.forEach(
                 resource -> set.apply(resource).ifPresent(amount -> amounts.put(resource, BigDecimal.valueOf(amount))));
         return amounts;
-    }
-
-    private static void give(Map<String, String> limits, String resource, @Nullable String text) {
-        if (text != null) {
-            limits.put(resource, text);
-        }
     }
 }

@@ -12,7 +12,7 @@ const WATCH = { watch: { services: '*', events: '*' } };
 const KINDS = [['guarantees', 'guarantee', 'guaranteed'], ['limits', 'limit', 'limit']];
 
 /** Without a `role` it asks for one. Amounts of other resources than those of the form are kept. */
-function SetQuota({ role }) {
+export function SetQuota({ role }) {
   const amounts = (values, old, kind) => Object.fromEntries(Object.entries({ ...old, ...Object.fromEntries(
     Object.keys(RESOURCES).map(name => [name, values[`${kind} ${name}`]])) })
     .filter(([, value]) => value !== '').map(([name, value]) => [name, { value: Number(value) }]));
@@ -38,7 +38,7 @@ function SetQuota({ role }) {
     <//>`;
 }
 
-function Use({ role: { quota }, resource }) {
+export function Use({ role: { quota }, resource }) {
   const [used = 0, limit, guarantee] = [quota.consumed, quota.limit, quota.guarantee].map(one => one[resource]);
   const [borrowed = 0, most = limit] = [quota.consumed, quota.limit].map(one => one[`${resource}_revocable`]);
   return html`

@@ -1,0 +1,39 @@
+package io.slipway.client;
+
+import io.slipway.client.json.Json;
+import java.util.List;
+
+/**
+ * A team: a top-level path with its role, quota, members, Unix user, secrets and names in the network.
+ *
+ * @param json the complete object from {@code /slipway/v1/teams}
+ */
+public record Team(Json json) {
+    /** Also the name of its top-level group and of its role. */
+    public String name() {
+        return json.get("name").text("");
+    }
+
+    /** The user that runs its tasks while policies are enforced. */
+    public String unixUser() {
+        return json.at("unixUser", "name").text("");
+    }
+
+    /** The quota of its role, and the present use. */
+    public RoleQuota quota() {
+        return new RoleQuota(json);
+    }
+
+    /** The users with a role at or below its path; empty if the caller may not see them. */
+    public List<String> members() {
+        return json.get("members").items().stream()
+                .map(member -> member.get("name").text(""))
+                .distinct()
+                .toList();
+    }
+
+    /** What needs an admin's attention, or has no effect on this cluster. */
+    public List<String> notes() {
+        return json.get("notes").texts();
+    }
+}

@@ -1,0 +1,61 @@
+package io.slipway.client;
+
+import io.slipway.client.json.Json;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/**
+ * Teams: {@code /slipway/v1/teams}. Changes are for admins. One that a failover interrupts is sent again, which
+ * completes it. Thread-safe.
+ */
+public final class Teams {
+    private static final String PATH = "/slipway/v1/teams";
+
+    private final ApiClient api;
+
+    Teams(ApiClient api) {
+        this.api = api;
+    }
+
+    /** Sorted by name. */
+    public List<Team> list() {
+        return api.get(PATH).get("teams").items().stream().map(Team::new).toList();
+    }
+
+    /** @throws ClientException with status 404 if there is no such team */
+    public Team get(String name) {
+        return new Team(api.get(path(name)));
+    }
+
+    /**
+     * Sets up a team, or applies the change to the one that exists.
+     *
+     * @param force also if the quota cannot be met, or the team's policy refuses what runs at its path
+     * @throws ClientException with status 409 in these cases without {@code force}
+     */
+    public Team create(String name, TeamChange change, boolean force) {
+        return new Team(api.change("PUT", path(name) + "?force=" + force, change.json()));
+    }
+
+    /** As {@link #create}, but with status 404 if there is no such team. */
+    public Team update(String name, TeamChange change, boolean force) {
+        return new Team(api.change("PATCH", path(name) + "?force=" + force, change.json()));
+    }
+
+    /**
+     * Removes a team with its group, quota, policy and names, and its members' roles for its path.
+     *
+     * @param wipe also deletes its secrets and the volumes of its deleted apps
+     * @throws ClientException with status 409 while it has workloads, or without {@code wipe} secrets or volumes
+     */
+    public void remove(String name, boolean wipe) {
+        Json unused = api.change("DELETE", path(name) + "?wipe=" + wipe, Json.MISSING);
+    }
+
+    private static String path(String name) {
+        return PATH + "/"
+                + URLEncoder.encode(name.replaceAll("^/|/$", ""), StandardCharsets.UTF_8)
+                        .replace("+", "%20");
+    }
+}

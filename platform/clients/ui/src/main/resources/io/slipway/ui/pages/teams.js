@@ -1,0 +1,149 @@
+// Teams with their members, quota, policy, secrets and names in the network. Admins change them here.
+import { html } from 'htm/preact';
+import { send, withQuery } from '../core/api.js';
+import { useData } from '../core/data.js';
+import { RESOURCES } from '../core/format.js';
+import { go, links } from '../core/router.js';
+import { may, session } from '../core/session.js';
+import { Action, Input } from '../parts/actions.js';
+import { Card, Facts, Folded, Heading, Loaded, Note, ServiceLinks } from '../parts/basics.js';
+import { Table } from '../parts/table.js';
+import { SetQuota, Use } from './quotas.js';
+
+const TEAMS = '/slipway/v1/teams';
+const WATCH = { watch: { services: '*', events: '*', secrets: '*', users: '*' } };
+
+const path = name => `${TEAMS}/${encodeURIComponent(name)}`;
+const change = (team, body) => send('PATCH', path(team.name), body);
+const split = (text = '') => text.split(/[,\s]+/).filter(Boolean);
+const workloads = team => Object.entries(team.workloads)
+  .map(([kind, count]) => `${count} ${count === 1 ? kind.slice(0, -1) : kind}`).join(', ');
+
+function Create() {
+  const run = async values => {
+    await send('PUT', withQuery(path(values.team), { force: Boolean(values.anyway) }), {
+      description: values.description || undefined,
+      members: split(values.developers).map(name => ({ name, role: 'developer' })),
+      names: split(values.hosts).map(host => ({ name: `host:${host}` })),
+      limits: Object.fromEntries(['cpus', 'mem'].filter(name => values[name]).map(name => [name, Number(values[name])])),
+    });
+    go(`/ui/teams/${values.team}`);
+  };
+  return html`
+    <${Action} label="Create a team" confirm="Create" kind="primary" run=${run} done="Created the team.">
+      <${Input} name="team" label="Name" required
+        help="The team shop has the group /shop. With logins, what runs there gets the team's Unix user at its next start." />
+      <${Input} name="description" label="Description" />
+      ${session.get().user && html`<${Input} name="developers" label="Developers" help="Existing users, with commas between them." />`}
+      <${Input} name="hosts" label="Hosts" help="Such as shop.example.com, *.shop.example.com" />
+      <div class="columns">
+        <${Input} name="cpus" label="CPUs, limit" type="number" min="0" step="any" />
+        <${Input} name="mem" label="Memory (MiB), limit" type="number" min="0" step="any" />
+      </div>
+      <${Input} type="checkbox" name="anyway" label="Also if what runs there exceeds the quota or the policy" />
+    <//>`;
+}
+
+const COLUMNS = [
+  { name: 'Team', cell: team => html`<a href="/ui/teams/${team.name}">${team.name}</a><small>${team.description}</small>` },
+  { name: 'Workloads', minor: true, cell: workloads },
+  ...['cpus', 'mem'].map(name => ({ name: RESOURCES[name], cell: team => html`<${Use} role=${team} resource=${name} />` })),
+];
+
+const Teams = () => html`
+  <${Heading} title="Teams">${may.administer() && html`<${Create} />`}<//>
+  <${Card}>
+    <${Loaded} state=${useData(TEAMS, WATCH)}>${({ teams }) => html`
+      <${Table} label="Teams" columns=${COLUMNS} rows=${teams.map(team => ({ ...team, id: team.name }))}
+        none="There are no teams. A team is a top-level group with its own quota, members, Unix user and names." />`}
+    <//>
+  <//>`;
+
+function Members({ team }) {
+  const rows = ['members', 'groups'].flatMap(list => team[list].map((one, i) => ({ ...one, list, id: `${list} ${i}` })));
+  const add = values => change(team, { [values.group ? 'groups' : 'members']: [{ name: values.member, role: values.role }] });
+  const columns = [
+    { name: 'Member', cell: row => html`${row.name} ${row.list === 'groups' && html`<span class="badge">Group</span>`}` },
+    { name: 'Role', cell: row => `${row.role} of ${row.path ?? team.path}` },
+    may.administer() && {
+      name: 'Actions',
+      unnamed: true,
+      cell: row => html`
+        <${Action} label="Remove" title="Remove ${row.name}" kind="small danger" done="Removed ${row.name}."
+          run=${() => change(team, { remove: { [row.list]: [row.name] } })}><p>All their roles in ${team.path} end.</p><//>`,
+    },
+  ];
+  const tools = may.administer() && html`
+    <${Action} label="Add a member" confirm="Add" kind="small" run=${add} done="Added the member.">
+      <${Input} name="member" label="Name" required /><${Input} name="role" label="Role" options=${['developer', 'viewer']} />
+      <${Input} type="checkbox" name="group" label="It is a group of the identity provider" />
+    <//>`;
+  return html`<${Card} title="Members" aside=${tools}><${Table} label="Members" columns=${columns} rows=${rows} /><//>`;
+}
+
+const NameActions = ({ team, row: { name, sharedWith } }) => html`
+  <span class="row">
+    <${Action} label="Share" title="Share ${name}" confirm="Save" kind="small" done="Saved."
+      run=${({ teams }) => change(team, { remove: { names: [name] }, names: [{ name, sharedWith: split(teams) }] })}>
+      <${Input} name="teams" label="Other teams that may use it" value=${sharedWith.join(', ')} />
+    <//>
+    <${Action} label="Release" title="Release ${name}" kind="small danger" done="Released the name."
+      run=${() => change(team, { remove: { names: [name] } })}><p>Any team can take it once no service uses it.</p><//>
+  </span>`;
+
+function Names({ team }) {
+  const columns = [
+    { name: 'Name', cell: row => html`<code>${row.name}</code>` },
+    {
+      name: 'Reserved for',
+      cell: row => html`${row.reservedFor}${row.sharedWith.length > 0 && html`<small>Shared with ${row.sharedWith.join(', ')}</small>`}`,
+    },
+    { name: 'Used by', minor: true, cell: row => html`<${ServiceLinks} ids=${row.usedBy.slice(0, 5)} total=${row.usedBy.length} />` },
+    may.administer() && {
+      name: 'Actions', unnamed: true, cell: row => row.reservedFor === team.name && html`<${NameActions} team=${team} row=${row} />`,
+    },
+  ];
+  const tools = may.administer() && html`
+    <${Action} label="Reserve a name" confirm="Reserve" kind="small" done="Reserved the name."
+      run=${({ kind, value }) => change(team, { names: [{ name: `${kind}:${value}` }] })}>
+      <${Input} name="kind" label="Kind" options=${['host', 'port', 'vip', 'service', 'dns']} />
+      <${Input} name="value" label="Name" required help="Such as *.shop.example.com for hosts, or /cart for a VIP." />
+    <//>`;
+  return html`
+    <${Card} title="Names in the network" aside=${tools}>
+      <${Table} label="Names" columns=${columns} rows=${team.names.map(one => ({ ...one, id: one.name }))} />
+    <//>`;
+}
+
+const Details = ({ team }) => html`
+  ${team.notes.map(note => html`<${Note} kind="wait">${note}<//>`)}
+  <${Card}>
+    <${Facts} of=${[
+    ['Description', team.description],
+    ['Path', html`<a href=${links.group(team.path)}>${team.path}</a>, with ${workloads(team)}`],
+    ['Unix user', `${team.unixUser.name} (${team.unixUser.uid})`],
+    ['Secrets', html`<${Folded} text=${team.secrets.join(', ') || 'None'} />`],
+    ['Policy', team.policy.map(line => html`<div>${line}</div>`)],
+  ]} />
+  <//>
+  <${Card} title="Quota of the role ${team.name}" aside=${may.operate() && html`<${SetQuota} role=${team} />`}>
+    <${Facts} of=${Object.entries(RESOURCES).map(([name, label]) => [label, html`<${Use} role=${team} resource=${name} />`])} />
+  <//>
+  ${team.members && session.get().user && html`<${Members} team=${team} />`}
+  <${Names} team=${team} />`;
+
+function Team({ name }) {
+  const state = useData(path(name), WATCH);
+  const remove = ({ wipe }) => send('DELETE', withQuery(path(name), { wipe: Boolean(wipe) })).then(() => go('/ui/teams'));
+  return html`
+    <${Heading} title=${name} crumbs=${[['Teams', '/ui/teams']]}>
+      ${may.administer() && state.data && html`
+        <${Action} label="Remove the team" confirm="Remove" kind="danger" typed=${name} run=${remove} done="Removed ${name}.">
+          <p>This removes its group, quota, policy and names, and its members' roles for /${name}.</p>
+          <${Input} type="checkbox" name="wipe" label="Also delete its secrets and volumes" />
+        <//>`}
+    <//>
+    <${Loaded} state=${state}>${team => html`<${Details} team=${team} />`}<//>`;
+}
+
+export const Page = ({ parts: [name] }) => (name ? html`<${Team} name=${name} />` : html`<${Teams} />`);
