@@ -4,6 +4,7 @@ import io.slipway.client.json.Json;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Teams: {@code /slipway/v1/teams}. Changes are for admins. One that a failover interrupts is sent again, which
@@ -11,6 +12,7 @@ import java.util.List;
  */
 public final class Teams {
     private static final String PATH = "/slipway/v1/teams";
+    private static final int OUTAGE_RETRIES = 2;
 
     private final ApiClient api;
 
@@ -35,12 +37,12 @@ public final class Teams {
      * @throws ClientException with status 409 in these cases without {@code force}
      */
     public Team create(String name, TeamChange change, boolean force) {
-        return new Team(api.change("PUT", path(name) + "?force=" + force, change.json()));
+        return new Team(repeated("PUT", path(name) + "?force=" + force, change.json()));
     }
 
     /** As {@link #create}, but with status 404 if there is no such team. */
     public Team update(String name, TeamChange change, boolean force) {
-        return new Team(api.change("PATCH", path(name) + "?force=" + force, change.json()));
+        return new Team(repeated("PATCH", path(name) + "?force=" + force, change.json()));
     }
 
     /**
@@ -50,7 +52,12 @@ public final class Teams {
      * @throws ClientException with status 409 while it has workloads, or without {@code wipe} secrets or volumes
      */
     public void remove(String name, boolean wipe) {
-        Json unused = api.change("DELETE", path(name) + "?wipe=" + wipe, Json.MISSING);
+        Json unused = repeated("DELETE", path(name) + "?wipe=" + wipe, Json.MISSING);
+    }
+
+    private Json repeated(String method, String path, Json body) {
+        AtomicInteger left = new AtomicInteger(OUTAGE_RETRIES);
+        return api.change(method, path, body, () -> left.getAndDecrement() > 0);
     }
 
     private static String path(String name) {

@@ -61,25 +61,21 @@ record TeamReport(TeamParts parts, TeamCluster.Inventory present) {
                 new Workloads(apps, specs.size() - apps, present.jobs(team).size()));
     }
 
-    /** @param visible whether the reader may know of the app or secret at a path */
+    /** @param visible whether the reader may know of another team's app */
     Details details(Team team, boolean member, Predicate<PathId> visible) {
         PolicyState policies = parts.policies().state();
-        List<RunSpec> specs = present.specs(team).stream()
-                .filter(spec -> visible.test(spec.id()))
-                .toList();
+        List<RunSpec> specs = present.specs(team);
         List<String> policy = new ArrayList<>();
         if (parts.logins()) {
             policy.add("the baseline, " + (policies.enforces() ? "enforced" : "not enforced")
                     + " ('slipway policy show " + team.path() + "')");
-            policy.addAll(visible.test(team.path()) ? policies.describe(team.path()) : List.of());
+            policy.addAll(policies.describe(team.path()));
         }
         return new Details(
                 summary(team),
                 member ? parts.members().of(team) : null,
                 member ? team.groups() : null,
-                parts.secrets().within(team.name()).stream()
-                        .filter(secret -> visible.test(PathId.absolute(secret)))
-                        .toList(),
+                parts.secrets().within(team.name()),
                 policies.enforces(),
                 policy,
                 names(team, specs),

@@ -9,6 +9,8 @@ import io.slipway.http.HttpResponse;
 import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Shows;
+import io.slipway.http.paths.Sight;
 import io.slipway.http.paths.Started;
 import io.slipway.json.Json;
 import io.slipway.marathonapi.ApiError;
@@ -20,7 +22,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -31,7 +32,8 @@ public final class TeamsApi {
     /** The paths of this API. */
     public static final Component COMPONENT = Component.of("teams", PREFIX)
             .serves("GET", PREFIX + "/**", Need.VIEW, "teams; their members only for members and operators")
-            .serves("PUT PATCH DELETE", PREFIX + "/*", Need.ADMINISTER, "setting up, changing and removing teams");
+            .serves("PUT PATCH DELETE", PREFIX + "/*", Need.ADMINISTER, "setting up, changing and removing teams")
+            .shows(PREFIX + "(/.*)?", Shows.OWN);
 
     public static final List<Meter> METERS = List.of(Meter.gauge("teams.defined", "Teams of the cluster."));
 
@@ -88,7 +90,8 @@ public final class TeamsApi {
                 .thenApply(present -> HttpResponse.json(
                         200,
                         TeamsCore.JSON.bytes(new Listing(parts.teams().view().all().stream()
-                                .filter(team -> !hides() || isMember(request, team))
+                                .filter(team ->
+                                        Sight.of(request).sees(team.path().toString()))
                                 .map(new TeamReport(parts, present)::summary)
                                 .toList()))));
     }
@@ -96,35 +99,26 @@ public final class TeamsApi {
     private CompletableFuture<HttpResponse> show(HttpRequest request, String name, TeamSetup.Result result) {
         return setup.inventory().thenApply(present -> {
             Team team = parts.existing(name);
-            if (hides() && !isMember(request, team)) {
+            if (!Sight.of(request).sees(team.path().toString())) {
                 throw TeamParts.unknown(name);
             }
             TeamReport report = new TeamReport(parts, present);
             TeamReport.Details details = report.details(
-                    team, isMember(request, team), path -> !hides() || reader(request, who -> who.mayReadFiles(path)));
+                    team, isMember(request, team), path -> Sight.of(request).sees(path.toString()));
             return HttpResponse.json(result.created() ? 201 : 200, TeamsCore.JSON.bytes(details))
                     .withWarnings(result.created() ? report.takenOver(team) : result.warnings());
         });
     }
 
-    private boolean hides() {
-        return parts.policies().state().hidesDefinitions();
-    }
-
-    private boolean isMember(HttpRequest request, Team team) {
-        return reader(
-                request,
-                who -> who.mayReadFiles(team.path())
-                        || who.grants().stream().anyMatch(grant -> grant.path().isWithin(team.path())));
-    }
-
     /** Tasks can read the state of the cluster, but are members of no team. */
-    private boolean reader(HttpRequest request, Predicate<Identity> may) {
+    private boolean isMember(HttpRequest request, Team team) {
         return !parts.logins()
                 || request.attached(Requester.class)
                         .map(Requester::identity)
                         .filter(Identity::hasAccount)
-                        .filter(may)
+                        .filter(who -> who.mayReadFiles(team.path())
+                                || who.grants().stream()
+                                        .anyMatch(grant -> grant.path().isWithin(team.path())))
                         .isPresent();
     }
 

@@ -14,6 +14,7 @@ import io.slipway.access.secrets.Secrets;
 import io.slipway.access.users.Directory;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpResponse;
+import io.slipway.http.paths.Sight;
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.PathId;
@@ -54,6 +55,7 @@ class TeamsApiTest {
     private MemoryLog log;
     private TeamParts parts;
     private HttpHandler api;
+    private Sight sight = Sight.ALL;
     private Grant caller = Grant.of(Role.ADMIN);
 
     private static final class FakeCluster implements TeamCluster {
@@ -152,6 +154,7 @@ class TeamsApiTest {
         Identity who = new Identity("caller", Identity.Kind.USER, List.of(caller));
         HttpResponse.Full answer = (HttpResponse.Full) settled(api.handle(
                 TestDoor.request("", method, "/slipway/v1/teams" + path, body.replace('\'', '"'))
+                        .with(Sight.class, sight)
                         .with(Requester.class, new Requester(who, () -> Optional.of(who)))));
         assertThat(answer.status()).as(answer.text()).isEqualTo(status);
         return answer.text().replace('"', '\'') + answer.headers().all("X-Slipway-Warning");
@@ -301,7 +304,17 @@ class TeamsApiTest {
         ask(201, "PUT", "/shop", ALL);
         caller = new Grant(Role.DEVELOPER, PathId.absolute("/bank"));
         assertThat(ask(200, "GET", "/shop", "")).contains("Sells").doesNotContain("ann", "sales");
-        settled(parts.policies().change(state -> new Policies.Changed<>(state.withSwitches(true, true), true)));
+        sight = new Sight() {
+            @Override
+            public boolean sees(String path) {
+                return path.startsWith("/bank");
+            }
+
+            @Override
+            public boolean seesTask(String id) {
+                return false;
+            }
+        };
         ask(404, "GET", "/shop", "");
         assertThat(ask(200, "GET", "", "")).contains("bank").doesNotContain("shop");
     }
