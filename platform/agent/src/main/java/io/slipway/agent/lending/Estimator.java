@@ -11,7 +11,7 @@ final class Estimator {
 
     private static final double MEM_MARGIN = 1.15;
 
-    /** Memory is overbooked up to this share. It is below that of {@link Evictor}, so that the evicted do not return. */
+    /** Memory is overbooked up to this share. It is below that of {@link Evictor}, so the evicted do not return. */
     private static final double MEM_FILL = 0.9;
 
     private Estimator() {}

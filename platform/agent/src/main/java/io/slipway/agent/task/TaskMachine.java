@@ -320,7 +320,7 @@ final class TaskMachine {
         return List.of(new TaskAction.StopChecks(), lastReport(exit, ExitMessage.of(exit)));
     }
 
-    /** As {@link #exited}. When the machine has no memory left, the kernel kills borrowers first: that is an eviction. */
+    /** As {@link #exited}. On a machine out of memory the kernel kills borrowers first: that is an eviction. */
     List<TaskAction> borrowerExited(ContainerExit exit) {
         if (killGrace == null
                 && exit.outOfMemory() != null

@@ -165,7 +165,9 @@ final class Engine implements Shell.LeadershipListener<JobsCore>, MasterConnecti
                 id == null ? null : role(run).map(gateway.waitReasons(id)::get).orElse(null);
         Launches.Misfit misfit = waitReasons.get(run.job());
         String offers = misfit == null
-                ? Objects.requireNonNullElse(restricted, "waits for an offer")
+                ? Objects.requireNonNullElse(
+                        restricted,
+                        borrows(run) ? "waits for an agent with idle CPUs and memory to lend" : "waits for an offer")
                 : misfit.sentence(gateway.headroom().orElse(Headroom.NONE));
         return Optional.ofNullable(core.state().jobs().get(run.job()))
                 .map(entry -> priorities.reasons().get(entry.job().path().toString()))
@@ -285,6 +287,12 @@ final class Engine implements Shell.LeadershipListener<JobsCore>, MasterConnecti
         if (!before.entrySet().containsAll(requested.entrySet())) {
             master.call(new Call.Revive(new TreeSet<>(requested.values())));
         }
+    }
+
+    private boolean borrows(Run run) {
+        return Optional.ofNullable(core.state().jobs().get(run.job()))
+                .filter(entry -> entry.job().run().scheduling().revocable())
+                .isPresent();
     }
 
     private boolean borrows() {

@@ -83,6 +83,12 @@ class LendingScenariosTest {
         cluster.world.pass(Duration.ofMinutes(1));
         assertThat(tasks(true)).isEmpty();
         assertThat(tasks(false)).isEqualTo(owners);
+        assertThat(cluster.send("GET", "/v2/queue", "").text()).contains("no agent has idle CPUs and memory to lend");
+        assertThat(cluster.send("GET", "/v1/jobs/job/runs", "").text()).contains("to lend");
+
+        ownersUse = 0.1;
+        cluster.world.pass(Duration.ofMinutes(8));
+        assertThat(tasks(true)).as("the job too, although it has no retries").hasSize(4);
     }
 
     @Test

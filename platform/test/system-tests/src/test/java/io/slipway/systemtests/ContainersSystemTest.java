@@ -307,6 +307,25 @@ class ContainersSystemTest {
     }
 
     @Test
+    void aBorrowersContainerYieldsToAllOthers() {
+        post("{'id':'lent','cpus':0.1,'mem':32,'revocable':true,'taskKillGracePeriodSeconds':1,"
+                + "'args':['sleep','600'],'container':{'docker':{" + NGINX + "}}}");
+        Await.until("its container", () -> !engine.docker("ps", "-q").isBlank());
+
+        assertThat(engine.docker(
+                        "inspect",
+                        "-f",
+                        "{{.HostConfig.OomScoreAdj}} {{.HostConfig.CgroupParent}}",
+                        engine.docker("ps", "-lq").strip()))
+                .startsWith("1000 /slipway_lent.slice/");
+        Path shares = Path.of("/sys/fs/cgroup/cpu/slipway_lent.slice/cpu.shares");
+        Path file = Files.exists(shares) ? shares : Path.of("/sys/fs/cgroup/slipway_lent.slice/cpu.weight");
+        Await.until(
+                "the lowest weight",
+                () -> Integer.parseInt(Files.readString(file).strip()) < 4);
+    }
+
+    @Test
     void aJobRunsInItsImage() {
         cli("job", "add", "page", "--image", "nginx:1.9.14", "--cmd", "cat /www/index.html", "--cpus", "0.1");
         cli("job", "run", "page", "--wait");

@@ -82,7 +82,9 @@ final class WaitReasons {
         }
         if (sentences.isEmpty() && !isOffered(stats, now)) {
             sentences.add("there are no " + (stats.processed() == 0 ? "" : "more ") + "offers"
-                    + ": no agent is connected, or none has free resources");
+                    + (app.scheduling().revocable()
+                            ? ": it is revocable, and no agent has idle CPUs and memory to lend"
+                            : ": no agent is connected, or none has free resources"));
         }
         return sentences.stream().distinct().toList();
     }
