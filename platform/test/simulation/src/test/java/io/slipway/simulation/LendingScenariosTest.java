@@ -108,4 +108,20 @@ class LendingScenariosTest {
         assertThat(cluster.send("GET", "/v2/queue", "").text())
                 .contains("role lab may borrow cpus:2 and has borrowed 2");
     }
+
+    @Test
+    void aBorrowerPreemptsNobodyWhateverItsPriority() {
+        ownersUse = 1;
+        post(
+                "/v2/apps",
+                "{'id':'/low','cmd':'work','cpus':6,'instances':4,'priority':0,"
+                        + "'upgradeStrategy':{'minimumHealthCapacity':0}}");
+        List<TaskId> owners = tasks(false);
+        post("/v2/apps", "{'id':'/high','cmd':'work','cpus':1,'priority':900,'revocable':true}");
+        post("/v1/jobs", "{'id':'job','run':{'cmd':'work','cpus':1,'mem':32,'priority':900,'revocable':true}}");
+        post("/v1/jobs/job/runs", "{}");
+        cluster.world.pass(Duration.ofSeconds(30));
+
+        assertThat(tasks(false)).hasSize(4).isEqualTo(owners);
+    }
 }

@@ -65,6 +65,7 @@ public final class LaunchQueue {
     /** Records whether instances of {@code app} wait to be launched. */
     public void note(PathId app, boolean waits) {
         roles.note(app, core.runSpec(app).orElse(null), waits);
+        core.split(app).ifPresent(split -> roles.noteKept(split.old()));
         if (waits) {
             apps.add(app);
         } else {

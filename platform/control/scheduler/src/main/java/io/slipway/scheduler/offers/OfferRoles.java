@@ -95,6 +95,13 @@ public final class OfferRoles {
         (earlier == null ? Set.<String>of() : earlier).forEach(one -> wanted.add(one, -1));
     }
 
+    /** After {@link #note}: a release also keeps instances of this earlier version. */
+    public void noteKept(RunSpec old) {
+        if (old.scheduling().revocable()) {
+            borrowers.add(old.id());
+        }
+    }
+
     /** Whether an app runs on revocable resources. */
     boolean borrows() {
         return !borrowers.isEmpty();
