@@ -122,8 +122,9 @@ public final class NetworkTransport implements HttpTransport {
             begun.complete(null);
         });
         return () -> {
-            receiver.close();
-            exchange.cancel(true);
+            if (receiver.close()) {
+                exchange.cancel(true);
+            }
         };
     }
 
@@ -242,11 +243,16 @@ public final class NetworkTransport implements HttpTransport {
             listener.onEnd(failure == null ? "" : String.valueOf(failure.getMessage()));
         }
 
-        void close() {
+        /** Returns false if the response is complete. Its connection may serve another request by then. */
+        boolean close() {
             synchronized (this) {
                 closed = true;
             }
+            if (result.isDone()) {
+                return false;
+            }
             subscription.thenAccept(Flow.Subscription::cancel);
+            return true;
         }
     }
 }
