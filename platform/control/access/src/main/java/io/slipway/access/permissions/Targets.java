@@ -19,6 +19,10 @@ public final class Targets {
     /** A task id of the scheduler: {@code <app id with / as _>.instance-<uuid>}, optionally with {@code ._app.<n>}. */
     private static final Pattern TASK = Pattern.compile("(.+)\\.(?:instance-|marathon-)[^.]+(?:\\..*)?");
 
+    /** Its complete form, read from the end, because names of apps and containers can look like its parts. */
+    private static final Pattern NUMBERED_TASK =
+            Pattern.compile("(.+)\\.(?:instance-|marathon-)[^.]+\\.[^.]+\\.[0-9]+");
+
     /** A task id of a job: {@code <job>_<run>.<attempt>}, where the run has its time or that of the schedule. */
     private static final Pattern JOB_TASK =
             Pattern.compile("([a-z0-9.-]+)_(?:[0-9]{14}[A-Za-z0-9]{5}|[a-z0-9-]+-[0-9]{12})\\.[0-9]+");
@@ -192,16 +196,17 @@ public final class Targets {
 
     /** The app or job of a task; the root for tasks of other frameworks that name no path. */
     public static PathId ofTask(String task) {
-        Matcher named = NAMED_TASK.matcher(task);
-        if (named.matches()) {
-            return PathId.fromSafe(named.group(1));
-        }
-        Matcher matcher = TASK.matcher(task);
-        if (matcher.matches()) {
-            return PathId.fromSafe(matcher.group(1));
-        }
         Matcher ofJob = JOB_TASK.matcher(task);
-        return ofJob.matches() ? job(ofJob.group(1)) : PathId.ROOT;
+        if (ofJob.matches()) {
+            return job(ofJob.group(1));
+        }
+        for (Pattern form : List.of(NAMED_TASK, NUMBERED_TASK, TASK)) {
+            Matcher matcher = form.matcher(task);
+            if (matcher.matches()) {
+                return PathId.fromSafe(matcher.group(1));
+            }
+        }
+        return PathId.ROOT;
     }
 
     /** The app whose files a request reads; the root for files of no app, such as the agent's log. */
