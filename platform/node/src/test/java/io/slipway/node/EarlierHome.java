@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.access.Auth;
 import io.slipway.access.AuthConfig;
+import io.slipway.access.policy.Policies;
 import io.slipway.access.secrets.Secrets;
 import io.slipway.admission.Admission;
 import io.slipway.autoscale.AutoscaleApi;
@@ -78,6 +79,7 @@ record EarlierHome(
         Scheduler scheduler,
         Packages packages,
         Secrets secrets,
+        Policies policies,
         Auth auth,
         HttpHandler gate,
         HttpHandler jobs,
@@ -107,6 +109,7 @@ record EarlierHome(
         Closers closers = new Closers();
         Clock clock = new Then(written, Clock.system().nanoTime());
         RaftLog raft = new RaftLog(RaftLogConfig.single(home.resolve("log")));
+        raft.keepFormatLevel(loop(closers, "level", clock));
         ReplicatedLog log = wrapper.apply(raft);
         Metrics metrics = closers.add("metrics", new Metrics());
         Ids ids = Ids.secure();
@@ -126,6 +129,7 @@ record EarlierHome(
         ComponentContext node = context(closers, "node", clock, ids, metrics);
         Secrets secrets = Secrets.start(node, log);
         Admission.start(node, log);
+        Policies policies = Policies.start(node, log, true, raft::isFounding);
         Jobs jobs = jobs(node, log, master);
         Started services = Services.start(node, log, scheduler.view(), scheduler.endpoints());
         HttpHandler autoscale = autoscale(node, log, scheduler, services);
@@ -153,6 +157,7 @@ record EarlierHome(
                 scheduler,
                 packages,
                 secrets,
+                policies,
                 auth,
                 auth.gate(marathon),
                 jobsApi,

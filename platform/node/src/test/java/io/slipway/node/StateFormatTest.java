@@ -1,8 +1,10 @@
 package io.slipway.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.access.policy.Policies;
 import io.slipway.agent.checkpoint.Checkpoints;
 import io.slipway.http.Headers;
 import io.slipway.json.Json;
@@ -12,7 +14,9 @@ import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.Task;
 import io.slipway.master.view.MasterView;
 import io.slipway.mesosapi.AgentId;
+import io.slipway.replication.FormatLevelException;
 import io.slipway.scheduler.http.Snapshot;
+import io.slipway.testing.Await;
 import io.slipway.vips.copy.VipFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -331,6 +335,18 @@ class StateFormatTest {
         assertThat(state.differences())
                 .as("see 'Formats on disk' in docs/develop/internals.md")
                 .isEmpty();
+    }
+
+    @Test
+    void anUpgradedClusterEnforcesNoPoliciesAndStoresNoneBeforeItIsFinalized() throws Exception {
+        EarlierHome.unpack("state-2.zip", home);
+        try (EarlierHome today = EarlierHome.lead(home, SECOND)) {
+            Await.until("the policies to be read", today.policies()::isCurrent);
+            assertThat(today.policies().state().enforces()).isFalse();
+            assertThatThrownBy(today.policies()
+                            .change(state -> new Policies.Changed<>(state.withSwitches(true, false), true))::join)
+                    .hasCauseInstanceOf(FormatLevelException.class);
+        }
     }
 
     private static AppDefinition app(Snapshot apps, String id) {

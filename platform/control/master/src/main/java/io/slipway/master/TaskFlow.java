@@ -119,7 +119,13 @@ final class TaskFlow {
                     : Reason.REASON_TASK_GROUP_UNAUTHORIZED;
             String why = String.valueOf(refused.getMessage());
             state.out.note("task-refused", "task", tasks.get(0).taskId().value(), "reason", why);
-            tasks.forEach(task -> refuse(framework, agent, task, reason, why, moment));
+            for (TaskInfo task : tasks) {
+                if (refused.isTemporary()) {
+                    dropForInvalidOffers(framework, task, why, moment);
+                } else {
+                    refuse(framework, agent, task, reason, why, moment);
+                }
+            }
             return false;
         }
         boolean launched = false;

@@ -13,6 +13,7 @@ import io.slipway.http.jetty.HttpServer;
 import io.slipway.master.MasterConfig;
 import io.slipway.membership.LocalUpgrade;
 import io.slipway.mesosapi.AgentId;
+import io.slipway.mesosapi.Confinement;
 import io.slipway.node.agent.LocalAgents;
 import io.slipway.node.master.Components;
 import io.slipway.node.master.ControlPlane;
@@ -30,6 +31,7 @@ import io.slipway.node.settings.VipSettings;
 import io.slipway.placement.Strategy;
 import io.slipway.probes.PrometheusClient;
 import io.slipway.resources.Resources;
+import io.slipway.resources.Value;
 import io.slipway.runtime.time.Clock;
 import io.slipway.scheduler.Scheduler;
 import io.slipway.topology.names.NodeDns;
@@ -48,6 +50,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -72,6 +76,7 @@ public final class LocalCluster implements Node {
     private final List<AgentConfig> agents;
     private final Optional<String> password;
     private final Scheduler scheduler;
+    private final List<String> isolation;
     private final Optional<InetSocketAddress> dns;
     private Consumer<String> notices = LOG::warn;
 
@@ -81,8 +86,10 @@ public final class LocalCluster implements Node {
             List<AgentConfig> agents,
             Optional<String> password,
             Scheduler scheduler,
+            List<String> isolation,
             Optional<InetSocketAddress> dns) {
         this.dns = dns;
+        this.isolation = isolation;
         this.password = password;
         this.scheduler = scheduler;
         this.process = process;
@@ -143,7 +150,33 @@ public final class LocalCluster implements Node {
         process.announce(home, url);
         LOG.info("ready at {}", url);
         Optional<String> password = createFirstAdmin(process, controlPlane.auth());
-        return new LocalCluster(process, url, configs, password, controlPlane.scheduler(), dns);
+        return new LocalCluster(
+                process,
+                url,
+                configs,
+                password,
+                controlPlane.scheduler(),
+                settings.auth() ? isolation(controlPlane) : List.of(),
+                dns);
+    }
+
+    /** What users with a login could expect, and do not get. */
+    private static List<String> isolation(ControlPlane controlPlane) {
+        if (!controlPlane.enforcesPolicies()) {
+            return List.of("  policies  not enforced on this home yet; see `slipway policy report`");
+        }
+        Set<Value> levels = controlPlane.master().view().join().agents().stream()
+                .flatMap(agent ->
+                        Stream.ofNullable(agent.info().attributes().values().get(Confinement.ATTRIBUTE)))
+                .collect(Collectors.toSet());
+        if (levels.contains(new Value.Text("none"))) {
+            return List.of(
+                    "  teams     not isolated, which needs root on Linux. Policies hold, but processes run as you:",
+                    "            they can read each other's files and secrets, and this home");
+        }
+        return levels.contains(new Value.Text("users"))
+                ? List.of("  teams     isolated only by file permissions, because there are no mount namespaces here")
+                : List.of();
     }
 
     /** Creates an admin if there are no users yet, and returns the generated password. */
@@ -215,6 +248,7 @@ public final class LocalCluster implements Node {
         if (settings.auth()) {
             lines.add("");
             lines.addAll(howToLogIn());
+            lines.addAll(isolation);
         }
         lines.add("");
         lines.add(String.format(

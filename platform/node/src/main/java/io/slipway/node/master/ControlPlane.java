@@ -204,6 +204,11 @@ public final class ControlPlane {
         return shared.auth();
     }
 
+    /** False while policies are only reported, and without logins. */
+    public boolean enforcesPolicies() {
+        return shared.policies().state().enforces();
+    }
+
     /** The DNS server of this master. */
     public NodeDns dns() {
         return shared.network().dns();

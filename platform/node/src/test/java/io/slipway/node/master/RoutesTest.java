@@ -146,7 +146,7 @@ class RoutesTest {
     void otherPathsOfAMesosMasterNeedTheSamePermissions() {
         HttpRequest subscribe =
                 MesosPaths.canonical(HttpRequest.of("POST", "/api/v1/scheduler", Headers.NONE, new byte[0]));
-        assertThat(Components.PATHS.need(subscribe)).isEqualTo(Need.OPERATE);
+        assertThat(Components.PATHS.need(subscribe)).isEqualTo(Need.DEVELOP);
         assertThat(Components.PATHS.follower(subscribe)).isEqualTo(Follower.REDIRECT);
         assertThat(Components.PATHS.need(MesosPaths.canonical(HttpRequest.get("/state"))))
                 .isEqualTo(Need.VIEW);

@@ -68,6 +68,7 @@ class AuthSystemTest {
 
             assertThat(add(url, text, "/team/a")).isZero();
             assertThat(add(url, text, "/other")).isEqualTo(1);
+            assertThat(cli(url, "policy", "show", "/team/a").out()).contains("are enforced", "run as team-team");
             slipway.kill();
             slipway.start();
             assertThat(slipway.output().split("password ", -1))

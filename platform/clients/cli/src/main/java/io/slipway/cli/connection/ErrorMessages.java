@@ -100,7 +100,7 @@ public final class ErrorMessages {
         }
         locks.forEach(deployment -> text.append(lock(deployment)).append(", or use --force."));
         packageLocks.forEach(deployment -> text.append(lock(deployment)).append("."));
-        if (failure.status() == 403) {
+        if (failure.status() == 403 && text.indexOf("slipway policy ") < 0) {
             text.append("\n'slipway auth whoami' shows your permissions; an admin grants more with 'slipway auth user")
                     .append(" grant UID ROLE [PATH]'.");
         }

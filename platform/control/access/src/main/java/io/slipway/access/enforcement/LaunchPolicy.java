@@ -36,7 +36,7 @@ public final class LaunchPolicy implements LaunchGuard {
     @Override
     public Optional<Confinement> admit(FrameworkInfo framework, List<TaskInfo> tasks) {
         if (!policies.isCurrent()) {
-            throw new Unauthorized("this master has not read all policies yet; launch the task again");
+            throw Unauthorized.forNow("this master has not read all policies yet; launch the task again");
         }
         FrameworkPaths.scope(framework).ifPresent(scope -> tasks.forEach(task -> checkWithin(scope, task)));
         Judge judge = new Judge(policies.state(), teams.view());
@@ -76,7 +76,7 @@ public final class LaunchPolicy implements LaunchGuard {
     /** Requests assign the user before they store a workload, but a change of policies can overtake one. */
     private Unauthorized withoutUser(PathId path) {
         var unused = teams.assignUser(path);
-        return new Unauthorized(path + " has no Unix user yet; launch the task again");
+        return Unauthorized.forNow(path + " has no Unix user yet; launch the task again");
     }
 
     /** The API takes a task for one of the app that its id names, and gives it that app's secrets. */

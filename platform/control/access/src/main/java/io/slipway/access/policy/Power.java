@@ -21,7 +21,7 @@ public enum Power {
     SECCOMP("unconfined", "the seccomp profile"),
     PARAMETER("log-driver", "the Docker parameter"),
     REGISTRY("registry.example.com/shop", "an image from"),
-    UNLIMITED("mem", "a limit far above what is booked of"),
+    UNLIMITED("mem", "to use far more than its booked"),
     PRIORITY("500", "the priority"),
     NO_PRIORITY("", "to run without a priority");
 
