@@ -43,24 +43,15 @@ public final class Room {
      * Where instances went.
      *
      * @param reasons why the next one does not fit, for the nodes that come closest; empty if all fit
-     * @param byQuota whether a node has room for it, but a quota does not
+     *
      */
-    public record Result(List<Seat> seats, List<String> reasons, boolean byQuota) {}
+    public record Result(List<Seat> seats, List<String> reasons) {}
 
     public Room(Fleet fleet, Strategy strategy) {
         fleet.agents().stream().filter(Fleet.Member::open).forEach(agent -> nodes.put(agent.id(), Node.of(agent)));
         this.free = new HashMap<>(fleet.room().agents());
         this.quotas = fleet.room().quotas();
         this.strategy = strategy;
-    }
-
-    /** A copy that changes on its own. */
-    public Room(Room other) {
-        nodes.putAll(other.nodes);
-        free = new HashMap<>(other.free);
-        quotas = other.quotas;
-        strategy = other.strategy;
-        other.charged.forEach((role, amounts) -> charged.put(role, new HashMap<>(amounts)));
     }
 
     /** Those that take tasks. */
@@ -134,7 +125,7 @@ public final class Room {
                 seats.add(seat);
             }
             if (seats.size() == count) {
-                return new Result(seats, List.of(), false);
+                return new Result(seats, List.of());
             }
             plan.failures()
                     .values()
@@ -142,7 +133,7 @@ public final class Room {
                             .filter(offer -> failure.firstRule(offer) != null)
                             .forEach(offer -> refusals.add(failure.rejections(offer))));
         }
-        return new Result(seats, overQuota.isEmpty() ? closest(refusals) : overQuota, !overQuota.isEmpty());
+        return new Result(seats, overQuota.isEmpty() ? closest(refusals) : overQuota);
     }
 
     /** Why an instance cannot start on a node once the tasks on {@code leaving} have ended. Changes nothing. */

@@ -33,6 +33,7 @@ import io.slipway.cli.release.ReleaseCommand;
 import io.slipway.cli.secret.SecretCommand;
 import io.slipway.cli.service.ServiceCommand;
 import io.slipway.cli.spark.SparkCommand;
+import io.slipway.cli.status.CapacityCommand;
 import io.slipway.cli.status.EventsCommand;
 import io.slipway.cli.status.HealthCommand;
 import io.slipway.cli.status.OpenCommand;
@@ -88,6 +89,7 @@ public final class CommandTree {
         nouns.put("status", StatusCommand.class);
         nouns.put("open", OpenCommand.class);
         nouns.put("top", TopCommand.class);
+        nouns.put("capacity", CapacityCommand.class);
         nouns.put("health", HealthCommand.class);
         nouns.put("events", EventsCommand.class);
         nouns.put("diagnose", DiagnoseCommand.class);

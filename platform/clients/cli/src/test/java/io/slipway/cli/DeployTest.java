@@ -474,6 +474,10 @@ class DeployTest {
 
     @Test
     void aDryRunChangesNothing() throws Exception {
+        door.on(
+                "POST /slipway/v1/capacity/fit",
+                200,
+                "{\"workloads\":[{\"summary\":\"no room\",\"reasons\":[\"too large\"]}]}");
         look(OLD, "0 RUNNING+ " + OLD);
         door.on("PUT /v2/apps/shop/cart", http -> {
             assertThat(http.query().first("dryRun")).contains("true");
@@ -487,6 +491,8 @@ class DeployTest {
         assertThat(run.out()).isEqualTo("""
             /shop/cart: cmd serve -> new; healthChecks removed
             step 1: RestartApplication /shop/cart
+            no room
+              too large
             Nothing was changed: this was a dry run.
             """);
     }

@@ -146,6 +146,11 @@ public final class SlipwayClient {
         return new Shares(api.get("/mesos/shares"));
     }
 
+    /** What is booked and used, and what still fits. */
+    public Capacity capacity() {
+        return new Capacity(api);
+    }
+
     /** The health of all nodes. */
     public Health health() {
         return new Health(api.get("/system/health/v1/report"));

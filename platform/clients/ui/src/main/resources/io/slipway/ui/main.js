@@ -25,6 +25,7 @@ const PAGES = {
   pipelines: { name: 'Pipelines', menu: 'Run', load: () => import('./pages/pipelines.js') },
   builds: { name: 'Build agents', menu: 'Run', load: () => import('./pages/builds.js') },
   nodes: { name: 'Nodes', menu: 'Cluster', load: () => import('./pages/nodes.js') },
+  capacity: { name: 'Capacity', menu: 'Cluster', load: () => import('./pages/capacity.js') },
   networking: { name: 'Networking', menu: 'Cluster', load: () => import('./pages/networking.js') },
   teams: { name: 'Teams', menu: 'Cluster', load: () => import('./pages/teams.js') },
   quotas: { name: 'Quotas', menu: 'Cluster', load: () => import('./pages/quotas.js') },

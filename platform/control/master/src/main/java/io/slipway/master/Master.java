@@ -212,6 +212,11 @@ public final class Master implements MasterAccess, AutoCloseable {
         return query((present, moment) -> present.agent(id));
     }
 
+    /** Returns what could be preempted now. */
+    public CompletableFuture<Prospect> prospect() {
+        return query(MasterCore::prospect);
+    }
+
     /** Returns why free resources are not offered. */
     @Override
     public CompletableFuture<List<Rejection>> rejections() {

@@ -215,6 +215,10 @@ final class MasterCore {
         return views.fleet(moment);
     }
 
+    Prospect prospect(Moment moment) {
+        return priorities.prospect(moment);
+    }
+
     Headroom headroom() {
         return offering.reservations().headroom();
     }

@@ -10,6 +10,8 @@ import io.slipway.master.preemption.Victim;
 import io.slipway.master.preemption.Victims;
 import io.slipway.master.tasks.Task;
 import io.slipway.mesosapi.AgentId;
+import io.slipway.mesosapi.FrameworkId;
+import io.slipway.mesosapi.TaskPriority;
 import io.slipway.resources.Resources;
 import io.slipway.resources.Revocable;
 import java.time.Duration;
@@ -18,12 +20,10 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds room for waiting tasks, one demand after the other. Room that is free or offered comes first: it is counted, and
@@ -40,7 +40,7 @@ final class PreemptionRound {
     private final Promises promises;
     private final Moment moment;
     private final QuotaLedger quotas;
-    private final Map<PreemptibleTasks.Workload, Integer> losses;
+    private final Protections protections;
     private final List<Site> sites = new ArrayList<>();
 
     private static final class Site {
@@ -71,7 +71,7 @@ final class PreemptionRound {
         this.promises = promises;
         this.moment = moment;
         this.quotas = state.allocator.ledger();
-        this.losses = state.preemptible.losses();
+        this.protections = new Protections(state, quotas);
         Map<AgentId, List<Task>> going =
                 state.preemptible.going(moment).stream().collect(Collectors.groupingBy(Task::agentId));
         going.values()
@@ -156,10 +156,10 @@ final class PreemptionRound {
     private Optional<Option> withVictims(Site site, List<Need> needs, Waiter waiter) {
         List<Victim> lower = candidates(site, waiter);
         return needs.stream()
-                .flatMap(need -> Victims.choose(
-                        need, site.expected, quotas, lower, some -> canBeSpared(some) && keepGuarantees(need, some))
-                        .map(victims -> option(site, need, victims))
-                        .stream())
+                .flatMap(need ->
+                        Victims.choose(need, site.expected, quotas, lower, some -> protections.allow(need, some))
+                                .map(victims -> option(site, need, victims))
+                                .stream())
                 .min(Option.BEST);
     }
 
@@ -172,49 +172,14 @@ final class PreemptionRound {
         return state.preemptible.candidates(site.agent.id(), waiter.priority(), waiter.workload(), moment.now());
     }
 
-    private boolean canBeSpared(List<Victim> some) {
-        return indispensable(some) == null;
-    }
-
-    /** One of a workload that cannot spare so many; null if all can. */
-    private @Nullable Victim indispensable(List<Victim> some) {
-        Map<PreemptibleTasks.Workload, Integer> more = new HashMap<>();
-        for (Victim victim : some) {
-            Integer spare = Objects.requireNonNull(state.frameworks.find(victim.framework()))
-                    .terms()
-                    .spare()
-                    .get(victim.workload());
-            if (spare != null
-                    && victim.activity() == Victim.Activity.BUSY
-                    && more.merge(workload(victim), 1, Integer::sum) + losses.getOrDefault(workload(victim), 0)
-                            > spare) {
-                return victim;
-            }
-        }
-        return null;
-    }
-
-    private static PreemptibleTasks.Workload workload(Victim victim) {
-        return new PreemptibleTasks.Workload(victim.framework(), victim.workload());
-    }
-
-    private boolean keepGuarantees(Need need, List<Victim> some) {
-        return guaranteed(need, some) == null;
-    }
-
-    /** One of another role that would have less than its guarantee; null if none would. */
-    private @Nullable Victim guaranteed(Need need, List<Victim> some) {
-        Map<String, Resources> lost = new HashMap<>();
-        for (Victim victim : some) {
-            if (quotas.hasGuarantee(victim.role())
-                    && !need.sharesQuotaWith(victim)
-                    && !quotas.canLose(
-                            victim.role(),
-                            lost.merge(Quota.owner(victim.role()), victim.resources(), Resources::plus))) {
-                return victim;
-            }
-        }
-        return null;
+    /** What this round would start from, for a forecast. The round cannot be used afterwards. */
+    Prospect prospect() {
+        PreemptibleTasks.Workload nobody = new PreemptibleTasks.Workload(new FrameworkId("none"), "");
+        Map<AgentId, List<Victim>> all = new HashMap<>();
+        sites.forEach(site -> all.put(
+                site.agent.id(),
+                state.preemptible.candidates(site.agent.id(), TaskPriority.MAX, nobody, moment.now())));
+        return new Prospect(all, quotas, protections);
     }
 
     private void take(Waiter waiter, Option option) {
@@ -224,7 +189,7 @@ final class PreemptionRound {
             state.preemptible.preempt(site.agent, victim, waiter.demand(), moment);
             freed = freed.plus(victim.resources());
             quotas.charge(victim.role(), victim.resources(), -1);
-            losses.merge(workload(victim), victim.activity() == Victim.Activity.BUSY ? 1 : 0, Integer::sum);
+            protections.lose(victim);
         }
         Resources taken = option.need.take(site.expected, freed, moment.now().toEpochMilli());
         quotas.charge(option.need.role(), taken, 1);
@@ -268,12 +233,12 @@ final class PreemptionRound {
     }
 
     private String protection(Need need, List<Victim> victims) {
-        Victim needed = indispensable(victims);
+        Victim needed = protections.indispensable(victims);
         if (needed != null) {
             return "could preempt " + needed.workload()
                     + ", but that cannot spare more instances; see its minimumHealthCapacity";
         }
-        Victim guaranteed = guaranteed(need, victims);
+        Victim guaranteed = protections.guaranteed(need, victims);
         return guaranteed == null
                 ? "preempts nothing, because quotas allow role " + need.role() + " no more; see 'slipway quota list'"
                 : "could preempt " + guaranteed.workload() + ", but role " + Quota.owner(guaranteed.role())

@@ -339,4 +339,8 @@ final class Priorities {
                 ? state.unoffered(agent)
                 : state.allocator.free(agent.id().value());
     }
+
+    Prospect prospect(Moment moment) {
+        return new PreemptionRound(state, offering, promises, moment).prospect();
+    }
 }

@@ -114,7 +114,8 @@ public final class OverviewApi implements HttpHandler {
                 200, Headers.of("Content-Type", "application/json", "Cache-Control", "no-store"), Json.bytes(json));
     }
 
-    private static HttpResponse failed(Throwable failure) {
+    /** The response to a refusal, or to a master that cannot answer. Other failures are thrown again. */
+    public static HttpResponse failed(Throwable failure) {
         Throwable cause = Failures.cause(failure);
         if (cause instanceof ApiError error) {
             return HttpResponse.json(error.status(), Json.bytes(error.body()));

@@ -26,6 +26,7 @@ import io.slipway.scheduler.http.Snapshot;
 import io.slipway.scheduler.inplace.ImagePuller;
 import io.slipway.scheduler.journal.Entry;
 import io.slipway.scheduler.operations.Operations;
+import io.slipway.scheduler.operations.Outlook;
 import io.slipway.scheduler.operations.Releases;
 import io.slipway.scheduler.snapshot.SchedulerSnapshot;
 import java.time.Duration;
@@ -36,6 +37,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,8 +48,10 @@ public final class Scheduler implements AutoCloseable {
     private final Engine engine;
     private final SchedulerApi api;
     private final Ids ids;
+    private final SchedulerConfig config;
 
-    private Scheduler(Engine engine, Ids ids) {
+    private Scheduler(SchedulerConfig config, Engine engine, Ids ids) {
+        this.config = config;
         this.engine = engine;
         this.ids = ids;
         this.api = new EngineApi(engine, ids);
@@ -66,7 +70,7 @@ public final class Scheduler implements AutoCloseable {
             ReplicatedLog log,
             SchedulerGateway gateway,
             Consumer<ApiEvent> events) {
-        return new Scheduler(new Engine(config, context, log, gateway, events), context.ids());
+        return new Scheduler(config, new Engine(config, context, log, gateway, events), context.ids());
     }
 
     /** The scheduler's health. */
@@ -117,6 +121,12 @@ public final class Scheduler implements AutoCloseable {
     /** See {@link Operations#groupsWithVolumes}. */
     public CompletableFuture<Operations.GroupsWithVolumes> groupsWithVolumes() {
         return engine.submit(builder -> new Operations(builder, ids).groupsWithVolumes());
+    }
+
+    /** The state as it would be after a change, which is not made. Fails like a change that is refused. */
+    public CompletableFuture<Outlook> outlook(UnaryOperator<Group> change) {
+        return engine.submit(builder ->
+                Decision.reply(Outlook.of(builder.core(), change, config.defaultAcceptedRoles(), config.placement())));
     }
 
     /** Where the checks of releases send their queries and commands. */

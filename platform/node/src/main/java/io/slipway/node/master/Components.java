@@ -48,6 +48,7 @@ import io.slipway.output.MasterLog;
 import io.slipway.output.NestedContainers;
 import io.slipway.overview.OverviewApi;
 import io.slipway.overview.Sources;
+import io.slipway.overview.capacity.CapacityApi;
 import io.slipway.packages.Packages;
 import io.slipway.packages.PackagesConfig;
 import io.slipway.packages.http.CosmosHandler;
@@ -121,6 +122,7 @@ public final class Components {
             Wiring.running(EndpointsApi.COMPONENT, Components::endpoints),
             Wiring.running(TrafficApi.COMPONENT, Components::traffic),
             Wiring.serving(OverviewApi.COMPONENT, Components::overview),
+            Wiring.serving(CapacityApi.COMPONENT, Components::capacity),
             Wiring.serving(UiPages.COMPONENT, context -> new UiPages()),
             Wiring.serving(IndexPage.COMPONENT, context -> new IndexPage()));
 
@@ -342,6 +344,11 @@ public final class Components {
     private static Started traffic(Wiring.Context context) {
         TrafficApi api = new TrafficApi(context.shared().scheduler().proxies());
         return Started.serving(api).withClose(api::close);
+    }
+
+    private static HttpHandler capacity(Wiring.Context context) {
+        SharedComponents shared = context.shared();
+        return new CapacityApi(shared.scheduler(), shared.master(), shared.jobs()::read);
     }
 
     private static HttpHandler overview(Wiring.Context context) {

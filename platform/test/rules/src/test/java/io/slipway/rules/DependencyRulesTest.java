@@ -74,7 +74,7 @@ class DependencyRulesTest {
             may("vips", "endpoints http runtime json marathonapi"),
             may("services", "endpoints membership replication http runtime " + API),
             may("autoscale", "endpoints membership replication http runtime json marathonapi"),
-            may("overview", "master scheduler jobs events replication http runtime resources " + API),
+            may("overview", "master scheduler jobs placement events replication http runtime resources " + API),
             may(
                     "topology",
                     "dns vips routing master scheduler membership endpoints replication mesosapi marathonapi resources json http runtime"),

@@ -51,6 +51,39 @@ class ObserveSystemTest {
         }
     }
 
+    @Test
+    void anAppOnEveryNodeIsForecastMeasuredAndDrained() throws IOException {
+        try (Slipway slipway = Slipway.up(folder.resolve("home"), "--agents", "2", "--resources", "cpus:2;mem:1024")) {
+            String file = Files.writeString(folder.resolve("logs.json"), """
+                    {"id":"/ops/logs","cmd":"sleep 3600","cpus":1,"mem":256,"everyNode":true}""").toString();
+            assertThat(slipway.cli("deploy", "-f", file, "--dry-run").out()).contains("/ops/logs fits: 2 instances");
+            slipway.send("POST", "/v2/apps", Files.readString(Path.of(file)));
+            List<String> agents = slipway.awaitRunning("ops/logs", 2, SOON).stream()
+                    .map(task -> task.path("slaveId").asText())
+                    .toList();
+            assertThat(agents).doesNotHaveDuplicates();
+
+            Slipway.await(
+                    "an agent to report its usage",
+                    Duration.ofMinutes(2),
+                    () -> slipway.json("/slipway/v1/capacity?observed=0")
+                            .path("oversized")
+                            .get(0));
+            assertThat(slipway.cli("capacity", "--observed", "0").out())
+                    .contains("2 (50 %) booked of 4", "256 MiB -> ", "everything still fits");
+
+            Slipway.Outcome drain = slipway.cli("node", "drain", agents.get(0));
+            assertThat(drain.exitCode()).as(drain.err()).isZero();
+            Slipway.await(
+                    "the end of the drain",
+                    SOON,
+                    () -> slipway.get("/mesos/slaves").body().contains("DRAINED") ? true : null);
+            assertThat(slipway.running("ops/logs"))
+                    .extracting(task -> task.path("slaveId").asText())
+                    .containsExactly(agents.get(1));
+        }
+    }
+
     private static void metricsAreDocumented(Slipway slipway) throws IOException {
         String scrape = Slipway.await("the master to count its agents, which it does each second", SOON, () -> {
             String now = slipway.get("/metrics", "Accept", "text/plain").body();

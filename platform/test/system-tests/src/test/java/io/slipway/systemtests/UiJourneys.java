@@ -34,7 +34,7 @@ abstract class UiJourneys extends UiPart {
         ui.fill("Memory", "32");
         ui.field("CPUs").clear();
         ui.field("CPUs").pressSequentially("64.05");
-        ui.sees("no node has room");
+        ui.sees("does not fit: room for 0 of 2 instances");
         ui.inspect("create");
         ui.click("Deploy");
 

@@ -61,6 +61,7 @@ abstract class UiPagesAndLimits extends UiPart {
                 vips | networking | /shop/web
                 edge | networking/edge | shop.example.com
                 dns | networking/dns?name=cart.shop.marathon.mesos | 127.0.0.
+                capacity | capacity | Without the largest node
                 quotas | quotas | marathon
                 secrets | secrets | /db
                 users | users | vera

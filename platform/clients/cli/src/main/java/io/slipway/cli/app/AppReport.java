@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Describes the state of an app: its tasks, what it waits for, its last failure, and its deployments. */
 public final class AppReport {
@@ -72,6 +73,16 @@ public final class AppReport {
                 .forEach(task -> lines.add(task.id() + " is " + stateOf(task) + ": " + task.message())));
         app.flatMap(App::lastFailure).ifPresent(failure -> lines.addAll(failure(failure)));
         return lines;
+    }
+
+    /** The nodes that the deployment of an app or pod on every node did not wait for, with the reasons. */
+    public List<String> passedOver(String id, List<String> behind) {
+        Stream<String> waiting = client.queue().find(id).stream()
+                .flatMap(entry -> WaitReasons.of(entry).stream())
+                .map(reason -> "an instance waits: " + reason);
+        return Stream.concat(waiting, behind.stream())
+                .map(line -> id + ": " + line)
+                .toList();
     }
 
     /** A summary in one line: how many instances run, are healthy, and are starting. */

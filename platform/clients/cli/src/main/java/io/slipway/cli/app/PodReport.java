@@ -28,7 +28,7 @@ public final class PodReport {
 
     /** What keeps it from running, the most telling first; nothing if all instances run. */
     public static List<String> obstacles(SlipwayClient client, Pod pod) {
-        List<String> lines = new ArrayList<>();
+        List<String> lines = new ArrayList<>(pod.behind());
         if (pod.running() >= pod.wanted()) {
             return lines;
         }

@@ -10,6 +10,7 @@ import io.slipway.client.Deployment;
 import io.slipway.client.Pod;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.Task;
+import io.slipway.client.json.Json;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,17 +49,33 @@ public final class Rollout {
         apps.forEach(id -> awaitPlan(id, limit));
         for (String id : apps) {
             Optional<App> app = client.apps().find(id);
-            if (app.isPresent() && !app.get().ready()) {
+            if (app.filter(one -> isOnEveryNode(one.json()) && one.running() > 0)
+                    .isPresent()) {
+                warnOfNodes(id, app.get().behind());
+            } else if (app.isPresent() && !app.get().ready()) {
                 throw new CommandException("the deployment of " + id + " ended before the app was ready: "
                         + AppReport.summary(app.get()) + "\n" + String.join("\n", report.obstacles(id)));
             }
             Optional<Pod> pod =
                     app.isPresent() ? Optional.empty() : client.pods().find(id);
-            if (pod.isPresent() && pod.get().running() < pod.get().wanted()) {
+            if (pod.filter(one -> isOnEveryNode(one.json()) && one.running() > 0)
+                    .isPresent()) {
+                warnOfNodes(id, pod.get().behind());
+            } else if (pod.isPresent() && pod.get().running() < pod.get().wanted()) {
                 throw new CommandException(
                         "the deployment of " + id + " ended before the pod was ready: " + summary(pod.get()));
             }
         }
+    }
+
+    private static boolean isOnEveryNode(Json status) {
+        return status.get("coverage").isObject();
+    }
+
+    private void warnOfNodes(String id, List<String> behind) {
+        new AppReport(client, context.clock().now())
+                .passedOver(id, behind)
+                .forEach(line -> context.terminal().note("slipway: warning: " + line));
     }
 
     /** Waits for the steps after the last restart: until then no other plan can restart nodes. */

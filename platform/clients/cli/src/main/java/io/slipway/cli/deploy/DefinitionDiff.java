@@ -38,6 +38,10 @@ final class DefinitionDiff {
             "container",
             "healthChecks",
             "dependencies",
+            "everyNode",
+            "preferences",
+            "priority",
+            "revocable",
             "autoscale");
 
     /** The parts of {@code autoscale} without a default. */

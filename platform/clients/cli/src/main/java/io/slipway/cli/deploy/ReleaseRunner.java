@@ -1,5 +1,6 @@
 package io.slipway.cli.deploy;
 
+import io.slipway.cli.app.AppReport;
 import io.slipway.cli.app.LastOutput;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Context;
@@ -7,6 +8,7 @@ import io.slipway.cli.connection.UiLinks;
 import io.slipway.cli.release.ReleaseProgress;
 import io.slipway.cli.terminal.Format;
 import io.slipway.client.App;
+import io.slipway.client.Capacity;
 import io.slipway.client.ClientException;
 import io.slipway.client.Master;
 import io.slipway.client.Release;
@@ -134,12 +136,16 @@ final class ReleaseRunner {
                                 .map(action -> action.action() + " " + action.app())
                                 .toList()))
                 .toList();
+        Optional<Capacity.Forecast> forecast = forecast();
         if (request.json) {
             context.terminal()
                     .json(Json.object()
                             .with("apps", Json.texts(desired.ids()))
                             .with("differences", Json.texts(differences()))
                             .with("steps", Json.texts(steps))
+                            .with(
+                                    "placement",
+                                    forecast.map(Capacity.Forecast::json).orElse(Json.NULL))
                             .with("warnings", Json.texts(warnings())));
             return;
         }
@@ -148,7 +154,21 @@ final class ReleaseRunner {
         for (int i = 0; i < steps.size(); i++) {
             context.terminal().line("step " + (i + 1) + ": " + steps.get(i));
         }
+        forecast.ifPresent(known -> known.workloads().forEach(fit -> fit.lines().forEach(context.terminal()::line)));
         context.terminal().line("Nothing was changed: this was a dry run.");
+    }
+
+    /** Empty for a master of a release that makes no forecasts, which refuses the path as unknown. */
+    private Optional<Capacity.Forecast> forecast() {
+        try {
+            return Optional.of(client.capacity()
+                    .fit(Json.array(desired.apps()), !request.policy.strategy().equals("rolling")));
+        } catch (ClientException e) {
+            if (e.status() == 403 || e.status() == 404) {
+                return Optional.empty();
+            }
+            throw e;
+        }
     }
 
     /** Runs the release. @throws CommandException with the exit code for the result, unless it is live */
@@ -214,6 +234,11 @@ final class ReleaseRunner {
     private void end(ClusterRelease release, Release now) {
         if (now.state().equals(Release.LIVE)) {
             log.line("live: " + watch.summary());
+            AppReport report = new AppReport(client, context.clock().now());
+            watch.last().apps().stream()
+                    .filter(app -> app.json().get("coverage").isObject())
+                    .flatMap(app -> outageRetry.retry(() -> report.passedOver(app.id(), app.behind())).stream())
+                    .forEach(line -> log.detail("warning: " + line));
             reportLive();
             return;
         }

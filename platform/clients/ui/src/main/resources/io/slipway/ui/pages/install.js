@@ -14,6 +14,7 @@ import { optionSections } from '../forms/schema.js';
 import { useWork } from '../parts/actions.js';
 import { Card, Copy, Facts, Loaded, Note, Problem } from '../parts/basics.js';
 import { FIELD, Value } from '../parts/diff.js';
+import { Fits, forecast } from '../parts/forecast.js';
 import { Table } from '../parts/table.js';
 
 const appsOf = spec => (spec.apps || spec.groups ? [...spec.apps ?? [], ...(spec.groups ?? []).flatMap(appsOf)] : [spec]);
@@ -28,6 +29,11 @@ export function Needs({ spec }) {
       ['Id', spec.id], ['Instances', number(sum(() => 1))], ['CPUs', number(sum(app => app.cpus))],
       ['Memory', mebibytes(sum(app => app.mem))], ['Disk', disk > 0 && mebibytes(disk)],
     ]} />`;
+}
+
+function Room({ spec }) {
+  const { data } = useData(`room ${JSON.stringify(spec)}`, { load: signal => forecast(spec, signal), once: true });
+  return html`<${Fits} of=${data ?? []} />`;
 }
 
 function Options({ sections, form }) {
@@ -75,7 +81,7 @@ function Review({ definition, sections, before, options, spec }) {
       <${Card} title=${count(changed.length, 'changed option')} aside=${html`<${Copy} text=${pretty(options)} label="Copy as JSON" />`}>
         <${Table} label="Changed options" columns=${columns} rows=${changed} />
       <//>
-      <${Card} title="What it takes from the cluster">${spec && html`<${Needs} spec=${spec} />`}<//>
+      <${Card} title="What it takes from the cluster">${spec && html`<${Needs} spec=${spec} /><${Room} spec=${spec} />`}<//>
     </div>`;
 }
 

@@ -1,14 +1,15 @@
 // Creates and edits apps and pods, with the same form.
 import { html } from 'htm/preact';
 import { useMemo } from 'preact/hooks';
-import { exchange, get, OVERVIEW, withQuery } from '../core/api.js';
+import { exchange, withQuery } from '../core/api.js';
 import { useData } from '../core/data.js';
-import { count, sentence } from '../core/format.js';
+import { sentence } from '../core/format.js';
 import { go, here, links } from '../core/router.js';
 import { may, ownFolder } from '../core/session.js';
 import { DocumentEditor } from '../forms/document.js';
 import { appSections, blankContainer, podSections } from '../forms/sections.js';
 import { announce, groupCrumbs, Heading, Loaded, Note, Tabs } from '../parts/basics.js';
+import { Fits, forecast } from '../parts/forecast.js';
 import { definition, detailsPath, replace, withInstances } from './operations.js';
 
 /** A document with containers is a pod, also when it has been pasted into the form of an app. */
@@ -16,16 +17,11 @@ const isPod = spec => 'containers' in spec;
 
 const sections = isNew => spec => (isPod(spec) ? podSections : appSections)(spec, isNew);
 
-/** The answer of a dry run, and how many nodes have room for an instance. */
+/** The answer of a dry run, and whether its instances find room. */
 async function verdict(spec, { warnings }, signal) {
-  const parts = isPod(spec) ? spec.containers.map(container => container.resources) : [spec];
-  const needs = ['cpus', 'mem', 'disk', 'gpus'].map(name =>
-    [name, parts.reduce((sum, part) => sum + (part?.[name] ?? 0), 0).toFixed(3)]);
-  const { total } = await get(withQuery(`${OVERVIEW}/nodes`, { ...Object.fromEntries(needs), limit: 1 }), signal);
   return html`
-    ${total > 0
-      ? html`<span>It is valid. ${count(total, 'node')} ${total === 1 ? 'has' : 'have'} room, roles and constraints aside.</span>`
-      : html`<${Note} kind="wait">It is valid, but no node has room for another instance now. It would wait.<//>`}
+    <span>It is valid.</span>
+    <${Fits} of=${await forecast(spec, signal)} />
     ${warnings && html`<small class="wait">${sentence(warnings)}</small>`}`;
 }
 

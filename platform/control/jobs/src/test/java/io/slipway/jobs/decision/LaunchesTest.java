@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.jobs.definition.Job;
 import io.slipway.jobs.definition.JobJson;
 import io.slipway.jobs.definition.RunTemplate;
+import io.slipway.jobs.state.Attempt;
 import io.slipway.jobs.state.JobEntry;
 import io.slipway.jobs.state.JobsRecord;
 import io.slipway.jobs.state.JobsState;
@@ -20,6 +21,7 @@ import io.slipway.mesosapi.Filters;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.Offer;
 import io.slipway.mesosapi.OfferId;
+import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.resources.Attributes;
 import io.slipway.resources.Resources;
@@ -98,5 +100,24 @@ class LaunchesTest {
                 .containsExactly("Accept", "Decline");
         assertThat(changes.decide(true).effects())
                 .contains(new Effect.Send(new Call.Decline(List.of(new OfferId("2")), Filters.DEFAULT)));
+    }
+
+    @Test
+    void aRunPrefersAHostWithoutAnotherRunOfItsJob() {
+        Job job = JobJson.job(Json.parse("""
+                {"id":"j","run":{"cmd":"run","preferences":[{"constraint":["hostname","UNIQUE"]}]}}"""), null).job();
+        Run running = Run.created("j", "r0", null, NOON, NOON)
+                .with(Attempt.launched(new TaskId("j_r0.1"), new AgentId("agent-1"), "node-1", NOON));
+        Changes changes = new Changes(
+                with(JobsState.EMPTY, job).apply(new JobsRecord.RunPut(running)), NOON, new Ids(new Random(1)));
+
+        Launches.launch(
+                changes,
+                List.of(offer("1", "cpus:8;mem:512"), offer("2", "cpus:1;mem:512")),
+                TASKS,
+                Group.empty(PathId.ROOT, NOON),
+                0);
+
+        assertThat(job(changes, "j").runs().get("r1").task().map(Attempt::host)).contains("node-2");
     }
 }

@@ -93,7 +93,8 @@ public final class NodeRows {
         return rows;
     }
 
-    private static String status(AgentView agent) {
+    /** Such as {@code active} or {@code draining}. */
+    public static String status(AgentView agent) {
         Deactivation state = agent.deactivation();
         if (!agent.connected()) {
             return "disconnected";

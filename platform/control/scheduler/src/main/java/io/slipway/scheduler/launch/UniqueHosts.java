@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The rules of the label {@link ServiceLabels#UNIQUE_HOSTS}. Pure. */
-final class UniqueHosts {
+public final class UniqueHosts {
     private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.[0-9]+){3}");
     private static final Set<String> HOST_FIELDS = Set.of("hostname", "@hostname");
 
@@ -27,7 +27,8 @@ final class UniqueHosts {
      * trials; if the app has a constraint of its own for hosts; and if its instances share a host already, because it
      * was installed on too few.
      */
-    static boolean applies(RunSpec app, Collection<VolumeLocation> volumes, Supplier<Stream<String>> agentHosts) {
+    public static boolean applies(
+            RunSpec app, Collection<VolumeLocation> volumes, Supplier<Stream<String>> agentHosts) {
         if (!"true".equals(app.labels().get(ServiceLabels.UNIQUE_HOSTS))
                 || app.constraints().stream().anyMatch(constraint -> HOST_FIELDS.contains(constraint.field()))
                 || agentHosts.get().allMatch(host -> LOOPBACK.matcher(host).matches())) {
@@ -39,7 +40,7 @@ final class UniqueHosts {
     }
 
     /** The nodes of running instances, and those to which others will return. */
-    static List<Node> taken(RunSpec app, Collection<VolumeLocation> volumes, List<Node> running) {
+    public static List<Node> taken(RunSpec app, Collection<VolumeLocation> volumes, List<Node> running) {
         List<Node> nodes = new ArrayList<>(running);
         for (VolumeLocation home : homes(app, volumes)) {
             if (running.stream().noneMatch(node -> node.agentId().equals(home.agentId()))) {

@@ -1,0 +1,112 @@
+package io.slipway.overview.capacity;
+
+import io.slipway.http.HttpHandler;
+import io.slipway.http.HttpRequest;
+import io.slipway.http.HttpResponse;
+import io.slipway.http.Router;
+import io.slipway.http.paths.Component;
+import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Shows;
+import io.slipway.http.paths.Sight;
+import io.slipway.jobs.state.JobsState;
+import io.slipway.json.JsonCodec;
+import io.slipway.marathonapi.ApiError;
+import io.slipway.marathonapi.AppRequests;
+import io.slipway.marathonapi.Group;
+import io.slipway.marathonapi.PathId;
+import io.slipway.master.Master;
+import io.slipway.master.Prospect;
+import io.slipway.master.view.MasterView;
+import io.slipway.mesosapi.Fleet;
+import io.slipway.overview.OverviewApi;
+import io.slipway.scheduler.Scheduler;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/** {@code /slipway/v1/capacity}; see {@code docs/cluster/capacity.md}. Thread-safe; nothing is worked out on a loop. */
+public final class CapacityApi implements HttpHandler {
+    private static final String PATH = "/slipway/v1/capacity";
+
+    /** What it serves. */
+    public static final Component COMPONENT = Component.of("capacity", PATH)
+            .serves("GET", PATH, Need.VIEW, "what is booked and used")
+            .serves("POST", PATH + "/fit", Need.VIEW, "whether a definition fits; changes nothing")
+            .shows(PATH + "(/fit)?", Shows.OWN);
+
+    private static final String OBSERVED_SECONDS = "600";
+
+    private final Scheduler scheduler;
+    private final Master master;
+    private final Supplier<CompletableFuture<JobsState>> jobs;
+    private final Router router = new Router();
+
+    private record Verdict(boolean fits, List<Fit> workloads) {}
+
+    public CapacityApi(Scheduler scheduler, Master master, Supplier<CompletableFuture<JobsState>> jobs) {
+        this.scheduler = scheduler;
+        this.master = master;
+        this.jobs = jobs;
+        on("GET", PATH, this::report);
+        on("POST", PATH + "/fit", this::fit);
+    }
+
+    private void on(String method, String path, Function<HttpRequest, CompletionStage<Object>> answer) {
+        router.on(
+                method,
+                path,
+                (request, parameters) -> CompletableFuture.completedStage(request)
+                        .thenCompose(answer)
+                        .<HttpResponse>thenApply(result -> HttpResponse.json(200, JsonCodec.PLAIN.bytes(result)))
+                        .exceptionally(OverviewApi::failed));
+    }
+
+    @Override
+    public CompletionStage<? extends HttpResponse> handle(HttpRequest request) {
+        return router.handle(request);
+    }
+
+    private CompletionStage<Object> report(HttpRequest request) {
+        String seconds = request.query().first("observed").orElse(OBSERVED_SECONDS);
+        if (!seconds.matches("\\d{1,9}")) {
+            throw ApiError.badRequest("observed '" + seconds + "': expected a number of seconds, such as 3600");
+        }
+        return state(UnaryOperator.identity())
+                .thenApplyAsync(state -> CapacityReport.of(
+                        state,
+                        request.query().first("without").orElse(""),
+                        Duration.ofSeconds(Long.parseLong(seconds)),
+                        Sight.of(request)));
+    }
+
+    private CompletionStage<Object> fit(HttpRequest request) {
+        Draft draft = Draft.read(AppRequests.parse(request.body()));
+        for (PathId id : draft.ids()) {
+            if (!Sight.of(request).sees(id.toString())) { // the answer tells whether a guess equals the definition
+                throw new ApiError(403, Sight.hidden(id.toString()));
+            }
+        }
+        return state(draft.change()).thenApplyAsync(state -> {
+            Forecast forecast = new Forecast(state, request.query().flag("staged", false));
+            List<Fit> all =
+                    draft.job().map(job -> List.of(forecast.run(job))).orElseGet(() -> forecast.deploy(draft.ids()));
+            return new Verdict(all.stream().allMatch(Fit::fits), all);
+        });
+    }
+
+    private CompletableFuture<ClusterState> state(UnaryOperator<Group> change) {
+        return scheduler.outlook(change).thenCompose(outlook -> {
+            CompletableFuture<MasterView> view = master.view();
+            CompletableFuture<Fleet> fleet = master.schedulerGateway().fleet();
+            CompletableFuture<Prospect> prospect = master.prospect();
+            return CompletableFuture.allOf(view, fleet, prospect)
+                    .thenCombine(
+                            jobs.get(),
+                            (done, all) -> new ClusterState(outlook, view.join(), fleet.join(), prospect.join(), all));
+        });
+    }
+}
