@@ -2,6 +2,7 @@ package io.slipway.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import io.slipway.testing.Await;
 import io.slipway.testing.Commands;
 import io.slipway.testing.LongTest;
@@ -42,8 +43,17 @@ class SsoSystemTest {
             provider.serve(List.of(url));
             provider.putAnnInto("sellers");
             assertThat(setUp(url, admin, provider, "mistyped")).contains("refuses the client 'slipway'");
-            assertThat(setUp(url, admin, provider, Glewlwyd.SECRET, "--role=sellers=developer:/shop"))
-                    .contains("is on", url + "/login/sso/callback");
+            assertThat(setUp(url, admin, provider, Glewlwyd.SECRET)).contains("is on", url + "/login/sso/callback");
+            for (String command :
+                    List.of("team create shop --developer-group sellers", "policy set --hide-definitions")) {
+                Slipway.Outcome outcome = Slipway.run(environment(url, admin), SOON, command.split(" "));
+                assertThat(outcome.exitCode()).as(outcome.err()).isZero();
+            }
+            for (String app : List.of("shop/cart", "bank/ledger")) {
+                assertThat(cluster.send("PUT", "/v2/apps/" + app, "{\"cmd\":\"true\",\"instances\":0}")
+                                .statusCode())
+                        .isEqualTo(201);
+            }
             HttpClient ann = provider.browserOfAnn();
             logInWithChromium(url);
             logInWithCommand(url, ann, "--no-browser");
@@ -163,6 +173,21 @@ class SsoSystemTest {
             browser.sees("sso:ann");
             browser.sees("There are no API tokens.");
             browser.seesNo("Change my password");
+            List<String> refused = new ArrayList<>();
+            browser.page().onResponse(response -> {
+                if (response.status() == 403) {
+                    refused.add(response.url());
+                }
+            });
+            for (String page : List.of("", "services", "nodes", "teams")) {
+                browser.open("/ui/" + page);
+                browser.page().locator("main h1").waitFor();
+                PlaywrightAssertions.assertThat(browser.page().locator(".loading"))
+                        .hasCount(0);
+                browser.seesNo("bank");
+            }
+            browser.sees("shop");
+            assertThat(refused).isEmpty();
         }
     }
 

@@ -1,18 +1,20 @@
 package io.slipway.cli.auth;
 
+import com.sun.net.httpserver.HttpServer;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.connection.WebBrowser;
 import io.slipway.client.Accounts;
 import io.slipway.client.json.Json;
-import io.slipway.http.HttpResponse;
 import io.slipway.http.Query;
-import io.slipway.http.Router;
-import io.slipway.http.jetty.HttpServer;
-import io.slipway.http.jetty.HttpServerConfig;
 import io.slipway.runtime.files.Sha256;
 import io.slipway.runtime.id.Ids;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -42,13 +44,9 @@ record BrowserLogin(Context context, Accounts accounts, URI cluster) {
 
     private Json through(WebBrowser browser, String start, String verifier) {
         CompletableFuture<Query> result = new CompletableFuture<>();
-        Router router = new Router().on("GET", "/" + Sha256.of(verifier), (request, path) -> {
-            result.complete(request.query());
-            return CompletableFuture.completedStage(
-                    HttpResponse.text(200, "Slipway: you can close this page. The result is in your terminal."));
-        });
-        try (HttpServer server = HttpServer.start(HttpServerConfig.loopback(0), router)) {
-            String address = start + "&port=" + server.port();
+        HttpServer server = listen("/" + Sha256.of(verifier), result);
+        try {
+            String address = start + "&port=" + server.getAddress().getPort();
             context.terminal().note("Continue in your browser (or use --no-browser; for a local account, --user):");
             context.terminal().err().printf("%n  %s%n%n", address).flush();
             browser.open(address);
@@ -59,6 +57,33 @@ record BrowserLogin(Context context, Accounts accounts, URI cluster) {
                             + answer.first("error")
                                     .orElse("the browser has not come back within " + TIMEOUT_MINUTES + " minutes")));
             return accounts.loginBySso(code, verifier);
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    /** With the JDK's server, because commands do not load Jetty. */
+    private static HttpServer listen(String path, CompletableFuture<Query> result) {
+        byte[] page =
+                "Slipway: you can close this page. The result is in your terminal.".getBytes(StandardCharsets.UTF_8);
+        try {
+            HttpServer server =
+                    HttpServer.create(new InetSocketAddress(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), 0), 0);
+            server.createContext(path, exchange -> {
+                try (exchange) {
+                    exchange.getResponseHeaders().add("Content-Type", "text/plain");
+                    exchange.sendResponseHeaders(200, page.length);
+                    exchange.getResponseBody().write(page);
+                } finally {
+                    result.complete(Query.parse(
+                            Objects.requireNonNullElse(exchange.getRequestURI().getRawQuery(), "")));
+                }
+            });
+            server.start();
+            return server;
+        } catch (IOException e) {
+            throw new CommandException(
+                    "cannot wait for the browser on loopback: " + e.getMessage() + ". Use --no-browser");
         }
     }
 }
