@@ -75,6 +75,7 @@ public final class EventsApi implements HttpHandler {
     /** Selects the events about workloads that the caller sees, and those about no workload. */
     public static Predicate<JsonNode> seenBy(Sight sight) {
         return event -> !sight.isLimited()
+                || sight.sees(event.path("for").asText()) // for which a task is preempted
                 || event.propertyStream()
                         .allMatch(field ->
                                 sees(sight, field.getKey(), field.getValue().asText()));

@@ -66,6 +66,7 @@ public final class TestDoor {
             .serves("GET", "/agent/*/**", Need.VIEW, "")
             .serves("POST", "/system/v1/masters", Need.OPERATE, "")
             .shows("/v2/(apps|events)", Shows.OWN)
+            .shows("/v2/routes", Shows.ROUTES)
             .shows("/mesos/api/v1", Shows.MESOS_TASKS);
 
     /** What requests at this door need. */

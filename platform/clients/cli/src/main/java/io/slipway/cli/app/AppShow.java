@@ -37,6 +37,9 @@ final class AppShow extends ApiCommand {
             return;
         }
         Terminal out = terminal();
+        if (app.json().get("hidden").flag(false)) {
+            fact("Definition", "hidden: the app belongs to another team");
+        }
         fact("Command", app.command());
         fact(
                 "Resources",

@@ -8,7 +8,6 @@ import io.slipway.http.BearerToken;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.Peer;
-import io.slipway.http.paths.Sight;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -45,8 +44,8 @@ public final class Callers {
         this.onUse = onUse;
     }
 
-    Sight sight(Identity who) {
-        return sights.of(who);
+    Sights sights() {
+        return sights;
     }
 
     /** The form for a browser that is not logged in. */

@@ -118,9 +118,9 @@ public final class Gate implements HttpHandler {
             return refuse(request, known, verdict.status(), verdict.why());
         }
         HttpRequest passed = withoutCookie(request, known).with(Requester.class, known.requester());
-        Sight sight = callers.sight(known.identity());
+        Sight sight = callers.sights().of(known.identity());
         boolean judged = need == Need.CHANGE || need == Need.EXEC || need == Need.SECRET;
-        return new LimitedReads(paths, inside)
+        return new LimitedReads(paths, callers.sights(), inside)
                 .handle(judged ? reviewed(passed, known) : passed, need, known.identity(), sight)
                 .thenApply(answer -> responses.watched(answer, () -> isStillAllowed(known, need, request, sight)));
     }
@@ -133,7 +133,7 @@ public final class Gate implements HttpHandler {
     private boolean isStillAllowed(Caller.Known known, Need need, HttpRequest request, Sight sight) {
         Optional<Identity> present = known.present().get();
         return present.isPresent()
-                && callers.sight(present.get()).equals(sight)
+                && callers.sights().of(present.get()).equals(sight)
                 && (present.get().equals(known.identity())
                         || Verdict.of(present.get(), need, request).allows());
     }

@@ -2,6 +2,7 @@ package io.slipway.access.permissions;
 
 import io.slipway.marathonapi.PathId;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -57,6 +58,11 @@ public record Identity(String name, Kind kind, List<Grant> grants) {
     boolean isTaskIn(PathId path) {
         return kind == Kind.TASK
                 && Targets.ofTask(name.substring(TASK.length())).isWithin(path);
+    }
+
+    /** The id of the task; empty for other callers. */
+    public Optional<String> taskId() {
+        return kind == Kind.TASK ? Optional.of(name.substring(TASK.length())) : Optional.empty();
     }
 
     /** Whether the caller has all permissions. */

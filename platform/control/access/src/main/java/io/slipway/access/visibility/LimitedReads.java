@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Passes on allowed requests, as far as their path can do without what the caller must not see. Thread-safe. */
-public record LimitedReads(PathTable paths, HttpHandler inside) {
+public record LimitedReads(PathTable paths, Sights sights, HttpHandler inside) {
     /** Handles a request that {@code who} has the permission for. */
     public CompletionStage<? extends HttpResponse> handle(HttpRequest request, Need need, Identity who, Sight sight) {
         if (!sight.isLimited()) {
@@ -24,7 +24,11 @@ public record LimitedReads(PathTable paths, HttpHandler inside) {
         }
         return switch (paths.shows(request)) {
             case NO_DEFINITIONS, OWN -> inside.handle(limited);
-            case ROUTES -> inside.handle(Verdict.of(who, Need.BALANCER, request).allows() ? request : limited);
+            case ROUTES ->
+                inside.handle(
+                        Verdict.of(who, Need.BALANCER, request).allows() || sights.isTaskOfOperators(who)
+                                ? request
+                                : limited);
             case MESOS_TASKS -> new MesosOutline(sight, inside).handle(limited);
             case NOTHING -> CompletableFuture.completedStage(HttpResponse.message(403, Sight.hidden(request.path())));
         };

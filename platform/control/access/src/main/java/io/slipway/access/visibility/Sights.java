@@ -56,4 +56,16 @@ public record Sights(Supplier<TeamsView> teams, Supplier<PolicyState> policies) 
                         .map(grant -> TeamsView.topLevel(grant.path()))
                         .collect(Collectors.toSet()));
     }
+
+    /** Whether it is a task of an app that only admins and operators define. Those of frameworks run anybody's code. */
+    boolean isTaskOfOperators(Identity who) {
+        PolicyState state = policies.get();
+        return who.taskId()
+                .filter(id -> !id.contains("@"))
+                .map(Targets::ofTask)
+                .filter(path -> !path.isRoot() && teams.get().of(path).isEmpty())
+                .filter(path -> PolicyState.upwards(path).stream()
+                        .noneMatch(above -> state.at(above).confined()))
+                .isPresent();
+    }
 }

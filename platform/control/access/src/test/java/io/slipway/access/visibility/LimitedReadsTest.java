@@ -59,6 +59,17 @@ class LimitedReadsTest {
         assertThat(sightOf(ofTask("monitor.instance-1._app.1")).isLimited()).isFalse();
     }
 
+    @Test
+    void aLoadBalancerOfTheOperatorsGetsAllRoutesUnderAnyName() {
+        door.policies = PolicyState.EMPTY.withSwitches(true, true);
+
+        assertThat(sightOf(ofTask("inner.instance-1._app.1").withPath("/v2/routes"))
+                        .isLimited())
+                .isFalse();
+        assertThat(sightOf(ofTask("spark@driver-1").withPath("/v2/routes")).isLimited())
+                .isTrue();
+    }
+
     @ParameterizedTest
     @EnumSource(Format.class)
     void executorsAndFrameworksKeepOnlyTheirOutline(Format format) {
