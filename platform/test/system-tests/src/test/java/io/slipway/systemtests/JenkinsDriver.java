@@ -28,9 +28,15 @@ final class JenkinsDriver {
 
     /** @param service the controller's name */
     JenkinsDriver(Slipway slipway, String service) {
-        this.slipway = slipway;
+        this(slipway, service, List.of());
+    }
+
+    /** @param login header fields for a cluster with logins */
+    JenkinsDriver(Slipway slipway, String service, List<String> login) {
+        this.slipway = slipway.with(login);
         this.path = "/service/" + service;
-        String token = slipway.json("/secrets/v1/secret/default/" + service + "/pool-token")
+        String token = this.slipway
+                .json("/secrets/v1/secret/default/" + service + "/pool-token")
                 .path("value")
                 .asText();
         byte[] user = ("admin:" + token).getBytes(StandardCharsets.UTF_8);

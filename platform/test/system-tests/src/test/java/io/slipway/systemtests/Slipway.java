@@ -37,6 +37,7 @@ final class Slipway implements AutoCloseable {
     private String url;
     private String token = "";
     private String port;
+    private List<String> fields = List.of();
 
     private Slipway(Path home, List<String> options) {
         this.home = home;
@@ -70,6 +71,13 @@ final class Slipway implements AutoCloseable {
         Slipway slipway = new Slipway(Path.of(""), List.of());
         slipway.url = url;
         return slipway;
+    }
+
+    /** A client of the same cluster that sends these header fields, and no token. Do not close it. */
+    Slipway with(List<String> namesAndValues) {
+        Slipway client = at(url);
+        client.fields = namesAndValues;
+        return client;
     }
 
     /** Starts the process (again) and waits until it is ready. */
@@ -221,6 +229,9 @@ final class Slipway implements AutoCloseable {
                 .timeout(Duration.ofSeconds(60));
         for (int i = 0; i < headers.length; i += 2) {
             builder.header(headers[i], headers[i + 1]);
+        }
+        if (!fields.isEmpty()) {
+            builder.headers(fields.toArray(String[]::new));
         }
         if (!token.isEmpty()) {
             builder.header("Authorization", "token=" + token);

@@ -120,7 +120,7 @@ public final class Drivers {
                 .toList();
     }
 
-    /** A driver never borrows. Its long notice lets a service that was away still tell a new master to keep it. */
+    /** A driver never borrows. Its long notice gives the service time to tell the master to keep it. */
     public Sharing sharing(Driver driver) {
         try {
             return new Sharing(
