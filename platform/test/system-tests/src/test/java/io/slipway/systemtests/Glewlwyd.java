@@ -2,10 +2,8 @@ package io.slipway.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.slipway.certificates.ClusterCa;
 import io.slipway.http.tls.TlsContexts;
 import io.slipway.runtime.pem.Pem;
-import io.slipway.runtime.time.Clock;
 import io.slipway.runtime.web.WebClient;
 import io.slipway.testing.Await;
 import io.slipway.testing.Commands;
@@ -51,8 +49,8 @@ final class Glewlwyd implements AutoCloseable {
                 { extension=".css"; mime_type="text/css"; }, { extension=".js"; mime_type="text/javascript"; },
                 { extension=".json"; mime_type="application/json"; })
             use_secure_connection=%5$b
-            secure_connection_key_file="%4$s/tls/node.key"
-            secure_connection_pem_file="%4$s/tls/node.pem"
+            secure_connection_key_file="%4$s/tls.key"
+            secure_connection_pem_file="%4$s/tls.pem"
             """;
 
     private final Path folder;
@@ -65,9 +63,12 @@ final class Glewlwyd implements AutoCloseable {
         int port = Ports.free();
         this.folder = Files.createDirectories(folder);
         url = (tls ? "https://127.0.0.1:" : "http://localhost:") + port;
-        ClusterCa.create(folder.resolve("ca"), "company", Clock.system())
-                .issueMaster("id", List.of("127.0.0.1"), Duration.ofDays(1))
-                .write(folder.resolve("tls"));
+        Commands.run(
+                "sh",
+                "-c",
+                "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=provider"
+                        + " -addext subjectAltName=IP:127.0.0.1 -keyout \"$0/tls.key\" -out \"$0/tls.pem\"",
+                folder.toString());
         String schema = Files.readString(USR.resolve("share/dbconfig-common/data/glewlwyd/install/sqlite3"))
                 .replace("{\"picture\":", "{\"groups\":{\"multiple\":true,\"read\":true,\"write\":true},\"picture\":");
         Commands.run(
@@ -128,7 +129,7 @@ final class Glewlwyd implements AutoCloseable {
     }
 
     Path authority() {
-        return folder.resolve("tls/ca.pem");
+        return folder.resolve("tls.pem");
     }
 
     void putAnnInto(String group) throws Exception {

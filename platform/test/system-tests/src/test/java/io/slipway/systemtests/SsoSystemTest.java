@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Single sign-on with a real provider. */
 @SystemTest(seconds = 25)
-@Needs(Need.GLEWLWYD)
+@Needs({Need.GLEWLWYD, Need.OPENSSL})
 class SsoSystemTest {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final String WHOAMI = "/acs/api/v1/auth/whoami";
