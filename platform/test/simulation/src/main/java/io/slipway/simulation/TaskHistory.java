@@ -2,10 +2,12 @@ package io.slipway.simulation;
 
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.FrameworkId;
+import io.slipway.mesosapi.PreemptionNotice;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.TaskStatus;
 import io.slipway.scheduler.tasks.GoneAgents;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -30,6 +32,7 @@ public final class TaskHistory {
     /** The running task by instance. */
     private final Map<String, TaskId> running = new HashMap<>();
 
+    private final Map<TaskId, Instant> noticeDeadlines = new HashMap<>();
     private @Nullable KillBudget killBudget;
 
     private record Key(FrameworkId framework, TaskId task) {}
@@ -56,6 +59,11 @@ public final class TaskHistory {
     private static String instance(FrameworkId framework, TaskId task) {
         int end = task.value().indexOf("._app");
         return framework + " " + (end < 0 ? task.value() : task.value().substring(0, end));
+    }
+
+    /** Whether a task has a notice of preemption that ends after this time. */
+    boolean hasNotice(TaskId task, Instant time) {
+        return noticeDeadlines.getOrDefault(task, Instant.MIN).isAfter(time);
     }
 
     /** From now on running tasks must only be killed as {@code budget} allows. */
@@ -133,6 +141,7 @@ public final class TaskHistory {
      * scheduler asks for the state of an agent, which can change.
      */
     void reportedToFramework(FrameworkId framework, TaskStatus status) {
+        PreemptionNotice.of(status).ifPresent(notice -> noticeDeadlines.put(status.taskId(), notice.deadline()));
         ReportKey key = new ReportKey(framework, status.taskId(), status.agentId());
         TaskState before = reportedGone.get(key);
         if (before != null && !status.state().terminal() && status.state() != TaskState.TASK_UNKNOWN) {

@@ -49,6 +49,15 @@ class CombinedFeaturesTest {
     }
 
     @Test
+    void prioritiesAndLendingComeToRestAfterDrainsAndFailovers() {
+        CombinedRun run =
+                new CombinedRun(3, List.of(Feature.PRIORITIES, Feature.LENDING, Feature.DRAINS, Feature.FAILOVERS));
+        run.run();
+        assertThat(run.neighbours().preemptions()).isPositive();
+        assertThat(run.neighbours().evictions()).isPositive();
+    }
+
+    @Test
     void tasksFollowTheAddressesOfTheirAgents() {
         new CombinedRun(41, List.of(Feature.ADDRESSES, Feature.FAILOVERS)).run();
     }

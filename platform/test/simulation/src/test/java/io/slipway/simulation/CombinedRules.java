@@ -128,9 +128,11 @@ final class CombinedRules {
 
     /** {@link World} checks the limit of the role whenever a task starts. */
     private static void checkRoles(List<Running> processes) {
-        processes.forEach(process -> assertThat(process.task().info().role())
-                .as("the role of %s", process.id())
-                .isEqualTo(TEAM));
+        processes.stream()
+                .filter(process -> !CombinedNeighbours.owns(process.id()))
+                .forEach(process -> assertThat(process.task().info().role())
+                        .as("the role of %s", process.id())
+                        .isEqualTo(TEAM));
     }
 
     private void checkRollback(Snapshot apps) {

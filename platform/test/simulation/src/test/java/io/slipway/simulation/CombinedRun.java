@@ -42,11 +42,14 @@ final class CombinedRun {
         JOBS,
         FAILOVERS,
         ADDRESSES,
-        CRASHES
+        CRASHES,
+        PRIORITIES,
+        LENDING
     }
 
     private final CombinedCluster cluster;
     private final CombinedRules rules;
+    private final CombinedNeighbours neighbours;
     private final World world;
     private final Faults dice;
     private final List<Feature> features;
@@ -62,6 +65,7 @@ final class CombinedRun {
     CombinedRun(long seed, List<Feature> chosen) {
         cluster = new CombinedCluster(seed);
         rules = new CombinedRules(cluster);
+        neighbours = new CombinedNeighbours(cluster);
         world = cluster.world;
         dice = world.faults();
         features = chosen.isEmpty()
@@ -95,6 +99,20 @@ final class CombinedRun {
         create("/v1/jobs", """
                 {"id":"shop.report","labels":{"%s":"20000"},"run":{"cmd":"report","cpus":1,"mem":64}}""".formatted(SimulatedTask.LIFETIME_LABEL));
         pass(10);
+        if (hasNeighbours()) {
+            neighbours.install();
+        }
+        if (features.contains(Feature.LENDING)) {
+            neighbours.lend();
+        }
+    }
+
+    private boolean hasNeighbours() {
+        return features.contains(Feature.PRIORITIES) || features.contains(Feature.LENDING);
+    }
+
+    CombinedNeighbours neighbours() {
+        return neighbours;
     }
 
     private void create(String path, String body) {
@@ -135,6 +153,8 @@ final class CombinedRun {
                 agent.moveTo("moved-" + serial);
             }
             case CRASHES -> crash(agent);
+            case PRIORITIES -> neighbours.changeDemand();
+            case LENDING -> neighbours.changeUse();
         }
     }
 
@@ -235,7 +255,7 @@ final class CombinedRun {
             // A limit takes nothing away: neither tasks that a new leader does not know yet, nor what volumes keep.
             double kept = DATABASE_CPUS_MAX
                     + cluster.processes().stream()
-                            .filter(process -> !process.isOf(DB))
+                            .filter(process -> !process.isOf(DB) && !CombinedNeighbours.owns(process.id()))
                             .mapToDouble(
                                     process -> process.task().info().resources().amount(Resources.CPUS))
                             .sum();
@@ -257,6 +277,7 @@ final class CombinedRun {
     }
 
     private void crash(SimulatedAgent agent) {
+        neighbours.crashed();
         if (dice.chance(0.5)) {
             List<SimulatedTask> tasks = agent.tasks().toList();
             if (!tasks.isEmpty()) {
@@ -282,6 +303,7 @@ final class CombinedRun {
         dice.stop();
         world.agents().forEach(SimulatedAgent::start);
         boolean free = false;
+        boolean crowded = hasNeighbours();
         for (int second = 0; second < SETTLING_SECONDS; second += 5) {
             free = free || (limit(ALL_CPUS) && world.agents().stream().allMatch(agent -> drain(agent, false)));
             activeRelease()
@@ -289,6 +311,10 @@ final class CombinedRun {
                             && release.status().stage().phase().measures())
                     .ifPresent(this::steer);
             pass(5);
+            if (free && crowded) {
+                neighbours.settle(this::pass);
+                crowded = false;
+            }
             if (free && rules.unfinished().isEmpty()) {
                 return;
             }
