@@ -194,6 +194,11 @@ public final class AppRequests {
         if (!broken.isEmpty()) {
             throw ValidationFailure.notValid(broken);
         }
+        if (kind == Kind.PARTIAL
+                && !known.has("version")
+                && json.path("priority").isNull()) {
+            known.putNull("priority"); // no value stands for none
+        }
         if (additions != null) {
             remarks.addAll(additions.keepInApp(app, json, known, kind));
         }

@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +49,9 @@ final class Priorities {
 
     /** Each search looks at all agents, so a round leaves further demands to the next one. */
     private static final int SEARCHES_MAX = 64;
+
+    /** Of these, at most so many repeat a search that has failed. */
+    private static final int RETRIES_MAX = 8;
 
     private final State state;
     private final Offering offering;
@@ -233,8 +237,13 @@ final class Priorities {
         Map<Shape, String> failed = new HashMap<>();
         PreemptionRound round = null;
         int searches = 0;
+        Set<Waiter> retried = waiters.stream()
+                .filter(waiter -> waiter.priority() > lowest && waiter.isDue(moment) && waiter.hasFailed())
+                .sorted(Comparator.comparingLong(waiter -> waiter.nextTryNanos))
+                .limit(RETRIES_MAX)
+                .collect(Collectors.toSet());
         for (Waiter waiter : waiters) {
-            if (waiter.open() <= 0 || waiter.isPaused(moment) || moment.nanos() < waiter.nextTryNanos) {
+            if (!waiter.isDue(moment)) {
                 continue;
             }
             if (waiter.priority() <= lowest) {
@@ -242,9 +251,10 @@ final class Priorities {
                 continue;
             }
             String obstacle = failed.get(Shape.of(waiter));
-            if (obstacle == null && searches++ < SEARCHES_MAX) {
+            if (obstacle == null && (!waiter.hasFailed() || retried.contains(waiter)) && searches++ < SEARCHES_MAX) {
                 round = round == null ? new PreemptionRound(state, offering, promises, moment) : round;
                 obstacle = round.serve(waiter);
+                waiter.nextTryNanos = Long.MIN_VALUE;
             }
             waiter.obstacle = Objects.requireNonNullElse(obstacle, waiter.obstacle);
             if (obstacle != null && !obstacle.isEmpty()) {

@@ -121,6 +121,16 @@ final class Waiter {
         }
     }
 
+    /** Whether to look for room now. */
+    boolean isDue(Moment moment) {
+        return open() > 0 && !isPaused(moment) && moment.nanos() >= nextTryNanos;
+    }
+
+    /** Whether the last search for its present demand has failed. */
+    boolean hasFailed() {
+        return nextTryNanos != Long.MIN_VALUE;
+    }
+
     boolean isPaused(Moment moment) {
         return moment.nanos() < pausedUntilNanos;
     }

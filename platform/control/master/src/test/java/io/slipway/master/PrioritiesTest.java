@@ -6,6 +6,7 @@ import io.slipway.allocator.Quota;
 import io.slipway.master.testing.Bench;
 import io.slipway.master.testing.FakeAgent;
 import io.slipway.master.testing.FakeFramework;
+import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Call;
 import io.slipway.mesosapi.Demand;
 import io.slipway.mesosapi.Event;
@@ -25,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -282,6 +284,27 @@ class PrioritiesTest {
         end("a");
         assertThat(withCpus(low)).hasSize(declared ? 1 : 0);
         assertThat(withCpus(high)).hasSize(declared ? 0 : 1);
+    }
+
+    @Test
+    void aBurstOnManyAgentsTakesExactlyTheLowestTasks() {
+        high.call(new Call.Suppress(Set.of()));
+        fill(0);
+        for (int node = 0; node < 500; node++) {
+            AgentId id = bench.agent("node-" + node, "cpus:20;mem:2560").id();
+            low.launch(
+                    low.takeOffer(),
+                    LONG,
+                    IntStream.range(0, 20)
+                            .mapToObj(i -> FakeFramework.task(id + "-" + i, id, "cpus:1;mem:128")
+                                    .withLabels(Map.of(TaskPriority.LABEL, i < 4 ? "0" : "10")))
+                            .toArray(TaskInfo[]::new));
+        }
+        want(low, 0, 5000, 1);
+        want(high, 500, 1000, 2);
+        assertThat(low.takeStatuses())
+                .hasSize(2000)
+                .allMatch(status -> status.message().endsWith("has priority 0"));
     }
 
     @Test

@@ -48,6 +48,16 @@ class CombinedFeaturesTest {
                 .run();
     }
 
+    static LongStream crowdedSeeds() {
+        return LongStream.rangeClosed(1, Boolean.getBoolean("slipway.long") ? 10 : 1);
+    }
+
+    @ParameterizedTest
+    @MethodSource("crowdedSeeds")
+    void theRulesHoldInAFullClusterWithPrioritiesAndLending(long seed) {
+        CombinedRun.crowded(seed).run();
+    }
+
     @Test
     void prioritiesAndLendingComeToRestAfterDrainsAndFailovers() {
         CombinedRun run =

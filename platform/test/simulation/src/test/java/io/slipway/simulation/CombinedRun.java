@@ -17,6 +17,7 @@ import io.slipway.scheduler.release.Release;
 import io.slipway.simulation.CombinedCluster.Parts;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,12 +48,15 @@ final class CombinedRun {
         LENDING
     }
 
+    /** These fill the cluster, which makes a run slower, so they are only used on request. */
+    private static final List<Feature> CROWDING = List.of(Feature.PRIORITIES, Feature.LENDING);
+
     private final CombinedCluster cluster;
     private final CombinedRules rules;
     private final CombinedNeighbours neighbours;
     private final World world;
     private final Faults dice;
-    private final List<Feature> features;
+    private final List<Feature> features = new ArrayList<>();
     private int serial;
     private int limit = ALL_CPUS;
     private int volumeSize = 10;
@@ -62,17 +66,26 @@ final class CombinedRun {
         this(seed, List.of());
     }
 
+    /** With priorities and lending, and further features by the seed. */
+    static CombinedRun crowded(long seed) {
+        CombinedRun run = new CombinedRun(seed);
+        run.features.addAll(CROWDING);
+        return run;
+    }
+
     CombinedRun(long seed, List<Feature> chosen) {
         cluster = new CombinedCluster(seed);
         rules = new CombinedRules(cluster);
         neighbours = new CombinedNeighbours(cluster);
         world = cluster.world;
         dice = world.faults();
-        features = chosen.isEmpty()
-                ? Stream.of(Feature.values())
-                        .filter(one -> one == Feature.RELEASES || dice.chance(0.7))
-                        .toList()
-                : chosen;
+        features.addAll(
+                chosen.isEmpty()
+                        ? Stream.of(Feature.values())
+                                .filter(one -> !CROWDING.contains(one))
+                                .filter(one -> one == Feature.RELEASES || dice.chance(0.7))
+                                .toList()
+                        : chosen);
     }
 
     /** @throws AssertionError at the first violation of a rule, with all that was done before */
@@ -108,7 +121,7 @@ final class CombinedRun {
     }
 
     private boolean hasNeighbours() {
-        return features.contains(Feature.PRIORITIES) || features.contains(Feature.LENDING);
+        return features.stream().anyMatch(CROWDING::contains);
     }
 
     CombinedNeighbours neighbours() {

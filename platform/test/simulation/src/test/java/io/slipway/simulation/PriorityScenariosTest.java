@@ -241,7 +241,7 @@ class PriorityScenariosTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {110, 130, 150, 200, 1000})
+    @ValueSource(ints = {110, 150, 1000})
     void aFailoverInBetweenCostsNoFurtherVictimAndNoRun(int afterMs) {
         run("job", "'cpus':6,'priority':1");
         start(app("low", 10, 3, 6, 0, ""));

@@ -9,6 +9,7 @@ import io.slipway.mesosapi.CommandInfo;
 import io.slipway.mesosapi.CommandSecrets;
 import io.slipway.mesosapi.ContainerId;
 import io.slipway.mesosapi.ContainerInfo;
+import io.slipway.mesosapi.Demand;
 import io.slipway.mesosapi.DiscoveryInfo;
 import io.slipway.mesosapi.Event;
 import io.slipway.mesosapi.ExecutorId;
@@ -69,6 +70,25 @@ final class RandomMessages {
     List<Call> calls() {
         return List.of(
                 new Call.Teardown(),
+                new Call.Waiting(
+                        List.of(
+                                new Demand("a", "*", 0, 1, Resources.of(1, 2, 0), 0),
+                                new Demand(
+                                        "b",
+                                        "shop",
+                                        1000,
+                                        2,
+                                        Resources.parse("cpus:0.5;ports:[80-80]"),
+                                        2,
+                                        texts(),
+                                        Set.copyOf(list(this::agentId)),
+                                        List.of(new Demand.Limit(Set.of(agentId()), 1)))),
+                        texts()),
+                new Call.PreemptionTerms(
+                        Set.of(taskId()),
+                        Map.of(taskId(), Instant.ofEpochSecond(1_800_000_000)),
+                        Set.of(taskId()),
+                        Map.of(text(), 3)),
                 new Call.Accept(list(this::offerId), list(this::operation), filters()),
                 new Call.Decline(list(this::offerId), filters()),
                 new Call.Revive(texts()),
@@ -88,6 +108,7 @@ final class RandomMessages {
                 new Event.Update(status()),
                 new Event.Failure(maybe(this::agentId), text()),
                 new Event.Refused(text()),
+                new Event.WaitingExplained(Map.of(text(), text())),
                 new Event.Heartbeat());
     }
 

@@ -40,7 +40,8 @@ public final class PodReport {
                 }
             }
         }
-        pod.lastFailure().ifPresent(failure -> lines.add("the last failure: " + failure.message()));
+        pod.lastFailure()
+                .ifPresent(failure -> lines.add((failure.preempted() ? "" : "the last failure: ") + failure.message()));
         client.queue()
                 .find(pod.id())
                 .filter(entry -> entry.count() > 0)

@@ -37,6 +37,12 @@ final class JobOptions {
     private @Nullable Integer mem;
 
     @Option(
+            names = "--priority",
+            paramLabel = "N",
+            description = "From 0 to 1000: runs preempt work below, and start again after work above.")
+    private @Nullable Integer priority;
+
+    @Option(
             names = "--cron",
             paramLabel = "TEXT",
             description = "When it runs: minute, hour, day of month, month and day of week, such as '30 2 * * 1-5'.")
@@ -62,7 +68,13 @@ final class JobOptions {
     }
 
     boolean isEmpty() {
-        return file == null && cmd == null && image == null && cpus == null && mem == null && !changesSchedule();
+        return file == null
+                && cmd == null
+                && image == null
+                && cpus == null
+                && mem == null
+                && priority == null
+                && !changesSchedule();
     }
 
     private boolean changesSchedule() {
@@ -83,6 +95,9 @@ final class JobOptions {
         }
         if (mem != null) {
             run = run.with("mem", mem);
+        }
+        if (priority != null) {
+            run = run.with("priority", priority);
         }
         Json changed = job.with("run", run);
         return changesSchedule() ? changed.with("schedules", Json.array(schedules(job))) : changed;

@@ -249,6 +249,10 @@ class SchedulerApiTest {
                     400,
                     "Expecting 'Content-Type' to be present");
             assertThat(framework.call("REQUEST", "\"request\":{}").status()).isEqualTo(202);
+            String waiting = "'request':{'waiting':{'demands':[{'workload':'w','resources':'cpus:1','priority':%d}]}}"
+                    .replace('\'', '"');
+            assertThat(framework.call("REQUEST", waiting.formatted(5)).status()).isEqualTo(202);
+            assertAnswer(framework.call("REQUEST", waiting.formatted(1001)), 400, "expected 0 to 1000");
             assertThat(framework.call("MESSAGE", "\"message\":{}").status()).isEqualTo(400);
         }
     }

@@ -105,7 +105,12 @@ final class WaitReasons {
                         .isPresent())
                 .limit(1)
                 .map(failure -> "a task had to leave " + failure.host() + ": " + failure.message());
-        return Stream.of(preempted, Stream.ofNullable(ofMaster), others.stream())
+        // Lists show only the first sentence, and the master does not know why offers did not fit.
+        Stream<String> first =
+                Stream.concat(Stream.ofNullable(ofMaster), others.stream().limit(1))
+                        .reduce((one, other) -> one + "; " + other)
+                        .stream();
+        return Stream.of(preempted, first, others.stream().skip(1))
                 .flatMap(some -> some)
                 .toList();
     }

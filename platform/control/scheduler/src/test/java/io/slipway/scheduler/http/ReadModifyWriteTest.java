@@ -89,6 +89,15 @@ class ReadModifyWriteTest extends MarathonApiCalls {
     }
 
     @Test
+    void aPriorityStaysUntilNullRemovesIt() {
+        put("/v2/apps/g/a", "{'priority':0}");
+        write("/v2/apps/g/a?partialUpdate=false", PYTHON, stored().without("priority"));
+        assertThat(app("/g/a").scheduling().priority()).hasValue(0);
+        put("/v2/apps/g/a", "{'priority':null}");
+        assertThat(app("/g/a").scheduling().priority()).isEmpty();
+    }
+
+    @Test
     void scalingKeepsTheLimits() {
         ObjectNode before = stored();
         put("/v2/apps/g/a", "{'instances':2}");
