@@ -7,6 +7,7 @@ import io.slipway.mesosapi.CheckResults;
 import io.slipway.mesosapi.ContainerInfo;
 import io.slipway.mesosapi.Event;
 import io.slipway.mesosapi.HealthReport;
+import io.slipway.mesosapi.PreemptionNotice;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.mesosapi.TaskState;
@@ -15,6 +16,7 @@ import io.slipway.runtime.loop.EventLoop;
 import io.slipway.runtime.time.Clock;
 import io.slipway.scheduler.instance.InstanceId;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -344,6 +346,18 @@ final class FakeTasks {
         liveOn(agent)
                 .forEach(task ->
                         report(status(task).because(TaskStatus.Reason.REASON_AGENT_DRAINING, "Agent is draining")));
+    }
+
+    /** Gives notice to all tasks of an agent, whatever their apps can spare. */
+    void preempt(AgentId agent) {
+        PreemptionNotice notice = new PreemptionNotice(PreemptionNotice.PREFIX + "/high", Instant.EPOCH);
+        liveOn(agent)
+                .forEach(task -> report(notice.in(TaskStatus.of(
+                                status(task).taskId(),
+                                status(task).state(),
+                                TaskStatus.Source.SOURCE_MASTER,
+                                Instant.EPOCH)
+                        .on(agent))));
     }
 
     /** The agent is reachable again. */

@@ -83,7 +83,7 @@ public final class JsonRows {
 
     /** Whether an event is about the service, job or agent with this id. */
     public static boolean isAbout(JsonNode event, String id) {
-        return Stream.of("app", "service", "job", "agent")
+        return Stream.of("app", "service", "job", "agent", "for")
                         .anyMatch(field -> event.path(field).asText().equals(id))
                 || List.of(event.path("apps").asText().split("[, ]+")).contains(id)
                 || serviceOfTask(event).filter(id::equals).isPresent();
