@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Keeps the master informed of what waits with a priority, and of what may be preempted. It does nothing until its owner
- * reports a change. On the owner's loop.
+ * Keeps the master informed of what waits with a priority, and of what may be preempted. It does nothing until its
+ * owner reports a change. On the owner's loop.
  */
 public final class PriorityReporter {
     /** Collects changes, and lets offers of free resources arrive first. */

@@ -87,17 +87,18 @@ public record Scheduling(
     static List<Violation> check(String path, RunSpec spec) {
         List<Violation> violations = new ArrayList<>();
         if (spec.scheduling().revocable && spec.isResident()) {
-            violations.add(
-                    new Violation(
-                            path + "/revocable",
-                            "cannot be used with persistent volumes, because lent resources can be taken back at any time; remove one of them"));
+            violations.add(new Violation(
+                    path + "/revocable",
+                    "cannot be used with persistent volumes, because lent resources can be"
+                            + " taken back at any time; remove one of them"));
         }
         PlacementRules.check(path, spec, violations);
         return violations;
     }
 
     /**
-     * Orders waiting work, the highest rank first. Work without a priority ranks with the highest, so nothing overtakes it.
+     * Orders waiting work, the highest rank first. Work without a priority ranks with the highest, so nothing overtakes
+     * it.
      *
      * @param all of everything that waits
      */

@@ -175,8 +175,8 @@ public sealed interface Call {
     }
 
     /**
-     * Says which tasks with a {@link TaskPriority} may be preempted, and at what cost. It holds until the next such call,
-     * or the next subscription.
+     * Says which tasks with a {@link TaskPriority} may be preempted, and at what cost. It holds until the next such
+     * call, or the next subscription.
      *
      * @param idle tasks that lose no work; they go first, and do not count against {@code spare}
      * @param workingSince when the work began that a task would lose; for other tasks their start

@@ -17,7 +17,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Puts waiting instances into the master's terms, so that it only preempts where their placement will succeed. Pure. */
+/**
+ * Puts waiting instances into the master's terms, so that it only preempts where their placement will succeed. Pure.
+ */
 public final class Demands {
     private final Requirements wanted;
     private final int priority;
@@ -31,8 +33,8 @@ public final class Demands {
     }
 
     /**
-     * Empty if no agent would do even without its tasks, if the agents are not known yet, or if the instance's claim has all
-     * that it needs.
+     * Empty if no agent would do even without its tasks, if the agents are not known yet, or if the instance's claim
+     * has all that it needs.
      *
      * @param data null for instances without data
      * @param fleet only asked if not every agent will do

@@ -26,12 +26,14 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Finds room for waiting tasks, one demand after the other. Room that is free or offered comes first: it is counted, and
- * left to the framework's own placement. Then comes what earlier victims will leave over, and then the agent with the
- * cheapest victims. For one moment.
+ * Finds room for waiting tasks, one demand after the other. Room that is free or offered comes first: it is counted,
+ * and left to the framework's own placement. Then comes what earlier victims will leave over, and then the agent with
+ * the cheapest victims. For one moment.
  */
 final class PreemptionRound {
-    /** If a framework has not used free room for so long, filters or other frameworks keep it away, so it is promised. */
+    /**
+     * If a framework has not used free room for so long, filters or other frameworks keep it away, so it is promised.
+     */
     private static final Duration STALLED = Duration.ofSeconds(1);
 
     private static final int TASKS_MAX = 1000;
@@ -229,7 +231,8 @@ final class PreemptionRound {
                 }
             }
         }
-        return "finds too little to preempt: on no suitable agent would tasks of a lower priority, without volumes, make enough room";
+        return "finds too little to preempt: on no suitable agent would tasks of a lower priority, without"
+                + " volumes, make enough room";
     }
 
     private String protection(Need need, List<Victim> victims) {

@@ -278,8 +278,8 @@ final class Priorities {
     }
 
     /**
-     * Allocates free resources. A holder loses its turn on an agent if all that it would launch there has a lower priority
-     * than what another one could. Holders with work that has no priority always keep theirs.
+     * Allocates free resources. A holder loses its turn on an agent if all that it would launch there has a lower
+     * priority than what another one could. Holders with work that has no priority always keep theirs.
      */
     List<Grant> allocate(Moment moment) {
         if (waiters.isEmpty()

@@ -27,8 +27,8 @@ import java.util.function.Predicate;
 
 /**
  * Room that is kept for waiting tasks. A promise is allocated at once, also while victims still use its resources, so
- * the allocator offers them to nobody else. When they are free it becomes an offer, and it ends with that offer. Before,
- * it ends if it is no longer needed, its agent is no longer offered, or a victim stays.
+ * the allocator offers them to nobody else. When they are free it becomes an offer, and it ends with that offer.
+ * Before, it ends if it is no longer needed, its agent is no longer offered, or a victim stays.
  */
 final class Promises {
     /** Holds all promises in the allocator. Their own frameworks cannot: a victim may have the same port. */

@@ -110,8 +110,8 @@ final class Waiter {
     }
 
     /**
-     * It did not use what was promised, for a reason that its demand does not tell. Without a growing pause it would preempt
-     * again and again.
+     * It did not use what was promised, for a reason that its demand does not tell. Without a growing pause it would
+     * preempt again and again.
      */
     void declined(AgentId agent, boolean hadVictims, Moment moment) {
         avoidedUntil.put(agent, moment.nanos() + AVOIDED.toNanos());

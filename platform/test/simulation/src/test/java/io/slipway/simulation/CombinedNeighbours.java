@@ -16,7 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntConsumer;
 
-/** Other teams in a {@link CombinedRun}, which fill the cluster with priorities and borrowers, and the rules for them. */
+/**
+ * Other teams in a {@link CombinedRun}, which fill the cluster with priorities and borrowers, and the rules for them.
+ */
 final class CombinedNeighbours {
     private static final PathId FILL = PathId.absolute("/batch/fill");
     private static final PathId STORE = PathId.absolute("/batch/store");
@@ -158,8 +160,8 @@ final class CombinedNeighbours {
     }
 
     /**
-     * With all agents back and a steady demand, preemption and eviction come to rest, and the guarantee is served although
-     * higher priorities wait. Then the neighbours leave.
+     * With all agents back and a steady demand, preemption and eviction come to rest, and the guarantee is served
+     * although higher priorities wait. Then the neighbours leave.
      *
      * @param pass lets seconds pass
      */

@@ -15,8 +15,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one waiting task needs of an offer to one role. For the search it is a row of numbers: all ports, the fixed ones,
- * and then each scalar three times: on the agent, within the role's limit, and beside the guarantees of other roles.
+ * What one waiting task needs of an offer to one role. For the search it is a row of numbers: all ports, the fixed
+ * ones, and then each scalar three times: on the agent, within the role's limit, and beside the guarantees of other
+ * roles.
  */
 public final class Need {
     private static final int PORTS = 0;
@@ -130,8 +131,8 @@ public final class Need {
     }
 
     /**
-     * Selects the task's resources, which must fit into both together. Reserved ones come first. The ports of victims come
-     * last, because their clients may still use them.
+     * Selects the task's resources, which must fit into both together. Reserved ones come first. The ports of victims
+     * come last, because their clients may still use them.
      *
      * @param portSeed where the search for ports starts, any number
      */

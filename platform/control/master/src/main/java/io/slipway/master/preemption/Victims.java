@@ -10,9 +10,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the victims on one agent with the least {@link Cost}. That is a knapsack problem, so it starts with two greedy
- * answers, the cheapest first and the largest first, and improves on them for a limited number of steps. The answer is
- * the best one for up to 8 candidates, and never has a victim that it could do without.
+ * Chooses the victims on one agent with the least {@link Cost}. That is a knapsack problem, so it starts with two
+ * greedy answers, the cheapest first and the largest first, and improves on them for a limited number of steps. The
+ * answer is the best one for up to 8 candidates, and never has a victim that it could do without.
  */
 public final class Victims {
     private static final int STEPS_MAX = 256;

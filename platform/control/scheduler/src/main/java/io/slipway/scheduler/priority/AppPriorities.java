@@ -163,7 +163,9 @@ public final class AppPriorities implements PriorityReporter.Source {
                 .or(() -> fresh == 0 ? Optional.empty() : demands.of(fresh, null, fleet));
     }
 
-    /** Stops the instances that can be spared, which then wait again, and keeps the others. Returns how many it stops. */
+    /**
+     * Stops the instances that can be spared, which then wait again, and keeps the others. Returns how many it stops.
+     */
     public Decision<Entry, Effect, Integer> answer(DecisionBuilder builder, List<StatusUpdates.Report> notices) {
         Map<PathId, SpareInstances> before = new HashMap<>();
         Map<PathId, Integer> lost = new HashMap<>();

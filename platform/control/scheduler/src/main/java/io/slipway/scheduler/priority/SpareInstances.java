@@ -18,8 +18,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What an app can lose to preemption and keep its {@code minimumHealthCapacity}. Instances on drained agents do not count
- * as serving, because they may be killed at any time. In a blue-green or canary release it holds for each version.
+ * What an app can lose to preemption and keep its {@code minimumHealthCapacity}. Instances on drained agents do not
+ * count as serving, because they may be killed at any time. In a blue-green or canary release it holds for each
+ * version.
  *
  * @param serving how many instances that serve may go
  * @param idle the tasks that may go besides: they are being stopped, or do not serve and are not needed for the minimum

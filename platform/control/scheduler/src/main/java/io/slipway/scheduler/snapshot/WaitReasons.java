@@ -90,7 +90,8 @@ final class WaitReasons {
     }
 
     /**
-     * Puts before the other reasons that an instance waits because it was preempted, and what preemption does for the app.
+     * Puts before the other reasons that an instance waits because it was preempted, and what preemption does for the
+     * app.
      *
      * @param ofMaster null if the master says nothing
      */
