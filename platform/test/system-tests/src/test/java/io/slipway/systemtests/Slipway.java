@@ -204,7 +204,7 @@ final class Slipway implements AutoCloseable {
 
     /** A Cosmos call: POST with the media types of the request and of the response. */
     HttpResponse<String> cosmos(String path, String body, String contentType, String accept) {
-        return send(HttpRequest.newBuilder(URI.create(url + path))
+        return send(request(path)
                 .timeout(Duration.ofSeconds(60))
                 .header("Content-Type", contentType)
                 .header("Accept", accept)

@@ -64,6 +64,15 @@ class TeamsSystemTest {
                                 "POST /v1/jobs",
                                 "{'id':'shop.j','labels':{'vip_PORT0':'tcp://203.0.113.7:80'},'run':{'cmd':'true','cpus':0.1,'mem':32,'disk':0}}"))
                 .contains("not reserved for /shop");
+        String type = "application/vnd.dcos.package.install-%s+json;charset=utf-8;version=v1";
+        String install = "{'packageName':'jenkins','appId':'/shop/ci','options':{'service':{'name':'bank'}}}";
+        assertThat(ann.cosmos(
+                                "/package/install",
+                                install.replace('\'', '"'),
+                                type.formatted("request"),
+                                type.formatted("response"))
+                        .body())
+                .contains("is named after /bank");
         team(share);
         send(ann, 201, "POST /v2/apps", LOGIN);
         assertThat(team("update bank --remove --host www.bank.localhost"))

@@ -79,7 +79,7 @@ public final class NameGuard {
                     judge(who, conflicts, enforces).ifPresent(warnings::add);
                 }
             }
-            if (!who.mayOperate() && change.after() instanceof AppDefinition app) {
+            if (!who.mayChange(PathId.ROOT) && change.after() instanceof AppDefinition app) {
                 checkLabels(change.before(), app, enforces).ifPresent(warnings::add);
             }
         }

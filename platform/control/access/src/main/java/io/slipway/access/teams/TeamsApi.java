@@ -56,7 +56,7 @@ public final class TeamsApi {
                 .gauge("teams.defined", () -> parts.teams().view().teams().size());
         TeamsApi api = new TeamsApi(parts, context.events());
         EventLoop.Timer timer = context.loop().every(RESTORE_PERIOD, api.setup::restoreGroups);
-        String one = PREFIX + "/{name}";
+        String one = PREFIX + "/{name...}";
         Router router = new Router();
         router.on("GET", PREFIX, (request, path) -> guarded(() -> api.list(request)));
         router.on(
@@ -124,6 +124,9 @@ public final class TeamsApi {
 
     private static TeamChange change(HttpRequest request) {
         JsonNode body = request.body().length == 0 ? Json.object() : Json.parse(request.body());
+        if (!body.isObject()) {
+            throw ApiError.badRequest("the body is not a JSON object; expected one such as {\"limits\":{\"cpus\":8}}");
+        }
         checkFields(body, TeamChange.class);
         checkFields(body.path("remove"), TeamChange.Removal.class);
         body.path("members").forEach(member -> checkFields(member, Team.Member.class));

@@ -284,6 +284,8 @@ class TeamsApiTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             422 | /Shop | {} | lower-case
+            422 | /shop/web | {} | top-level group
+            400 | /shop | [] | not a JSON object
             400 | /shop | {'member':[]} | field 'member' is unknown
             400 | /shop | {'members':[null]} | members
             400 | /shop | {'members':[{'name':'ann','role':'admin'}]} | developer or viewer
