@@ -2,7 +2,7 @@ package io.slipway.node.master;
 
 import io.slipway.access.enforcement.FrameworkPaths;
 import io.slipway.access.permissions.Targets;
-import io.slipway.access.teams.TeamCluster;
+import io.slipway.access.teamsetup.TeamCluster;
 import io.slipway.jobs.Jobs;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.Group;

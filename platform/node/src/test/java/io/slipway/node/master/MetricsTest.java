@@ -7,7 +7,7 @@ import io.slipway.access.http.Gate;
 import io.slipway.access.login.Login;
 import io.slipway.access.names.NameGuard;
 import io.slipway.access.sso.SingleSignOn;
-import io.slipway.access.teams.TeamsApi;
+import io.slipway.access.teamsetup.TeamsApi;
 import io.slipway.agent.AgentMeters;
 import io.slipway.autoscale.Autoscaler;
 import io.slipway.events.EventFile;

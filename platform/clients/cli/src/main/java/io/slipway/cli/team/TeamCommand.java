@@ -7,7 +7,8 @@ import picocli.CommandLine.Command;
         name = "team",
         description = {
             "Sets up teams that share the cluster.",
-            "A team is a top-level path such as /shop, with its role, quota, members, Unix user, secrets and names in the network."
+            "A team is a top-level path such as /shop, with its role, quota,"
+                    + " members, Unix user, secrets and names in the network."
         },
         mixinStandardHelpOptions = true,
         subcommands = {

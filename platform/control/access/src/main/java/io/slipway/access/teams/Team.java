@@ -35,7 +35,8 @@ public record Team(String name, String description, List<Member> groups, List<Re
             sharedWith = sharedWith.stream().distinct().sorted().toList();
         }
 
-        Reserved without(Collection<String> teams) {
+        /** The same, no longer shared with these teams. */
+        public Reserved without(Collection<String> teams) {
             return new Reserved(
                     name,
                     sharedWith.stream().filter(team -> !teams.contains(team)).toList());

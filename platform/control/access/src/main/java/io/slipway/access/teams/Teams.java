@@ -1,5 +1,6 @@
 package io.slipway.access.teams;
 
+import io.slipway.json.JsonCodec;
 import io.slipway.marathonapi.PathId;
 import io.slipway.replication.Decision;
 import io.slipway.replication.LogException;
@@ -13,6 +14,9 @@ import org.slf4j.LoggerFactory;
 
 /** The shell of {@link TeamsCore}, in the log under the name {@code teams}. Thread-safe. */
 public final class Teams {
+    /** Reads and writes the types of this package. */
+    public static final JsonCodec JSON = TeamsCore.JSON;
+
     private static final Logger LOG = LoggerFactory.getLogger(Teams.class);
 
     private final TeamsCore core = new TeamsCore();
@@ -51,11 +55,12 @@ public final class Teams {
     }
 
     /** Fails unless this master leads. */
-    CompletableFuture<TeamsView> current() {
+    public CompletableFuture<TeamsView> current() {
         return shell.submit((state, now) -> Decision.reply(state.view()));
     }
 
-    CompletableFuture<String> remove(String name) {
+    /** Forgets a team and what others share with it, and retires its Unix user. */
+    public CompletableFuture<String> remove(String name) {
         return shell.submit((state, now) -> state.remove(name));
     }
 

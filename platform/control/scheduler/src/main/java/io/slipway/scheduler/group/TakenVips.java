@@ -41,16 +41,15 @@ final class TakenVips {
         Set<String> warnings = new LinkedHashSet<>();
         for (RunSpec spec : asking) {
             places(spec)
-                    .forEach(
-                            (place, label) -> users.getOrDefault(place, List.of()).stream()
-                                    .filter(other -> !VipLabel.owner(other.id(), other.labels())
-                                            .equals(VipLabel.owner(spec.id(), spec.labels())))
-                                    .findFirst()
-                                    .ifPresent(
-                                            other -> warnings.add(
-                                                    "the VIP " + label + " of " + spec.id() + " is also used by "
-                                                            + other.id()
-                                                            + ": only the one that had it first gets connections; see 'slipway vip list'")));
+                    .forEach((place, label) -> users.getOrDefault(place, List.of()).stream()
+                            .filter(other -> !VipLabel.owner(other.id(), other.labels())
+                                    .equals(VipLabel.owner(spec.id(), spec.labels())))
+                            .findFirst()
+                            .ifPresent(
+                                    other -> warnings.add("the VIP " + label + " of " + spec.id() + " is also used by "
+                                            + other.id()
+                                            + ": only the one that"
+                                            + " had it first gets connections; see 'slipway vip list'")));
         }
         return List.copyOf(warnings);
     }

@@ -1,8 +1,10 @@
-package io.slipway.access.teams;
+package io.slipway.access.teamsetup;
 
 import io.slipway.access.names.NameGuard;
 import io.slipway.access.policy.Policies;
 import io.slipway.access.secrets.Secrets;
+import io.slipway.access.teams.Team;
+import io.slipway.access.teams.Teams;
 import io.slipway.access.users.Directory;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.PathId;

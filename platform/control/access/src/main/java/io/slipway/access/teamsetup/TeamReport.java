@@ -1,8 +1,10 @@
-package io.slipway.access.teams;
+package io.slipway.access.teamsetup;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.slipway.access.names.NameConflict;
 import io.slipway.access.policy.PolicyState;
+import io.slipway.access.teams.Team;
+import io.slipway.access.teams.UnixUser;
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.NameUse;
 import io.slipway.marathonapi.NetworkName;
@@ -112,13 +114,13 @@ record TeamReport(TeamParts parts, TeamCluster.Inventory present) {
     private List<String> notes(Team team, List<RunSpec> specs, Predicate<PathId> visible) {
         List<String> notes = new ArrayList<>();
         if (!parts.logins()) {
-            notes.add(
-                    "This cluster has no logins, so only the team's role and quota have an effect. Everybody can change its"
-                            + " apps and use its secrets and names, and its tasks do not run as its Unix user.");
+            notes.add("This cluster has no logins, so only the team's role and quota"
+                    + " have an effect. Everybody can change its"
+                    + " apps and use its secrets and names, and its tasks do not run as its Unix user.");
         } else if (!parts.policies().state().enforces()) {
-            notes.add(
-                    "Policies are not enforced, so the team's tasks do not run as its Unix user yet, and who takes one of its"
-                            + " names only gets a warning. See 'slipway policy report'.");
+            notes.add("Policies are not enforced, so the team's tasks do not run as"
+                    + " its Unix user yet, and who takes one of its"
+                    + " names only gets a warning. See 'slipway policy report'.");
         }
         List<PathId> outside = specs.stream()
                 .filter(spec -> !spec.role().equals(team.name()))
@@ -145,7 +147,8 @@ record TeamReport(TeamParts parts, TeamCluster.Inventory present) {
         if (parts.policies().state().enforces()
                 && !(present.specs(team).isEmpty() && present.jobs(team).isEmpty())) {
             warnings.add(team.path()
-                    + " has workloads already. Nothing is restarted; from their next start they have the team's policy and"
+                    + " has workloads already. Nothing is restarted; from their next"
+                    + " start they have the team's policy and"
                     + " run as its Unix user, who then owns their volumes");
         }
         List<PathId> deleted = present.volumes().stream()

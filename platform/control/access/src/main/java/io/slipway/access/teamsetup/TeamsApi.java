@@ -1,9 +1,11 @@
-package io.slipway.access.teams;
+package io.slipway.access.teamsetup;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.access.enforcement.PolicyApi;
 import io.slipway.access.permissions.Identity;
 import io.slipway.access.permissions.Requester;
+import io.slipway.access.teams.Team;
+import io.slipway.access.teams.Teams;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.Router;
@@ -89,7 +91,7 @@ public final class TeamsApi {
         return setup.inventory()
                 .thenApply(present -> HttpResponse.json(
                         200,
-                        TeamsCore.JSON.bytes(new Listing(parts.teams().view().all().stream()
+                        Teams.JSON.bytes(new Listing(parts.teams().view().all().stream()
                                 .filter(team ->
                                         Sight.of(request).sees(team.path().toString()))
                                 .map(new TeamReport(parts, present)::summary)
@@ -105,7 +107,7 @@ public final class TeamsApi {
             TeamReport report = new TeamReport(parts, present);
             TeamReport.Details details = report.details(
                     team, isMember(request, team), path -> Sight.of(request).sees(path.toString()));
-            return HttpResponse.json(result.created() ? 201 : 200, TeamsCore.JSON.bytes(details))
+            return HttpResponse.json(result.created() ? 201 : 200, Teams.JSON.bytes(details))
                     .withWarnings(result.created() ? report.takenOver(team) : result.warnings());
         });
     }
@@ -132,7 +134,7 @@ public final class TeamsApi {
         body.path("members").forEach(member -> checkFields(member, Team.Member.class));
         body.path("groups").forEach(group -> checkFields(group, Team.Member.class));
         body.path("names").forEach(name -> checkFields(name, Team.Reserved.class));
-        return TeamsCore.JSON.read(body, TeamChange.class);
+        return Teams.JSON.read(body, TeamChange.class);
     }
 
     private static void checkFields(JsonNode object, Class<?> type) {

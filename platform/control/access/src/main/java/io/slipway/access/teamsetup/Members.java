@@ -1,7 +1,8 @@
-package io.slipway.access.teams;
+package io.slipway.access.teamsetup;
 
 import io.slipway.access.permissions.Grant;
 import io.slipway.access.permissions.Role;
+import io.slipway.access.teams.Team;
 import io.slipway.access.users.Directory;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.PathId;

@@ -1,6 +1,8 @@
-package io.slipway.access.teams;
+package io.slipway.access.teamsetup;
 
 import io.slipway.access.policy.Policies;
+import io.slipway.access.teams.Team;
+import io.slipway.access.teams.TeamsView;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.Group;
@@ -46,7 +48,8 @@ final class TeamSetup {
                 throw new ApiError(
                         409,
                         team.path()
-                                + " is an app or pod, but a team needs a group there; choose another name, or move it to "
+                                + " is an app or pod, but a team needs a group"
+                                + " there; choose another name, or move it to "
                                 + team.path().child("app"));
             }
             List<Members.Membership> members = parts.members().of(team);

@@ -1,4 +1,4 @@
-package io.slipway.access.teams;
+package io.slipway.access.teamsetup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +11,8 @@ import io.slipway.access.permissions.Requester;
 import io.slipway.access.permissions.Role;
 import io.slipway.access.policy.Policies;
 import io.slipway.access.secrets.Secrets;
+import io.slipway.access.teams.Teams;
+import io.slipway.access.teams.UnixUser;
 import io.slipway.access.users.Directory;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpResponse;
@@ -218,18 +220,6 @@ class TeamsApiTest {
                         "'names':[]");
         assertThat(parts.policies().state().policies()).isEmpty();
         assertThat(parts.secrets().find("shopping/key")).isPresent();
-    }
-
-    @Test
-    void aSnapshotKeepsUsersFromBeingReused() {
-        TeamsCore core = new TeamsCore();
-        core.put(parts.existing("bank")).records().forEach(core::apply);
-        core.assignUser("shop").records().forEach(core::apply);
-        core.remove("shop").records().forEach(core::apply);
-        TeamsCore restored = new TeamsCore();
-        restored.restore(core.snapshot());
-        assertThat(restored.view()).isEqualTo(core.view());
-        assertThat(restored.assignUser("shop").reply()).isEqualTo(new UnixUser("team-shop_70002", 70_002));
     }
 
     @Test

@@ -1,5 +1,6 @@
-package io.slipway.access.teams;
+package io.slipway.access.teamsetup;
 
+import io.slipway.access.teams.Team;
 import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
