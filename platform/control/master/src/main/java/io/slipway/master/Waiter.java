@@ -104,7 +104,9 @@ final class Waiter {
     }
 
     void launched(AgentId agent, long nowNanos) {
-        launched.add(agent);
+        if (launched.size() < demand.count()) {
+            launched.add(agent);
+        }
         progressNanos = nowNanos;
         wasted = 0;
     }
