@@ -112,9 +112,7 @@ public final class LaunchPolicy implements LaunchGuard {
     @Override
     public boolean mayPreempt(FrameworkInfo framework, String workload, int priority) {
         Judge judge = new Judge(policies.state(), teams.view());
-        PathId path = FrameworkPaths.isBuiltIn(framework)
-                ? PathId.absolute(workload.startsWith("/") ? workload : workload.replace('.', '/'))
-                : FrameworkPaths.of(framework);
+        PathId path = FrameworkPaths.isBuiltIn(framework) ? PathId.absolute(workload) : FrameworkPaths.of(framework);
         Wish wish = new Wish("priority", new Permit(Power.PRIORITY, String.valueOf(priority)));
         return !judge.policies().enforces()
                 || judge.refused(new Workload(path, "task", FrameworkPaths.origin(framework), List.of(wish)))
