@@ -189,7 +189,8 @@ public final class Enforcement {
                                         .limit(Report.SHOWN_MAX)
                                         .map(one -> one.path().toString())
                                         .collect(Collectors.joining(", "))
-                                + " would run as the team's user from the next start on. Repeat this with --force, and restart them.");
+                                + " would run as the team's user from the next start on."
+                                + " Repeat this with --force, and restart them.");
             }
         });
     }

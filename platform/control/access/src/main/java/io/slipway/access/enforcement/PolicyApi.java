@@ -68,10 +68,10 @@ public final class PolicyApi {
     /** @param logins whether the cluster has them */
     public static HttpHandler routes(Enforcement enforcement, boolean logins) {
         if (!logins) {
-            return request -> CompletableFuture.completedFuture(
-                    HttpResponse.message(
-                            409,
-                            "this cluster has no logins, so it has no policies; start it with 'slipway up --auth', or set auth = true"));
+            return request -> CompletableFuture.completedFuture(HttpResponse.message(
+                    409,
+                    "this cluster has no logins, so it has no policies;"
+                            + " start it with 'slipway up --auth', or set auth = true"));
         }
         Router router = new Router();
         router.on(

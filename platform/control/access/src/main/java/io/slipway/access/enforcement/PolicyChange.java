@@ -42,9 +42,8 @@ record PolicyChange(
         if (text.isEmpty()
                 || text.length() > PATH_MAX
                 || !path.segments().stream().allMatch(part -> part.matches("[a-z0-9][a-z0-9.-]*"))) {
-            throw ApiError.badRequest(
-                    "path '" + text
-                            + "': expected that of a group, app or pod, such as /shop/api. The job shop.report has the path /shop/report");
+            throw ApiError.badRequest("path '" + text + "': expected that of a group, app or pod, such as /shop/api."
+                    + " The job shop.report has the path /shop/report");
         }
         return path.resolve(PathId.ROOT);
     }
@@ -68,8 +67,8 @@ record PolicyChange(
                 }
             }
         } else if (!force && !dryRun) {
-            report.requireNoneRefused(
-                    "Change them first, or repeat this with --allow-existing to let them keep what they have, or with --force.");
+            report.requireNoneRefused("Change them first, or repeat this with --allow-existing"
+                    + " to let them keep what they have, or with --force.");
         }
         return new Policies.Changed<>(next, report);
     }

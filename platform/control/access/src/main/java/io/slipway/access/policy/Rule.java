@@ -4,7 +4,7 @@ import java.util.Optional;
 
 /** Allows or denies a power. */
 public record Rule(boolean allow, Permit permit) {
-    /** Whether it allows what is wanted; empty if it says nothing about that. An allowed priority is the highest one. */
+    /** Whether it allows what is wanted; empty if it says nothing about that. An allowed priority is the highest. */
     Optional<Boolean> decide(Permit wanted) {
         if (permit.power() == Power.PRIORITY && wanted.power() == Power.PRIORITY) {
             if (allow) {
