@@ -40,7 +40,7 @@ public interface Sight {
 
     /** The reason for a 403. */
     static String hidden(String what) {
-        return what
-                + " is hidden, because this cluster does not show the definitions of other teams. It needs a role for their path, or viewer of /";
+        return what + " is hidden, because this cluster does not show the definitions of other teams."
+                + " It needs a role for their path, or viewer of /";
     }
 }

@@ -24,7 +24,8 @@ import picocli.CommandLine.Option;
         name = "set",
         description = {
             "Sets up single sign-on, or changes it.",
-            "The leading master checks the provider first. Options that you leave out keep their values; without any, it only checks."
+            "The leading master checks the provider first."
+                    + " Options that you leave out keep their values; without any, it only checks."
         },
         footer = {
             "%nExamples:",
@@ -54,8 +55,8 @@ final class SsoSet extends ApiCommand {
     @Option(
             names = "--address",
             paramLabel = "URL",
-            description =
-                    "Where browsers reach this cluster. Repeatable. Default: the URL of this command and those of all masters.")
+            description = "Where browsers reach this cluster. Repeatable."
+                    + " Default: the URL of this command and those of all masters.")
     private List<String> addresses = List.of();
 
     @Option(
@@ -70,8 +71,8 @@ final class SsoSet extends ApiCommand {
     @Option(
             names = "--scope",
             paramLabel = "SCOPE",
-            description =
-                    "Scope to ask for. Repeatable. Default: openid, profile, email, groups and offline_access, as far as the provider lists them.")
+            description = "Scope to ask for. Repeatable. Default: openid, profile, email, groups and offline_access,"
+                    + " as far as the provider lists them.")
     private List<String> scopes = List.of();
 
     @Option(
@@ -112,9 +113,9 @@ final class SsoSet extends ApiCommand {
         change.put("scopes", Json.texts(scopes));
         boolean first = !client().accounts().hasSso();
         if (first && (issuer == null || clientId == null)) {
-            throw CommandException.usage(
-                    "--issuer and --client-id are needed to set up single sign-on. Create a client at the provider, with the redirect address "
-                            + uri(url()).resolve("/login/sso/callback"));
+            throw CommandException.usage("--issuer and --client-id are needed to set up single sign-on."
+                    + " Create a client at the provider, with the redirect address "
+                    + uri(url()).resolve("/login/sso/callback"));
         }
         change.put("addresses", Json.texts(first && addresses.isEmpty() ? frontDoors() : addresses));
         put(change, "issuer", issuer);
