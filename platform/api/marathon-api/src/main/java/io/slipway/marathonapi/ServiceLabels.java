@@ -42,7 +42,9 @@ public record ServiceLabels(
      */
     public static final String STICKY = "SLIPWAY_SERVICE_STICKY";
 
-    /** The label that names the app's secret with which the front door vouches for requests. An extension of Slipway. */
+    /**
+     * The label that names the app's secret with which the front door vouches for requests. An extension of Slipway.
+     */
     public static final String PROOF = "SLIPWAY_SERVICE_PROOF";
 
     /** The label with the plans of a stateful service. An extension of Slipway. */

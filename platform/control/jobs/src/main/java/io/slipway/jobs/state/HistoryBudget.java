@@ -10,7 +10,8 @@ import java.util.stream.Stream;
 
 /**
  * Limits the memory for the histories of all jobs together. The teams with the most lose runs first, and within a team
- * the longest lists, so frequent jobs do not displace the runs of rare ones. The latest run of each outcome stays. Pure.
+ * the longest lists, so frequent jobs do not displace the runs of rare ones. The latest run of each outcome stays.
+ * Pure.
  */
 public final class HistoryBudget {
     /** As much as for the earlier versions of apps. */

@@ -16,7 +16,9 @@ public record Sharing(@Nullable Integer priority, boolean revocable, Duration no
     /** Without a priority, on booked resources. */
     public static final Sharing NONE = new Sharing(null, false, Duration.ofSeconds(30));
 
-    /** Reads the defaults of a service: {@code TASKS_PRIORITY}, {@code TASKS_REVOCABLE}, {@code TASKS_NOTICE_SECONDS}. */
+    /**
+     * Reads the defaults of a service: {@code TASKS_PRIORITY}, {@code TASKS_REVOCABLE}, {@code TASKS_NOTICE_SECONDS}.
+     */
     static Sharing of(Environment environment, Problems problems) {
         try {
             return NONE.with(

@@ -74,8 +74,8 @@ final class SlipwayBackend extends CoarseGrainedSchedulerBackend {
     }
 
     /**
-     * An executor that is ended without notice disconnects before the service tells why, and Spark would count that against
-     * its tasks. So they wait for the reason, for a while.
+     * An executor that is ended without notice disconnects before the service tells why, and Spark would count that
+     * against its tasks. So they wait for the reason, for a while.
      */
     @Override
     public DriverEndpoint createDriverEndpoint() {

@@ -51,7 +51,9 @@ public record Executor(
         return new Executor(id, profile, task, agent, host, state, true, sinceMs, exitCode, message, preempted);
     }
 
-    /** Without an exit code, so that its driver counts no failure. One that has not started has nothing to hand over. */
+    /**
+     * Without an exit code, so that its driver counts no failure. One that has not started has nothing to hand over.
+     */
     Executor preempt(boolean ended, long nowMs, String why) {
         return new Executor(
                 id,

@@ -85,8 +85,8 @@ public final class Drivers {
     }
 
     /**
-     * The drivers to launch, in the order of {@link #waiting}. All drivers together get a limited part of the cluster, so that there is
-     * room for their executors; one driver is always allowed.
+     * The drivers to launch, in the order of {@link #waiting}. All drivers together get a limited part of the cluster,
+     * so that there is room for their executors; one driver is always allowed.
      *
      * @param cpus the limit for CPUs
      * @param memoryMb the limit for memory

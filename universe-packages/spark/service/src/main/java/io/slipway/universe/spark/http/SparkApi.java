@@ -95,7 +95,9 @@ public final class SparkApi {
         return reads || token.isEmpty() || hasToken(request, token);
     }
 
-    /** Whether a request need not come through the front door: that of a driver, or of an agent that fetches for one. */
+    /**
+     * Whether a request need not come through the front door: that of a driver, or of an agent that fetches for one.
+     */
     public static boolean isForTasks(HttpRequest request, String token) {
         return hasToken(request, token)
                 || request.path().matches("/v1/slipway-spark[.]jar|/v1/files/[0-9a-f]{64}/[^/]+");
