@@ -59,6 +59,11 @@ record ConfinedContainer(ContainerSpec spec, Confinement confinement) {
                 check(Path.of(source.path()));
             }
         }
+        for (ContainerInfo.Parameter parameter : container.parameters()) {
+            if (parameter.key().matches("v|volume") && parameter.value().matches("(?s)/.*:.*")) {
+                check(Path.of(parameter.value().split(":", 2)[0]));
+            }
+        }
         Sandboxes.keepToAgent(spec.sandbox().resolveSibling(""));
         SharedFiles.copy(spec.sandbox()); // root could change the cache's files for all tasks
     }

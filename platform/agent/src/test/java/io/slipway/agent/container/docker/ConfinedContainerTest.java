@@ -66,6 +66,10 @@ class ConfinedContainerTest {
             assertThatThrownBy(() -> prepare(path)).as(path).hasMessageContaining("leads out of the sandbox");
         }
         assertThatThrownBy(() -> prepare(sandbox + "/fetched/new")).hasMessageContaining("has a symbolic link");
+        List<ContainerInfo.Parameter> bind = List.of(new ContainerInfo.Parameter("v", sandbox + "/fetched:/x"));
+        assertThatThrownBy(() -> confined.prepare(new ContainerInfo(
+                        ContainerInfo.Type.DOCKER, "web", false, false, bind, null, List.of(), List.of(), null)))
+                .hasMessageContaining("has a symbolic link");
     }
 
     @Test
