@@ -42,7 +42,10 @@ public record TaskRecord(
         String named = task.command().user();
         Confinement confinement = confinement();
         if (confinement != null && (named == null || named.isEmpty())) {
-            return ContainerKind.of(task) == ContainerKind.PROCESS ? confinement.user() : null;
+            return ContainerKind.of(task) == ContainerKind.PROCESS
+                            || task.labels().containsKey(Confinement.ANY_USER_LABEL)
+                    ? confinement.user()
+                    : null;
         }
         if (named != null) {
             return named;

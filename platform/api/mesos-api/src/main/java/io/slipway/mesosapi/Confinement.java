@@ -19,6 +19,9 @@ public record Confinement(String user, int uid, boolean lowPorts) {
     /** The label, such as {@code slipway-shop:70000}. */
     public static final String LABEL = "SLIPWAY_RUNS_AS";
 
+    /** With this label, a task's image runs as the user of its confinement instead of its own. */
+    public static final String ANY_USER_LABEL = "SLIPWAY_ANY_USER";
+
     /** The agent attribute that says how well the agent confines: {@code full}, {@code users} or {@code none}. */
     public static final String ATTRIBUTE = "task-isolation";
 
