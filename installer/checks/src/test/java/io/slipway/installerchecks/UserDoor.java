@@ -37,8 +37,15 @@ final class UserDoor {
     /** Logs in at a master of the cluster. */
     static UserDoor logIn(Installer installer, TestHost master) {
         URI door = URI.create("https://" + master.address() + ":7070");
-        UserDoor stranger = new UserDoor(door, trusting(installer.state("ca/ca.pem")), "");
-        String password = read(installer.state("admin-password")).strip();
+        return logIn(
+                door,
+                trusting(installer.state("ca/ca.pem")),
+                read(installer.state("admin-password")).strip());
+    }
+
+    /** Logs in at any front door. */
+    static UserDoor logIn(URI door, HttpClient http, String password) {
+        UserDoor stranger = new UserDoor(door, http, "");
         HttpResponse<String> answer =
                 stranger.ask("POST", "/acs/api/v1/auth/login", json(Map.of("uid", "admin", "password", password)));
         try {
@@ -54,6 +61,16 @@ final class UserDoor {
     /** The same front door without a login. */
     UserDoor stranger() {
         return new UserDoor(door, http, "");
+    }
+
+    /** The same front door with another token. */
+    UserDoor with(String other) {
+        return new UserDoor(door, http, other);
+    }
+
+    /** With these, commands use the same front door and token. */
+    Map<String, String> variables() {
+        return Map.of("SLIPWAY_URL", door.toString(), "SLIPWAY_TOKEN", token);
     }
 
     private static HttpClient trusting(Path authority) {
@@ -93,6 +110,11 @@ final class UserDoor {
 
     /** Sends a request and returns the response. */
     HttpResponse<String> ask(String method, String path, String body) {
+        return ask(method, path, body, Map.of(), HttpResponse.BodyHandlers.ofString());
+    }
+
+    <T> HttpResponse<T> ask(
+            String method, String path, String body, Map<String, String> headers, HttpResponse.BodyHandler<T> reader) {
         try {
             HttpRequest.Builder request = HttpRequest.newBuilder(door.resolve(path))
                     .timeout(LIMIT)
@@ -101,7 +123,8 @@ final class UserDoor {
             Optional.of(token)
                     .filter(text -> !text.isEmpty())
                     .ifPresent(text -> request.header("Authorization", "token=" + text));
-            return http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+            headers.forEach(request::setHeader);
+            return http.send(request.build(), reader);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
