@@ -1,6 +1,8 @@
 package io.slipway.mesosapi;
 
+import io.slipway.resources.Resource;
 import io.slipway.resources.Resources;
+import io.slipway.resources.Value;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +30,7 @@ public record Demand(
         Set<String> resourceRoles,
         @Nullable Set<AgentId> agents,
         List<Limit> limits) {
-    /** @throws IllegalArgumentException if a number is out of its range */
+    /** @throws IllegalArgumentException if a number is out of its range, or no room can be kept for a resource */
     public Demand {
         if (priority < 0 || priority > TaskPriority.MAX) {
             throw new IllegalArgumentException("the priority is " + priority + "; expected 0 to " + TaskPriority.MAX);
@@ -36,6 +38,13 @@ public record Demand(
         if (count < 0 || anyPorts < 0) {
             throw new IllegalArgumentException(
                     "got " + count + " tasks with " + anyPorts + " ports; expected 0 or more of both");
+        }
+        for (Resource one : resources) {
+            boolean isPorts = one.name().equals(Resources.PORTS);
+            if (!one.isOpen() || !(isPorts ? one.value() instanceof Value.Ranges : one.milli() > 0)) {
+                throw new IllegalArgumentException("a task waits for " + one
+                        + "; expected amounts and ports without roles, such as cpus:1;ports:[80-80]");
+            }
         }
         resourceRoles = Set.copyOf(resourceRoles);
         agents = agents == null ? null : Set.copyOf(agents);

@@ -200,7 +200,9 @@ final class PreemptionRound {
         site.expected = site.expected.plus(freed).minus(taken);
         site.free = site.free.without(taken);
         site.placed++;
-        if (option.delayed || isStalled(waiter, site.agent)) {
+        if (!option.victims.isEmpty()
+                || (!promises.hasPlenty(waiter, site.agent.id())
+                        && (option.delayed || isStalled(waiter, site.agent)))) {
             long until = state.preemptible.overdueNanos(site.agent.id(), moment);
             promises.add(
                     new Promises.Promise(waiter, site.agent, option.need.role(), taken, option.victims, until),

@@ -34,6 +34,9 @@ final class Promises {
     /** Holds all promises in the allocator. Their own frameworks cannot: a victim may have the same port. */
     static final String KEEPER = "";
 
+    /** Per framework and agent. Tasks can be tiny, and each offer is compared with all others of its agent. */
+    private static final int PLENTY = 100;
+
     private final State state;
     private final Offering offering;
     private final Map<AgentId, List<Promise>> byAgent = new LinkedHashMap<>();
@@ -81,6 +84,14 @@ final class Promises {
 
     private List<Promise> on(AgentId agent) {
         return List.copyOf(byAgent.getOrDefault(agent, List.of()));
+    }
+
+    /** Whether the waiter's framework has to use some of its room on an agent before it is promised more. */
+    boolean hasPlenty(Waiter waiter, AgentId agent) {
+        return on(agent).stream()
+                        .filter(one -> one.waiter.framework == waiter.framework)
+                        .count()
+                >= PLENTY;
     }
 
     /** The offers of an agent that are not promised. */
@@ -184,7 +195,9 @@ final class Promises {
     void offer(Moment moment) {
         for (AgentId agent : changed) {
             for (Promise promise : on(agent)) {
-                if (!promise.offered
+                if (!promise.waiter.framework.info().roles().contains(promise.role)) {
+                    drop(promise);
+                } else if (!promise.offered
                         && promise.waiter.framework.isConnected()
                         && isFree(promise)
                         && makeRoomInLimit(promise)) {
