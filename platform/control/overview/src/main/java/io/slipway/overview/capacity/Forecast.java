@@ -10,6 +10,7 @@ import io.slipway.placement.Node;
 import io.slipway.placement.Requirements;
 import io.slipway.placement.Room;
 import io.slipway.resources.Resources;
+import io.slipway.resources.Revocable;
 import io.slipway.scheduler.deployment.KillOrder;
 import io.slipway.scheduler.deployment.ReplaceRules;
 import io.slipway.scheduler.health.Serving;
@@ -65,8 +66,9 @@ final class Forecast {
     private boolean shrinks(RunSpec app) {
         List<Instance> present = present(app);
         int instances = app.isOnEveryNode() ? present.size() : app.instances();
-        return Stream.of(Resources.CPUS, Resources.MEM)
-                .anyMatch(name -> instances * app.resources().milli(name)
+        Resources each = app.scheduling().revocable() ? Revocable.of(app.resources()) : app.resources();
+        return Stream.of(Resources.CPUS, Resources.MEM, Revocable.CPUS, Revocable.MEM)
+                .anyMatch(name -> instances * each.milli(name)
                         < present.stream()
                                 .mapToLong(instance ->
                                         instance.placed().resources().milli(name))

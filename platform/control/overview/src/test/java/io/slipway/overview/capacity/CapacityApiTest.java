@@ -286,4 +286,26 @@ class CapacityApiTest {
     private static String text(JsonNode json) {
         return json.toString().replace("\"", "");
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"'instances':2," + HALF, "'everyNode':true"})
+    void aBorrowerLeavesLentRoomToItsNextVersion(String where) {
+        List.of(big, small).forEach(agent -> agent.report(0, 0, Duration.ZERO, "cpus:1;mem:128"));
+        assertThat(cluster.deploy(app("/idle", "'revocable':true," + where))).isTrue();
+
+        agrees(app("/idle", "'revocable':true,'mem':64," + where), true, "big (1), small (1)");
+        assertThat(cluster.report("").at("/cluster/mem/lent").asInt()).isEqualTo(128);
+    }
+
+    @Test
+    void aBorrowerLeavesNothingToBook() {
+        cluster.deploy(app("/web", "'instances':6"));
+        List.of(big, small).forEach(agent -> agent.report(0, 0, Duration.ZERO, "cpus:1;mem:128"));
+        cluster.deploy(app("/idle", "'revocable':true,'everyNode':true"));
+
+        agrees(app("/idle", "'revocable':false,'everyNode':true"), false, "room for 0 of 2");
+        assertThat(cluster.report("").at("/cluster/cpus/lent").asInt())
+                .as("no instance stops in vain")
+                .isEqualTo(2);
+    }
 }

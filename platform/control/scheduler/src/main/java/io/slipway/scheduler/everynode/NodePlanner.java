@@ -81,7 +81,7 @@ final class NodePlanner {
         survey(instances);
         waiting.sort(Comparator.comparing(Instance::since));
         waiting.stream().skip(vacant).forEach(instance -> stop.put(instance, "every node has its instance"));
-        Instant settled = askedAt.minus(app.scheduling().priority().isEmpty() ? SETTLING : PREEMPTING);
+        Instant settled = askedAt.minus(app.scheduling().preempts() ? PREEMPTING : SETTLING);
         int passedOver = 0;
         int lost = 0;
         for (int i = 0; i < Math.min(waiting.size(), full.size()); i++) {
@@ -184,7 +184,7 @@ final class NodePlanner {
                 agent.total()
                         .without(room.free(agent.id()))
                         .without(own.placed().resources()));
-        if (app.scheduling().priority().isPresent()
+        if (app.scheduling().preempts()
                 && room.obstacle(wanted, node, List.of(own.placed().seat(), everything))
                         .isEmpty()) {
             cramped.add(own);

@@ -25,7 +25,6 @@ import io.slipway.placement.Plan;
 import io.slipway.placement.Strategy;
 import io.slipway.replication.Decision;
 import io.slipway.resources.Resources;
-import io.slipway.resources.Revocable;
 import io.slipway.runtime.metrics.Metrics;
 import io.slipway.scheduler.decision.ApiEvents;
 import io.slipway.scheduler.decision.DecisionBuilder;
@@ -301,12 +300,8 @@ public final class LaunchPlan {
             Residence residence = residence(app, instance, offer, assignment.fit());
             operations.addAll(residence.conversions());
             TaskSpec spec = spec(app, instance, offer, assignment.fit(), residence);
-            Run run = run(
-                    builder,
-                    offer,
-                    assignment.fit(),
-                    Revocable.plain(residence.resources().plain()),
-                    residence.volumes());
+            Run run =
+                    run(builder, offer, assignment.fit(), residence.resources().plain(), residence.volumes());
             if (app instanceof PodDefinition pod) {
                 PodTaskFactory factory = new PodTaskFactory(pod, core.images().digests(pod));
                 operations.add(new Call.Operation.LaunchGroup(factory.tasks(instance, spec)));

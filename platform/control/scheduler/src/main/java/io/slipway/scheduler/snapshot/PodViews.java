@@ -4,6 +4,7 @@ import io.slipway.marathonapi.PodContainer;
 import io.slipway.marathonapi.PodDefinition;
 import io.slipway.marathonapi.PodInstance;
 import io.slipway.mesosapi.TaskState;
+import io.slipway.resources.Revocable;
 import io.slipway.resources.Value;
 import io.slipway.scheduler.instance.Condition;
 import io.slipway.scheduler.instance.Instance;
@@ -45,7 +46,7 @@ final class PodViews {
                 attribute(run, "region"),
                 attribute(run, "zone"),
                 run.role(),
-                run.resources(),
+                Revocable.plain(run.resources()),
                 containers(run, pod));
     }
 
