@@ -10,6 +10,9 @@ import io.slipway.agent.testing.SwitchedFetcher;
 import io.slipway.agent.testing.TestTasks;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
+import io.slipway.mesosapi.Bytes;
+import io.slipway.mesosapi.ExecutorId;
+import io.slipway.mesosapi.ExecutorInfo;
 import io.slipway.mesosapi.HealthCheck;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskInfo;
@@ -36,6 +39,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -52,6 +56,7 @@ class AgentTest {
     private final SwitchedFetcher fetcher = new SwitchedFetcher();
     private final ThreadEventLoop loop = new ThreadEventLoop("agent", Clock.system(), 10_000);
     private final List<String> events = new CopyOnWriteArrayList<>();
+    private final Metrics metrics = new Metrics();
     private Agent agent;
 
     @BeforeEach
@@ -80,7 +85,7 @@ class AgentTest {
                 new ComponentContext(
                         loop,
                         Ids.secure(),
-                        new Metrics(),
+                        metrics,
                         (kind, fields) -> events.add(kind + " " + String.join(" ", fields))),
                 master,
                 fetcher,
@@ -531,12 +536,17 @@ class AgentTest {
         TaskId borrower =
                 run(TestTasks.shell("borrower", "exec sleep 600").withResources(Revocable.of(Resources.of(1, 512, 0))));
         master.report(borrower, TaskState.TASK_RUNNING);
+        Await.until(
+                "the gauge",
+                () -> metrics.scrape().contains("agent_borrowed{agent=\"127.0.0.1\",resource=\"mem\"} 512.0"));
+        assertThat(metrics.scrape()).contains("agent_lendable{agent=\"127.0.0.1\",resource=\"cpus\"} 2.0");
         master.answers(false);
         TaskId owner = run(TestTasks.shell("owner", "exec sleep 600").withResources(Resources.of(1, 1024, 0)));
         master.drop("the master has failed");
 
         Await.until(
                 "the eviction", () -> events.stream().anyMatch(event -> event.startsWith("task-ended task borrower")));
+        assertThat(metrics.scrape()).contains("agent_tasks_evicted_total{cause=\"memory\"} 1.0");
         master.answers(true);
         restart();
 
@@ -545,5 +555,22 @@ class AgentTest {
         assertThat(end.message()).contains("ordinary tasks need 1024 of its 1024 MiB (most: owner)");
         assertThat(events).filteredOn(event -> event.startsWith("task-evicted")).hasSize(1);
         master.report(owner, TaskState.TASK_RUNNING);
+    }
+
+    @Test
+    void evictsAnExecutorWithItsTasksWhateverItsGracePeriod() throws Exception {
+        Resources lent = Revocable.of(Resources.of(0.5, 128, 0));
+        TaskInfo plain = TestTasks.shell("any", "trap '' TERM; exec sleep 600");
+        ExecutorInfo executor = new ExecutorInfo(
+                new ExecutorId("worker"), "", plain.command(), lent, null, Bytes.NONE, Map.of(), Duration.ofHours(1));
+        master.report(run(executor.asTask(plain.agentId(), plain.role())), TaskState.TASK_RUNNING);
+        TaskId task = run(TestTasks.shell("first", "true").withResources(lent).by(executor, Bytes.NONE));
+
+        run(TestTasks.shell("owner", "exec sleep 600").withResources(Resources.of(1, 1024, 0)));
+
+        for (TaskId id : List.of(task, executor.id().task(plain.agentId()))) {
+            assertThat(master.report(id, TaskState.TASK_KILLED).reason())
+                    .isEqualTo(TaskStatus.Reason.REASON_CONTAINER_PREEMPTED);
+        }
     }
 }

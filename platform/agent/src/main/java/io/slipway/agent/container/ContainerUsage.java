@@ -9,6 +9,7 @@ package io.slipway.agent.container;
  * @param memoryBytes resident memory now
  * @param memoryLimitBytes the limit in force; 0 for none
  * @param cacheBytes memory that caches its files; 0 without a control group
+ * @param sharedBytes the part of that which cannot be dropped: shared memory, and files in a tmpfs
  * @param throttledSeconds how long its CPU limit has held it back so far
  */
 public record ContainerUsage(
@@ -18,4 +19,10 @@ public record ContainerUsage(
         long memoryBytes,
         long memoryLimitBytes,
         long cacheBytes,
-        double throttledSeconds) {}
+        long sharedBytes,
+        double throttledSeconds) {
+    /** The memory that nobody else can have. */
+    public long heldBytes() {
+        return memoryBytes + sharedBytes;
+    }
+}

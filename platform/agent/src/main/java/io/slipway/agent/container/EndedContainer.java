@@ -31,7 +31,7 @@ public record EndedContainer(ContainerId id, Instant started, ContainerExit exit
 
     @Override
     public CompletableFuture<ContainerUsage> usage() {
-        return CompletableFuture.completedFuture(new ContainerUsage(0, 0, 0, 0, 0, 0, 0));
+        return CompletableFuture.completedFuture(new ContainerUsage(0, 0, 0, 0, 0, 0, 0, 0));
     }
 
     @Override

@@ -283,7 +283,10 @@ public final class ExecutorLink {
         List<TaskRun> left = List.copyOf(tasks.values());
         tasks.clear();
         for (TaskRun task : left) {
-            if (shuttingDown && !timedOut) {
+            if (last.reason() == Reason.REASON_CONTAINER_PREEMPTED) { // perhaps by the kernel, which tells no task
+                task.markEvicted(last.message());
+                task.markKilled();
+            } else if (shuttingDown && !timedOut) {
                 task.markKilled();
             }
             task.endWithoutExecutor(reason, message);

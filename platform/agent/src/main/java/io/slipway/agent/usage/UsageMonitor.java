@@ -155,7 +155,7 @@ public final class UsageMonitor {
                         .ifPresent(usage -> measures.put(
                                 run,
                                 new Sample.Measure(
-                                        usage.userSeconds() + usage.systemSeconds(), usage.memoryBytes() / MIB))));
+                                        usage.userSeconds() + usage.systemSeconds(), usage.heldBytes() / MIB))));
         ticksLeft = decide(measures);
     }
 

@@ -51,7 +51,7 @@ public final class ScriptedContainer implements Container {
 
     @Override
     public CompletableFuture<ContainerUsage> usage() {
-        return CompletableFuture.completedFuture(new ContainerUsage(1, 0, 0, 0, 0, 0, 0));
+        return CompletableFuture.completedFuture(new ContainerUsage(1, 0, 0, 0, 0, 0, 0, 0));
     }
 
     @Override

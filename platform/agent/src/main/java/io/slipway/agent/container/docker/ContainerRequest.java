@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.agent.container.ContainerLimits;
 import io.slipway.agent.container.ContainerSpec;
 import io.slipway.agent.container.ImageSpec;
-import io.slipway.agent.container.process.CpuWeights;
 import io.slipway.json.Json;
 import io.slipway.mesosapi.ContainerId;
 import io.slipway.mesosapi.ContainerInfo;
@@ -255,8 +254,8 @@ record ContainerRequest(
     /** Below the parent of borrowers its weight only counts among these. Without a parent it gets the lowest. */
     private void yieldToOwners(ObjectNode host) {
         host.put("OomScoreAdj", 1000).remove("OomKillDisable");
-        if (!machine.cgroupParent().isEmpty()) {
-            host.put("CgroupParent", CpuWeights.parentOfBorrowers(machine.cgroupParent()));
+        if (!machine.borrowersParent().isEmpty()) {
+            host.put("CgroupParent", machine.borrowersParent());
         } else if (settings.limits().enforced()) {
             host.put("CpuShares", 2);
         }

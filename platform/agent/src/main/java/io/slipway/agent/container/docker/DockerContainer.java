@@ -314,6 +314,7 @@ final class DockerContainer implements Container {
                 resident,
                 spec.limits().memoryBytes(),
                 memory.at("/stats/total_cache").asLong(memory.at("/stats/file").asLong()),
+                memory.at("/stats/total_shmem").asLong(memory.at("/stats/shmem").asLong()),
                 stats.at("/cpu_stats/throttling_data/throttled_time").asLong() / 1e9);
     }
 

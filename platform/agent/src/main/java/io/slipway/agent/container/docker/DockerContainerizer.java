@@ -12,6 +12,7 @@ import io.slipway.agent.container.ImageSource;
 import io.slipway.agent.container.ImageSpec;
 import io.slipway.agent.container.LaunchException;
 import io.slipway.agent.container.Owner;
+import io.slipway.agent.container.process.CpuWeights;
 import io.slipway.agent.container.process.ProcessContainerizer;
 import io.slipway.artifacts.image.ImageName;
 import io.slipway.json.Json;
@@ -55,6 +56,7 @@ public final class DockerContainerizer implements Containerizer {
     private final GroupNetworks networks;
     private final Gpus gpus;
     private final Optional<ContainerWeights> weights;
+    private final boolean canIdle;
     private final Semaphore launches = new Semaphore(LAUNCHES_AT_ONCE, true);
     private final Semaphore cleanups = new Semaphore(1);
 
@@ -80,6 +82,7 @@ public final class DockerContainerizer implements Containerizer {
         this.cleanup = new EngineCleanup(engine, settings, records);
         this.networks = new GroupNetworks(engine);
         this.gpus = new Gpus(engine);
+        this.canIdle = processes.cpuWeights().filter(CpuWeights::reachesEngine).isPresent();
         this.weights = processes.cpuWeights().map(machine -> new ContainerWeights(machine, engine, loop));
     }
 
@@ -128,7 +131,7 @@ public final class DockerContainerizer implements Containerizer {
             confined.get().prepare(image.container());
         }
         ContainerRequest requests = new ContainerRequest(
-                settings, EngineHost.of(engine.info(), settings), spec, image, path -> inSandbox(spec, path));
+                settings, EngineHost.of(engine.info(), settings, canIdle), spec, image, path -> inSandbox(spec, path));
         ObjectNode request = requests.json(present.inspected());
         confined.ifPresent(container -> container.restrict(request));
         request.put("Image", present.name());

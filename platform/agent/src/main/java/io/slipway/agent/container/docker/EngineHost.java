@@ -15,10 +15,11 @@ import java.util.stream.Stream;
  * What requests for containers must know about the engine and its machine.
  *
  * @param cgroupParent empty for the engine's choice
+ * @param borrowersParent the idle parent of borrowers; empty if there can be none
  * @param selinux whether containers can only use files that are labelled for them
  * @param addresses at which ports are published; an empty one stands for all
  */
-record EngineHost(String cgroupParent, boolean selinux, List<String> addresses) {
+record EngineHost(String cgroupParent, String borrowersParent, boolean selinux, List<String> addresses) {
     private static final String LOOPBACK = "127.0.0.1";
     private static final List<String> EVERYWHERE = List.of("");
 
@@ -26,12 +27,15 @@ record EngineHost(String cgroupParent, boolean selinux, List<String> addresses) 
      * Blocks.
      *
      * @param info what the engine says about itself
+     * @param canIdle see {@link CpuWeights#reachesEngine}
      */
-    static EngineHost of(JsonNode info, DockerSettings settings) {
+    static EngineHost of(JsonNode info, DockerSettings settings, boolean canIdle) {
         String security = info.path("SecurityOptions").toString();
         boolean weighted = settings.limits().enforced() && !security.contains("name=rootless");
+        String parent = weighted ? CpuWeights.parent(info.path("CgroupDriver").asText(), settings.agent()) : "";
         return new EngineHost(
-                weighted ? CpuWeights.parent(info.path("CgroupDriver").asText(), settings.agent()) : "",
+                parent,
+                canIdle ? CpuWeights.parentOfBorrowers(parent) : "",
                 security.contains("name=selinux"),
                 settings.publishAt().isEmpty()
                         ? addresses(settings.hostname(), EngineHost::own)

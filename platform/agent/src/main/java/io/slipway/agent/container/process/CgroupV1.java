@@ -137,6 +137,7 @@ final class CgroupV1 implements Cgroup {
                     CgroupFiles.keyed(memory.resolve("memory.stat"), "total_rss"),
                     CgroupFiles.number(memory.resolve("memory.limit_in_bytes")),
                     CgroupFiles.keyed(memory.resolve("memory.stat"), "total_cache"),
+                    CgroupFiles.keyed(memory.resolve("memory.stat"), "total_shmem"),
                     CgroupFiles.keyed(folders.getOrDefault("cpu", cpu).resolve("cpu.stat"), "throttled_time") / 1e9);
         } catch (IOException e) {
             return null; // the container is ending

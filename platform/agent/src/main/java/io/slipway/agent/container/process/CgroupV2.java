@@ -99,6 +99,7 @@ final class CgroupV2 implements Cgroup {
                     CgroupFiles.keyed(folder.resolve("memory.stat"), "anon"),
                     CgroupFiles.number(folder.resolve("memory.max")),
                     CgroupFiles.keyed(folder.resolve("memory.stat"), "file"),
+                    CgroupFiles.keyed(folder.resolve("memory.stat"), "shmem"),
                     CgroupFiles.keyed(times, "throttled_usec") / MICROS_PER_SECOND);
         } catch (IOException e) {
             return null; // the container is ending

@@ -141,8 +141,8 @@ final class Cgroups {
     private @Nullable Cgroup createHere(ContainerId id, ContainerLimits limits, boolean capCpu, long maxProcesses)
             throws IOException {
         if (v2 != null) {
-            if (!Files.isDirectory(v2)) {
-                prepareV2(v2); // another agent has removed it as an orphan
+            if (!missing(v2).isEmpty()) {
+                prepareV2(v2); // it is new, another launch is still preparing it, or another agent has removed it
             }
             CgroupV2 group = new CgroupV2(v2.resolve(id.value()));
             group.create(limits, capCpu, maxProcesses);

@@ -73,6 +73,11 @@ public final class CpuWeights {
         set(slice, containers / unit);
     }
 
+    /** Whether the agent can weigh an engine's slices. Without root it has at most a subtree that was delegated. */
+    public boolean reachesEngine() {
+        return Files.isWritable(root) && !Files.exists(root.resolveSibling("cgroup.procs"));
+    }
+
     /** The parent of borrowers' containers, given that of the others. */
     public static String parentOfBorrowers(String parent) {
         return parent.replaceFirst(Cgroups.TOP, Cgroups.LENT);

@@ -168,6 +168,7 @@ final class ProcessContainer implements Container {
                 entries.stream().mapToLong(ProcessTable.Entry::memoryBytes).sum(),
                 0,
                 0,
+                0,
                 0);
     }
 

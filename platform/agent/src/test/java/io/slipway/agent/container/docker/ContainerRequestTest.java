@@ -31,6 +31,7 @@ class ContainerRequestTest {
     private final ObjectNode engine = Json.object();
     private final ObjectNode inspected = Json.object();
     private boolean borrows;
+    private boolean canIdle = true;
 
     private JsonNode request(String hostname, ContainerInfo.Type type, List<Mount> mounts, Parameter... options) {
         ContainerInfo info = new ContainerInfo(
@@ -68,7 +69,7 @@ class ContainerRequestTest {
                 List.of(),
                 new DockerSettings.Limits(true, false, 100, 1024, 1));
         return new ContainerRequest(
-                        settings, EngineHost.of(engine, settings), spec, image, path -> Path.of("/real", path))
+                        settings, EngineHost.of(engine, settings, canIdle), spec, image, path -> Path.of("/real", path))
                 .json(inspected);
     }
 
@@ -205,5 +206,13 @@ class ContainerRequestTest {
         assertThat(text(with())).contains("'CgroupParent':'slipway_lent-agent1.slice'");
         engine.put("CgroupDriver", "cgroupfs");
         assertThat(text(with())).contains("'CgroupParent':'/slipway_lent.slice/agent1'");
+    }
+
+    @Test
+    void aBorrowerOfAnAgentWithoutRootHasTheLowestWeightBesideTheOthers() {
+        borrows = true;
+        canIdle = false;
+        engine.put("CgroupDriver", "systemd");
+        assertThat(text(with())).contains("'CgroupParent':'slipway-agent1.slice'", "'CpuShares':2,");
     }
 }

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** On plain folders: which settings are written where. What the kernel makes of them, ProcessContainerizerTest tells. */
 class CgroupsTest {
@@ -215,5 +216,52 @@ class CgroupsTest {
             assertThat(value(processes, file)).isEqualTo(String.valueOf(row[1] * one / 1000));
             assertThat(value(containers, file)).isEqualTo(String.valueOf(row[2] * one / 1000));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"cpu.idle", "cpu.weight"})
+    void borrowersOfVersionTwoHaveAnIdleTreeThatTheyLeaveToBeKilled(String file) throws Exception {
+        mount("cgroup2", "unified", "");
+        Path lent = root.resolve("unified/slipway_lent");
+        Path slice = root.resolve("unified/slipway_lent.slice");
+        settings(lent, file);
+        settings(slice, file);
+        settings(lent.resolve("me"), "cgroup.subtree_control"); // as a launch at the same time has just made it
+        Cgroups cgroups = Cgroups.discover(mountInfo, own, "me");
+
+        Cgroup cgroup = cgroups.create(ID, new ContainerLimits(500, 64 << 20, null, true), false, 99);
+        cgroups.cpuWeights(8).orElseThrow().balance(0);
+        assertThat(cgroup.joinFiles()).containsExactly(lent.resolve("me/c1/cgroup.procs"));
+        assertThat(value(lent, "me/cgroup.subtree_control")).startsWith("+pids");
+        assertThat(List.of(value(lent, file), value(slice, file))).containsOnly("1");
+
+        Path ordinary = root.resolve("unified/slipway/me/c1");
+        settings(ordinary, "cgroup.procs", "cgroup.kill");
+        settings(lent.resolve("me/c1"), "cgroup.kill");
+        Files.writeString(lent.resolve("me/c1/cgroup.procs"), "99999999\n");
+        Cgroups.discover(mountInfo, own, "me").of(ID).killAll();
+        assertThat(value(ordinary, "cgroup.procs")).isEqualTo("99999999");
+        assertThat(value(ordinary, "cgroup.kill")).isEqualTo("1");
+    }
+
+    @Test
+    void aDelegatedSubtreeDoesNotReachTheEngine() throws Exception {
+        settings(root.resolve("unified"), "cgroup.procs");
+        settings(root.resolve("unified/user"), "cgroup.procs");
+        assertThat(new CpuWeights(root.resolve("unified"), true, "me", 2).reachesEngine())
+                .isTrue();
+        assertThat(new CpuWeights(root.resolve("unified/user"), true, "me", 2).reachesEngine())
+                .isFalse();
+    }
+
+    @Test
+    void sharedMemoryIsHeldAndOtherCachesAreNot() throws Exception {
+        settings(root, "memory.current");
+        Files.writeString(
+                root.resolve("memory.stat"),
+                "anon 1\nfile 900\nshmem 20\ntotal_rss 3\ntotal_cache 900\ntotal_shmem 40\n");
+        assertThat(new CgroupV2(root).usage().heldBytes()).isEqualTo(21);
+        assertThat(new CgroupV1(Map.of("memory", root, "cpuacct", root)).usage().heldBytes())
+                .isEqualTo(43);
     }
 }
