@@ -188,4 +188,14 @@ class NodeTest {
         assertThat(number.exitCode()).isEqualTo(2);
         assertThat(number.err()).contains("expected 1 or more");
     }
+
+    @Test
+    void aNodeWithOnlyBorrowersIsInUse() {
+        nodes(",\"used_resources\":{\"cpus_revocable\":1.5,\"mem_revocable\":512},"
+                + "\"lendable_resources\":{\"cpus\":3,\"mem\":2048}");
+        assertThat(CommandRun.of(door, "node", "list").out())
+                .contains("one has lent 1.5/3 CPUs and 512 MiB/2 GiB")
+                .doesNotContain("two has lent");
+        assertThat(CommandRun.of(door, "node", "remove", "one").err()).contains("still has tasks with 1.5 CPUs");
+    }
 }

@@ -94,4 +94,20 @@ class QuotaTest {
         assertThat(run.exitCode()).isEqualTo(2);
         assertThat(door.bodies(CALLS)).isEmpty();
     }
+
+    @Test
+    void showsAndKeepsLimitsForBorrowing() {
+        door.on("GET /mesos/roles", 200, """
+            {"roles":[{"name":"ci","frameworks":["f"],"quota":{"limit":{"cpus":8,"mem":2048,"cpus_revocable":32},
+              "consumed":{"cpus":2,"mem_revocable":1024}}}]}""");
+        assertThat(CommandRun.of(door, "quota", "list").out())
+                .contains("2/8 + 0/32 borrowed", "0 MiB/2 GiB + 1 GiB/2 GiB borrowed");
+        assertThat(CommandRun.of(door, "quota", "set", "ci", "--borrow-mem", "4g")
+                        .err())
+                .isEmpty();
+        assertThat(door.bodies(CALLS))
+                .singleElement()
+                .asString()
+                .contains("\"cpus_revocable\":{\"value\":32.0}", "\"mem_revocable\":{\"value\":4096}");
+    }
 }

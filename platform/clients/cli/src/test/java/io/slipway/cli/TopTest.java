@@ -43,4 +43,14 @@ class TopTest {
             """);
         assertThat(CommandRun.of(door, "top", "--json").out()).contains("\"frameworks\"", "\"queue\"");
     }
+
+    @Test
+    void showsWhatIsBorrowedBesideWhatIsBooked() {
+        String use = "\"allocated\":{\"cpus\":1,\"cpus_revocable\":3},\"offered\":{\"mem_revocable\":512}";
+        door.on("GET /v2/queue", 200, "{\"queue\":[]}");
+        door.on("GET /mesos/shares", 200, """
+            {"total":{"cpus":8},"roles":[{"name":"dev",%s}],"frameworks":[{"name":"spark",%s}]}""".formatted(use, use));
+        assertThat(CommandRun.of(door, "top").out())
+                .containsSubsequence("dev", "1/8 + 3 borrowed", "lent mem 512 MiB", "spark", "1 + 3 borrowed");
+    }
 }

@@ -124,4 +124,26 @@ class LendingScenariosTest {
 
         assertThat(tasks(false)).hasSize(4).isEqualTo(owners);
     }
+
+    @Test
+    void theOldVersionOfACanaryBorrowsAgainAfterAnEviction() {
+        post("/v2/apps", "{'id':'/web','cmd':'work','cpus':1,'mem':" + (mem - 64) + ",'instances':4}");
+        cluster.world.pass(Duration.ofSeconds(40));
+        String app = "{'id':'/app','cmd':'work','cpus':1,'instances':2,'portDefinitions':[{'port':0}],";
+        post("/v2/apps", app + "'mem':512,'revocable':true}");
+        post(
+                "/slipway/v1/releases",
+                "{'strategy':'canary','steps':[{'weight':50,'approval':true}],'apps':[" + app
+                        + "'mem':32,'revocable':false}]}");
+        assertThat(tasks(true)).hasSize(2);
+        assertThat(tasks(false)).hasSize(5);
+
+        ownersUse = 1;
+        cluster.world.pass(Duration.ofSeconds(10));
+        assertThat(tasks(true)).isEmpty();
+        ownersUse = 0.1;
+        cluster.world.pass(Duration.ofMinutes(8));
+        assertThat(tasks(true)).hasSize(2);
+        assertThat(tasks(false)).as("the canary still runs").hasSize(5);
+    }
 }
