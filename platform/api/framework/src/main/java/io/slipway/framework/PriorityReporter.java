@@ -8,7 +8,6 @@ import io.slipway.runtime.loop.EventLoop;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -114,12 +113,9 @@ public final class PriorityReporter {
             return;
         }
         EventLoop.Timer unused = loop.schedule(FLEET_INTERVAL, this::followFleet);
-        CompletableFuture<Void> unusedAnswer = gateway.fleet()
-                .thenAcceptAsync(
-                        answer -> {
-                            fleet = Optional.of(answer);
-                            changed(true);
-                        },
-                        loop);
+        gateway.fleet(answer -> loop.execute(() -> {
+            fleet = Optional.of(answer);
+            changed(true);
+        }));
     }
 }

@@ -64,10 +64,9 @@ final class PlacementRules {
         }
         spec.constraints().stream()
                 .filter(constraint -> !constraint.looksAtNodeAlone())
-                .forEach(
-                        constraint -> conflicts.add(
-                                "the constraint [" + constraint.field() + " " + constraint.operator()
-                                        + "], because each node gets one instance anyway; choose nodes with IS, LIKE or UNLIKE"));
+                .forEach(constraint -> conflicts.add("the constraint [" + constraint.field() + " "
+                        + constraint.operator() + "], because each node gets one instance anyway;"
+                        + " choose nodes with IS, LIKE or UNLIKE"));
         return conflicts;
     }
 }

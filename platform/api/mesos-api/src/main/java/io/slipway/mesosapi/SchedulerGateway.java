@@ -3,7 +3,7 @@ package io.slipway.mesosapi;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /**
  * Connects a framework with the leading master: directly within a process, or through the HTTP scheduler API.
@@ -45,11 +45,8 @@ public interface SchedulerGateway {
         return Optional.empty();
     }
 
-    /** Asks for all agents. Fails if the master does not lead, or does not support it. */
-    default CompletableFuture<Fleet> fleet() {
-        return CompletableFuture.failedFuture(
-                new UnsupportedOperationException("this master does not list its agents"));
-    }
+    /** Asks for all agents. The receiver must not block. A master that does not lead or support it does not answer. */
+    default void fleet(Consumer<Fleet> receiver) {}
 
     /** Receives the events of a subscription. */
     interface Listener {

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * What one more instance costs under a preference, by the value of its node. A preference about the node alone costs
  * its weight where it is broken. UNIQUE, GROUP_BY and MAX_PER cost it for each instance too many, so instances still
- * spread evenly once every value has some. While two of these are equal, a new instance changes only the cost of its own
- * value.
+ * spread evenly once every value has some. While two of these are equal, a new instance changes only the cost of its
+ * own value.
  *
  * @param worst more instances than any value has
  * @param closed whether GROUP_BY has as many values as it asks for

@@ -35,7 +35,8 @@ import org.slf4j.LoggerFactory;
  * {@code REASON_AGENT_DRAINING}. They can then start replacements before the tasks are killed. {@link DrainPace}
  * decides when to kill tasks. The last status update of a task has the same reason.
  *
- * <p>Tasks that run on every node, such as collectors of logs, serve the others. Their turn starts when those have gone.
+ * <p>Tasks that run on every node, such as collectors of logs, serve the others. Their turn starts when those have
+ * gone.
  */
 final class Drains {
     private static final Logger LOG = LoggerFactory.getLogger(Drains.class);

@@ -49,6 +49,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -210,6 +211,11 @@ public final class Master implements MasterAccess, AutoCloseable {
     @Override
     public CompletableFuture<Optional<AgentInfo>> agent(AgentId id) {
         return query((present, moment) -> present.agent(id));
+    }
+
+    /** Returns all agents, with what is free on them. */
+    public CompletableFuture<Fleet> fleet() {
+        return query(MasterCore::fleet);
     }
 
     /** Returns what could be preempted now. */
@@ -509,8 +515,8 @@ public final class Master implements MasterAccess, AutoCloseable {
         }
 
         @Override
-        public CompletableFuture<Fleet> fleet() {
-            return query(MasterCore::fleet);
+        public void fleet(Consumer<Fleet> receiver) {
+            var unused = Master.this.fleet().thenAccept(receiver);
         }
     }
 }

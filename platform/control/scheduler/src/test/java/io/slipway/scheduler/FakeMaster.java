@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -93,14 +93,14 @@ final class FakeMaster implements SchedulerGateway {
     }
 
     @Override
-    public CompletableFuture<Fleet> fleet() {
+    public void fleet(Consumer<Fleet> receiver) {
         List<Fleet.Member> members = new ArrayList<>();
         Map<AgentId, Resources> free = new HashMap<>();
         agents.values().stream().filter(agent -> agent.reachable).forEach(agent -> {
             members.add(new Fleet.Member(agent.id, agent.hostname, agent.attributes, agent.total, !agent.drained));
             free.put(agent.id, offers.free(agent));
         });
-        return CompletableFuture.completedFuture(new Fleet(members, new Headroom(free, quotas), true));
+        receiver.accept(new Fleet(members, new Headroom(free, quotas), true));
     }
 
     private void subscribed(FrameworkInfo info, Set<String> suppressedRoles, Line fresh) {

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -188,8 +188,10 @@ public final class Network {
             }
 
             @Override
-            public CompletableFuture<Fleet> fleet() {
-                return master.isUp() ? master.frameworks().fleet() : SchedulerGateway.super.fleet();
+            public void fleet(Consumer<Fleet> receiver) {
+                if (master.isUp()) {
+                    master.frameworks().fleet(receiver);
+                }
             }
 
             @Override

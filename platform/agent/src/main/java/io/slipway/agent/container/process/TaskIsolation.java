@@ -17,7 +17,10 @@ import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Gives each process its user, and confines those with a {@link Confinement} as far as this agent can. Thread-safe; blocks. */
+/**
+ * Gives each process its user, and confines those with a {@link Confinement} as far as this agent can. Thread-safe;
+ * blocks.
+ */
 public final class TaskIsolation {
     /** Its cache would answer in place of a task's own accounts. */
     private static final Path NSCD = Path.of("/var/run/nscd");

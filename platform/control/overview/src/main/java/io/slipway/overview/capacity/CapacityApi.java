@@ -101,7 +101,7 @@ public final class CapacityApi implements HttpHandler {
     private CompletableFuture<ClusterState> state(UnaryOperator<Group> change) {
         return scheduler.outlook(change).thenCompose(outlook -> {
             CompletableFuture<MasterView> view = master.view();
-            CompletableFuture<Fleet> fleet = master.schedulerGateway().fleet();
+            CompletableFuture<Fleet> fleet = master.fleet();
             CompletableFuture<Prospect> prospect = master.prospect();
             return CompletableFuture.allOf(view, fleet, prospect)
                     .thenCombine(

@@ -65,20 +65,17 @@ public final class EveryNode {
             return;
         }
         Instant now = loop.clock().now();
-        master.fleet()
-                .thenAcceptAsync(
-                        answer -> {
-                            fleet = apps.isEmpty() ? null : answer;
-                            askedAt = now;
-                            Set<PathId> ids = new TreeSet<>();
-                            apps.forEach((id, followed) -> definition(id)
-                                    .filter(app -> !next(app, followed).equals(followed.plan))
-                                    .ifPresent(app -> ids.add(id)));
-                            if (!ids.isEmpty()) {
-                                changed.accept(ids);
-                            }
-                        },
-                        loop);
+        master.fleet(answer -> loop.execute(() -> {
+            fleet = apps.isEmpty() ? null : answer;
+            askedAt = now;
+            Set<PathId> ids = new TreeSet<>();
+            apps.forEach((id, followed) -> definition(id)
+                    .filter(app -> !next(app, followed).equals(followed.plan))
+                    .ifPresent(app -> ids.add(id)));
+            if (!ids.isEmpty()) {
+                changed.accept(ids);
+            }
+        }));
     }
 
     private Optional<RunSpec> definition(PathId id) {

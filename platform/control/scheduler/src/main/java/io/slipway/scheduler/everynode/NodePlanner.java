@@ -26,8 +26,8 @@ import java.util.stream.Stream;
 /**
  * Compares the instances of an app on every node with the agents. Pure; used once.
  *
- * <p>A node never has two instances, so an update stops the old one first, and only where the new one fits. Nodes without
- * room and agents that take no tasks are passed over, unless the version runs nowhere.
+ * <p>A node never has two instances, so an update stops the old one first, and only where the new one fits. Nodes
+ * without room and agents that take no tasks are passed over, unless the version runs nowhere.
  */
 final class NodePlanner {
     /** For this long, the resources of a task that has ended may still look used. */
