@@ -19,6 +19,7 @@ import io.slipway.http.paths.Shows;
 import io.slipway.packages.bundle.BundleApi;
 import io.slipway.packages.bundle.BundleCopies;
 import io.slipway.packages.bundle.BundleStore;
+import io.slipway.packages.install.Caller;
 import io.slipway.packages.install.Managers;
 import io.slipway.packages.install.Removal;
 import io.slipway.packages.install.Services;
@@ -31,6 +32,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import org.slf4j.Logger;
@@ -185,7 +187,10 @@ public final class CosmosHandler implements HttpHandler {
                 path,
                 (http, parameters) -> guarded(path, () -> {
                     String mediaType = rpc.accepted(http);
-                    return call.answer(http, rpc.body(http), mediaType).thenApply(json -> Rpc.answer(mediaType, json));
+                    List<String> warnings = new CopyOnWriteArrayList<>();
+                    return call.answer(
+                                    http.with(Caller.class, Caller.of(http, warnings::add)), rpc.body(http), mediaType)
+                            .thenApply(json -> Rpc.answer(mediaType, json).withWarnings(warnings));
                 }));
     }
 

@@ -118,7 +118,7 @@ record Rpc(String request, List<String> responses) {
         return new CosmosException(CosmosError.of("not_parsed", "Item body cannot be converted: " + why));
     }
 
-    static HttpResponse answer(String mediaType, JsonNode body) {
+    static HttpResponse.Full answer(String mediaType, JsonNode body) {
         return new HttpResponse.Full(
                 200, Headers.of("Content-Type", mediaType), body.toString().getBytes(StandardCharsets.UTF_8));
     }

@@ -35,23 +35,23 @@ final class Upstream {
 
     /** Returns the response body; missing if it is empty. */
     CompletableFuture<JsonNode> get(Caller caller, String path) {
-        return send(HttpRequest.of("GET", path, caller.headers(), new byte[0]));
+        return send(caller, HttpRequest.of("GET", path, caller.headers(), new byte[0]));
     }
 
     /** Returns the response body; missing if it is empty. */
     CompletableFuture<JsonNode> send(Caller caller, String method, String path, JsonNode body) {
         Headers headers = caller.headers().with("Content-Type", "application/json");
         byte[] bytes = body.isMissingNode() ? new byte[0] : body.toString().getBytes(StandardCharsets.UTF_8);
-        return send(HttpRequest.of(method, path, headers, bytes));
+        return send(caller, HttpRequest.of(method, path, headers, bytes));
     }
 
     /** Sends a form and returns the response body; missing if it is empty. */
     CompletableFuture<JsonNode> form(Caller caller, String path, String form) {
         Headers headers = caller.headers().with("Content-Type", "application/x-www-form-urlencoded");
-        return send(HttpRequest.of("POST", path, headers, form.getBytes(StandardCharsets.UTF_8)));
+        return send(caller, HttpRequest.of("POST", path, headers, form.getBytes(StandardCharsets.UTF_8)));
     }
 
-    private CompletableFuture<JsonNode> send(HttpRequest request) {
+    private CompletableFuture<JsonNode> send(Caller caller, HttpRequest request) {
         return transport.send(request).handle((response, failure) -> {
             if (failure != null) {
                 throw new CosmosException(unreachable(request, failure), failure);
@@ -59,6 +59,7 @@ final class Upstream {
             if (response.status() >= 300) {
                 throw new CosmosException(refused(response));
             }
+            response.headers().all("X-Slipway-Warning").forEach(caller.warnings());
             return json(response).orElse(MissingNode.getInstance());
         });
     }

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -316,5 +317,15 @@ class LifecycleTest {
             JsonNode list = json(second.post("/package/repository/list", "repository.list", 1, "{}"));
             assertThat(list.path("repositories").findValuesAsText("name")).containsExactly("tools", "Slipway");
         }
+    }
+
+    @Test
+    void passesOnTheWarningsOfTheScheduler() {
+        cosmos.marathon.next = HttpResponse.json(201, "{}").withWarnings(List.of("the VIP is taken"));
+
+        assertThat(install("{\"packageName\":\"hello\"}").headers().all("X-Slipway-Warning"))
+                .containsExactly("the VIP is taken");
+        assertThat(install("{\"packageName\":\"pair\"}").headers().all("X-Slipway-Warning"))
+                .isEmpty();
     }
 }
