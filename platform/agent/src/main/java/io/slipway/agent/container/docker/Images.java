@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.agent.container.ImageSource;
 import io.slipway.agent.container.ImageSpec;
 import io.slipway.agent.container.LaunchException;
+import io.slipway.artifacts.image.ImageArchive;
 import io.slipway.artifacts.image.ImageName;
 import io.slipway.runtime.files.Sha256;
 import io.slipway.runtime.time.Clock;
@@ -144,7 +145,8 @@ final class Images {
     /** Returns false if the masters do not have the archive, or it has another image. */
     private boolean load(Wanted wanted, ImageSource.Bundled bundled, Consumer<String> progress) throws IOException {
         Optional<Path> archive = bundled.download().get(progress);
-        if (archive.isEmpty()) {
+        // The task names the archive. That of another image must not open one that was pulled with a login.
+        if (archive.isEmpty() || !ImageArchive.isOf(wanted.name(), archive.get())) {
             return false;
         }
         progress.accept("loading the image " + wanted);

@@ -1,5 +1,7 @@
 package io.slipway.artifacts.image;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -10,6 +12,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
@@ -23,6 +26,7 @@ public final class ImageArchive {
 
     private static final String SCHEME = "docker://";
     private static final int EXECUTABLE = 0100755;
+    private static final int MANIFEST_MAX = 1 << 20;
 
     private ImageArchive() {}
 
@@ -55,6 +59,20 @@ public final class ImageArchive {
             add(tar, layer.sha256() + ".tar", layer);
         }
         tar.finish();
+    }
+
+    /** Whether the file is an archive that a bundle has of this image. */
+    public static boolean isOf(ImageName name, Path archive) throws IOException {
+        try (InputStream in = Files.newInputStream(archive)) {
+            return name.asLoaded()
+                    .toString()
+                    .equals(new ObjectMapper()
+                            .readTree(firstFile(in, MANIFEST_MAX))
+                            .at("/0/RepoTags/0")
+                            .asText());
+        } catch (JsonProcessingException e) {
+            return false;
+        }
     }
 
     private static void add(TarArchiveOutputStream tar, String name, StoredFile file) throws IOException {

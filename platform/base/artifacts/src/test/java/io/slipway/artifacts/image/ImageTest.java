@@ -124,6 +124,18 @@ class ImageTest {
     }
 
     @Test
+    void anArchiveOnlyStandsForItsOwnImage() throws IOException {
+        Path archive = download("c", ":1", "linux/arm64", ALICE).path();
+        Path other = Files.write(folder.resolve("other.tar"), ImageArchive.ofProgram("run", new byte[] {'x'}));
+        ImageName web = ImageName.parse(registry + "/team/web:1");
+
+        assertThat(ImageArchive.isOf(web, archive)).isTrue();
+        assertThat(ImageArchive.isOf(ImageName.parse(registry + "/bank/web:1"), archive))
+                .isFalse();
+        assertThat(ImageArchive.isOf(web, other)).isFalse();
+    }
+
+    @Test
     void followsRedirectsAndRetriesForManifestsWithOneToken() {
         overloads.set(1);
         assertThat(download("c", ":moved", "linux/arm64", ALICE).path()).isNotEmptyFile();
