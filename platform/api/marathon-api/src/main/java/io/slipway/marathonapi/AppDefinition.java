@@ -201,6 +201,11 @@ public record AppDefinition(
     }
 
     @Override
+    public AppDefinition withRole(String other) {
+        return with().role(other).build();
+    }
+
+    @Override
     public AppDefinition withVersion(Instant madeAt, VersionInfo info) {
         return with().version(madeAt).versionInfo(info).build();
     }

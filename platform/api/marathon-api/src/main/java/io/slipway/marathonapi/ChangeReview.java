@@ -59,4 +59,9 @@ public interface ChangeReview {
     default void checkJob(Group before, Group after) {
         check(before, after);
     }
+
+    /** As {@link #check}, for the way back from a deployment or release that has not ended. */
+    default void checkUndo(Group before, Group after) {
+        check(before, after);
+    }
 }

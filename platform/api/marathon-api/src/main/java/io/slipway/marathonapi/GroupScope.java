@@ -3,6 +3,7 @@ package io.slipway.marathonapi;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,6 +83,34 @@ public record GroupScope(PathId base, @Nullable String role) {
             checkRole(role, pod.role(), null);
         }
         return pod.withRole(role);
+    }
+
+    /** Gives restored versions that are older than the role of their group that role, so that they stay in its quota. */
+    public static Group withEnforcedRoles(Group before, Group after, Instant now) {
+        Group root = after;
+        for (GroupChanges.OfApp change : GroupChanges.between(before, after).apps()) {
+            RunSpec spec = change.after();
+            if (spec != null && returnsToDefault(spec.role(), change.before())) {
+                String enforced = role(spec.id(), after);
+                root = enforced == null ? root : root.withRunSpec(spec.withRole(enforced), now);
+            }
+        }
+        return root;
+    }
+
+    /** The same for the whole definition of an earlier version, as a release gets it. */
+    public static AppUpdate restoring(AppUpdate earlier, Group root) {
+        String enforced = role(earlier.id(), root);
+        return enforced != null
+                        && returnsToDefault(
+                                earlier.fields().path("role").asText(),
+                                root.app(earlier.id()).orElse(null))
+                ? new AppUpdate(earlier.id(), earlier.fields().deepCopy().put("role", enforced))
+                : earlier;
+    }
+
+    private static boolean returnsToDefault(String given, @Nullable RunSpec current) {
+        return given.equals("*") && (current == null || !current.role().equals(given));
     }
 
     /** An app may keep the role that it had before its group enforced one. */

@@ -176,7 +176,7 @@ public record PodDefinition(
         return with(instances, role, madeAt, info);
     }
 
-    /** Returns a copy with this role. */
+    @Override
     public PodDefinition withRole(String other) {
         return with(instances, other, version, versionInfo);
     }

@@ -93,6 +93,9 @@ public sealed interface RunSpec permits AppDefinition, PodDefinition {
     /** Returns a copy with this number of instances. */
     RunSpec withInstances(int count);
 
+    /** Returns a copy with this role. */
+    RunSpec withRole(String other);
+
     /** Returns a copy with these times. */
     RunSpec withVersion(Instant madeAt, VersionInfo info);
 

@@ -160,6 +160,121 @@ class EnforcementTest {
         assertThat(userOf(run(ADMIN, "/crm/new", ""))).isEqualTo("team-crm");
     }
 
+    private static JsonNode ask(String user, String method, String path, String body) {
+        return Json.parse(cluster.ok(user, method, path, body));
+    }
+
+    private static void createTeam(String name) {
+        cluster.addDeveloper(name, "/" + name);
+        cluster.ok(ADMIN, "PUT", "/slipway/v1/teams/" + name + "?force=true", "{'limits':{'cpus':500}}");
+    }
+
+    @Test
+    void whatTheQuotaOfATeamDoesNotCountCannotGrow() {
+        String old = "/v2/apps/early/old?force=true";
+        var unused = run(ADMIN, "/early/old", "");
+        createTeam("early");
+        cluster.ok(ADMIN, "POST", "/v2/apps", app("/early/lb", ",'acceptedResourceRoles':['slave_public']"));
+
+        for (String more :
+                List.of("'instances':2", "'mem':64", "'everyNode':true", "'autoscale':{'min':1,'max':3,'cpu':0.5}")) {
+            assertThat(cluster.refusal("early", "PATCH", old, "{" + more + "}"))
+                    .as(more)
+                    .endsWith("slipway app update /early/old role=early");
+        }
+        assertThat(cluster.refusal("early", "PUT", "/v2/groups/early?force=true&dryRun=true", "{'scaleBy':2}"))
+                .contains("outside the quota");
+        assertThat(cluster.refusal("early", "PATCH", "/v2/apps/early/lb?force=true", "{'instances':2}"))
+                .contains("public agents");
+        cluster.ok("early", "PATCH", old, "{'cmd':'fixed'}");
+        cluster.ok("early", "POST", "/v2/apps/early/old/restart?force=true", "");
+        cluster.ok(ADMIN, "PATCH", old, "{'instances':2}");
+
+        JsonNode stuck = ask("early", "PATCH", old, "{'role':'early','cpus':600}");
+        cluster.ok(
+                "early",
+                "DELETE",
+                "/v2/deployments/" + stuck.path("deploymentId").asText(),
+                "");
+        assertThat(ask("early", "GET", old, "").at("/app/role").asText()).isEqualTo("*");
+    }
+
+    @Test
+    void aVersionFromBeforeTheTeamComesBackWithTheTeamsRole() {
+        String web = "/v2/apps/back/web?force=true";
+        String version = "'version':"
+                + ask(ADMIN, "POST", "/v2/apps", app("/back/web", "")).path("version");
+        createTeam("back");
+
+        for (List<String> rollback : List.of(
+                List.of("PUT", web, "{" + version + "}"),
+                List.of("PUT", "/v2/groups/back?force=true", "{" + version + "}"),
+                List.of(
+                        "POST",
+                        "/slipway/v1/releases?force=true",
+                        "{'apps':[" + app("/back/web", ",'role':'*'," + version) + "]}"))) {
+            cluster.ok("back", "PATCH", web, "{'role':'back','cmd':'broken'}");
+            cluster.ok("back", rollback.get(0), rollback.get(1), rollback.get(2));
+
+            JsonNode app = ask("back", "GET", web, "").path("app");
+            assertThat(app.path("cmd").asText() + " as " + app.path("role").asText())
+                    .as(rollback.get(1))
+                    .isEqualTo("work as back");
+        }
+    }
+
+    @Test
+    void aFrameworkNeedsAReservationForAVipByAddress() {
+        createTeam("grid");
+        TaskInfo model = run("grid", "/grid/model", "").withLabels(Map.of("vip_PORT0", "tcp://203.0.113.9:80"));
+        String remedy = "slipway team update grid --vip 203.0.113.9";
+
+        try (ForeignFramework grid =
+                new ForeignFramework(cluster, "grid", ForeignFramework.info("grid", "grid", Map.of()))) {
+            assertThat(grid.launch("grid@1", model, same -> same)).endsWith(remedy);
+            cluster.admin(remedy);
+            assertThat(grid.launch("grid@2", model, same -> same)).isEmpty();
+        }
+    }
+
+    @Test
+    void aTeamStaysWhileItHasAFrameworkOrAReservation() {
+        String team = "/slipway/v1/teams/last?wipe=true";
+        String form = "slaveId=" + run(ADMIN, "/somewhere", "").agentId()
+                + "&resources=[{'name':'cpus','type':'SCALAR','scalar':{'value':1},"
+                + "'role':'last/db','reservation':{'principal':'admin'}}]";
+        createTeam("last");
+
+        try (ForeignFramework framework =
+                new ForeignFramework(cluster, "last", ForeignFramework.info("last-db", "last", Map.of()))) {
+            FrameworkId id = framework.id();
+            assertThat(cluster.send(ADMIN, "DELETE", team, "").text()).contains("still has the framework last-db");
+            cluster.ok("last", "POST", "/mesos/teardown", "frameworkId=" + id);
+        }
+        cluster.ok(ADMIN, "POST", "/mesos/reserve", form);
+        assertThat(cluster.send(ADMIN, "DELETE", team, "").text()).contains("still has the reservation cpus");
+        cluster.ok(ADMIN, "POST", "/mesos/unreserve", form);
+        cluster.ok(ADMIN, "DELETE", team, "");
+    }
+
+    @Test
+    void aPodIsWarnedOfAVipThatIsTaken() {
+        String pod = "{'id':'/shop/%s','containers':[{'name':'c','exec':{'command':{'shell':'work'}},"
+                + "'resources':{'cpus':0.1,'mem':32},"
+                + "'endpoints':[{'name':'web','hostPort':0,'labels':{'VIP_0':'/shop/cart:80'}}]}]}";
+
+        assertThat(cluster.send("shop", "POST", "/v2/pods", pod.formatted("first"))
+                        .headers()
+                        .all("X-Slipway-Warning"))
+                .isEmpty();
+        assertThat(cluster.send("shop", "POST", "/v2/pods", pod.formatted("second"))
+                        .headers()
+                        .all("X-Slipway-Warning"))
+                .singleElement()
+                .asString()
+                .startsWith("the VIP /shop/cart:80 of /shop/second is also used by /shop/first");
+    }
+
     @Test
     void theAuditLogNamesUserAppAndProgramOfACommand() {
         assertThat(cluster.exec("bank", run("bank", "/bank/db", ""))).isEmpty();

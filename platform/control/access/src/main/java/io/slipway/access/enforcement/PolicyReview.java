@@ -77,6 +77,24 @@ final class PolicyReview implements ChangeReview, CallerRights {
     @Override
     public void check(Group before, Group after) {
         permissions.check(before, after);
+        checkQuota(before, after);
+        checkAdmitted(before, after);
+    }
+
+    /** A move into the team's quota may not fit there, so it can be undone. */
+    @Override
+    public void checkUndo(Group before, Group after) {
+        permissions.checkUndo(before, after);
+        checkAdmitted(before, after);
+    }
+
+    private void checkQuota(Group before, Group after) {
+        if (!requester.identity().mayOperate()) {
+            eachChange(before, after, new OutsideQuota(judges.get().teams())::check);
+        }
+    }
+
+    private void checkAdmitted(Group before, Group after) {
         budget().check(before, after);
         checkNames(before, after);
         requirePrepared(judged(before, after, Workload::of));
@@ -85,6 +103,7 @@ final class PolicyReview implements ChangeReview, CallerRights {
     @Override
     public void checkDryRun(Group before, Group after) {
         permissions.checkDryRun(before, after);
+        checkQuota(before, after);
         budget().check(before, after);
         checkNames(before, after);
         var unused = judged(before, after, Workload::of);

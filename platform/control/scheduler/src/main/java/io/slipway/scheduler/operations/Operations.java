@@ -156,7 +156,10 @@ public final class Operations {
     }
 
     private Group withApps(ReleaseRequest request) {
-        Group root = withApps(request.apps(), AppMode.PUT_WHOLE);
+        List<AppUpdate> apps = request.apps().stream()
+                .map(app -> request.versions().containsKey(app.id()) ? GroupScope.restoring(app, core.root()) : app)
+                .toList();
+        Group root = withApps(apps, AppMode.PUT_WHOLE);
         for (Map.Entry<PathId, Instant> named : request.versions().entrySet()) {
             RunSpec app = root.runSpec(named.getKey()).orElseThrow();
             root = root.withRunSpec(app.withVersion(named.getValue(), app.versionInfo()), version);
@@ -488,7 +491,7 @@ public final class Operations {
     Deployment revert(Deployment change, Set<Deployment> replaced, Options options) {
         Group root = Planner.reverted(change, core.root(), version);
         Proposal proposal = Proposal.of(core.trees().index(), root, version);
-        options.review().check(core.root(), proposal.root());
+        options.review().checkUndo(core.root(), proposal.root());
         Deployment rollback = plan(proposal, Planner.Order.of(ids.uuid().toString(), version));
         Set<Deployment> conflicts = new LinkedHashSet<>(replaced);
         conflicts.addAll(core.deploymentsOf(rollback.affected()));
@@ -521,7 +524,8 @@ public final class Operations {
     }
 
     private Decision<Entry, Effect, SchedulerApi.Deployment> deploy(Group target, Options options, ChangeScope scope) {
-        RestoredImages restored = RestoredImages.of(core, target, version);
+        RestoredImages restored =
+                RestoredImages.of(core, GroupScope.withEnforcedRoles(core.root(), target, version), version);
         Proposal proposal = Proposal.complete(core.trees().index(), restored.target(), version);
         review(proposal.root(), options);
         builder.inPlace().check(proposal.changes());

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A definition that names an earlier version, and equals it, gets the images that this version ran.
+ * A definition that names an earlier version, and equals it but for its role, gets the images that this version ran.
  *
  * @param target the requested tree; in it, apps that would differ only by their images are restarted
  * @param records to write after the change
@@ -30,7 +30,8 @@ record RestoredImages(Group target, List<Entry> records) {
                 continue;
             }
             Map<String, String> digests = core.trees().versions(app.id()).stream()
-                    .filter(one -> one.version().equals(after.version()) && one.hasSameConfigAs(after))
+                    .filter(one -> one.version().equals(after.version())
+                            && one.withRole(after.role()).hasSameConfigAs(after))
                     .findFirst()
                     .map(core.images()::digests)
                     .orElse(Map.of());
