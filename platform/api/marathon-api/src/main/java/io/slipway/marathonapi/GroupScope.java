@@ -85,7 +85,7 @@ public record GroupScope(PathId base, @Nullable String role) {
         return pod.withRole(role);
     }
 
-    /** Gives restored versions that are older than the role of their group that role, so that they stay in its quota. */
+    /** Gives restored versions the role that their group enforces by now, so that they stay in its quota. */
     public static Group withEnforcedRoles(Group before, Group after, Instant now) {
         Group root = after;
         for (GroupChanges.OfApp change : GroupChanges.between(before, after).apps()) {

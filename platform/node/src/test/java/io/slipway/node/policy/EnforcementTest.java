@@ -238,6 +238,18 @@ class EnforcementTest {
     }
 
     @Test
+    void aDevelopersTaskCannotPassForOneOfOperators() {
+        cluster.addDeveloper("loose", "/loose");
+        TaskInfo model = run(ADMIN, "/loose/model", "");
+
+        try (ForeignFramework loose =
+                new ForeignFramework(cluster, "loose", ForeignFramework.info("loose", "loose", Map.of()))) {
+            assertThat(loose.launch("loose_lb.instance-1", model, same -> same)).endsWith("loose_lb@worker-1");
+            assertThat(loose.launch("loose_lb@worker-1", model, same -> same)).isEmpty();
+        }
+    }
+
+    @Test
     void aTeamStaysWhileItHasAFrameworkOrAReservation() {
         String team = "/slipway/v1/teams/last?wipe=true";
         String form = "slaveId=" + run(ADMIN, "/somewhere", "").agentId()

@@ -58,6 +58,7 @@ public final class LaunchPolicy implements LaunchGuard {
             throw new Unauthorized(Wish.refusal(path, refused));
         }
         if (origin == Workload.Origin.DEVELOPER) {
+            tasks.forEach(task -> checkNotOfOperators(judge, task));
             tasks.forEach(task -> NameGuard.refusal(path, NameGuard.vips(task), judge.teams())
                     .ifPresent(why -> {
                         throw new Unauthorized(why);
@@ -79,16 +80,30 @@ public final class LaunchPolicy implements LaunchGuard {
         return Unauthorized.forNow(path + " has no Unix user yet; launch the task again");
     }
 
-    /** The API takes a task for one of the app that its id names, and gives it that app's secrets. */
-    private static void checkWithin(PathId scope, TaskInfo task) {
+    private static List<String> ids(TaskInfo task) {
         ExecutorInfo executor = task.executor();
-        List<String> ids = executor == null
+        return executor == null
                 ? List.of(task.taskId().value())
                 : List.of(
                         task.taskId().value(),
                         executor.id().value(),
                         executor.id().task(task.agentId()).value());
-        for (String id : ids) {
+    }
+
+    /** The apps of paths that are not confined are those of operators, and their tasks see the routes of all teams. */
+    private static void checkNotOfOperators(Judge judge, TaskInfo task) {
+        for (String id : ids(task)) {
+            PathId named = Targets.ofTask(id);
+            if (!named.isRoot() && !id.contains("@") && !judge.confines(named)) {
+                throw new Unauthorized("the id " + id + " looks like that of an operator's app or job at " + named
+                        + "; use one such as " + named.safe() + "@worker-1");
+            }
+        }
+    }
+
+    /** The API takes a task for one of the app that its id names, and gives it that app's secrets. */
+    private static void checkWithin(PathId scope, TaskInfo task) {
+        for (String id : ids(task)) {
             PathId named = Targets.ofTask(id);
             if (!named.isRoot() && !named.isWithin(scope)) {
                 throw new Unauthorized("the id " + id + " is one of " + named + ", but the framework belongs to "
