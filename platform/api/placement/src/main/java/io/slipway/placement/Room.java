@@ -168,17 +168,28 @@ public final class Room {
         return Optional.empty();
     }
 
+    /** A master makes no offer of an agent that has nothing for the role, so that is only named for want of others. */
     private static List<String> closest(List<List<Rejection>> refusals) {
-        List<String> reasons = refusals.stream()
-                .sorted(Comparator.<List<Rejection>, Boolean>comparing(
-                                all -> all.stream().anyMatch(one -> one.rule() == RejectReason.UnfulfilledConstraint))
-                        .thenComparingInt(List::size)
-                        .thenComparingDouble(all ->
-                                all.stream().mapToDouble(Rejection::missing).sum()))
-                .map(all -> all.stream().map(Rejection::sentence).collect(Collectors.joining("; ")))
-                .distinct()
-                .limit(REASONS_MAX)
+        List<List<Rejection>> offered = refusals.stream()
+                .filter(all -> all.get(0).rule() != RejectReason.UnfulfilledRole)
                 .toList();
+        boolean telling = offered.stream().anyMatch(all -> !breaksConstraint(all));
+        List<String> reasons = (telling ? offered : refusals)
+                .stream()
+                        .sorted(Comparator.comparing(Room::breaksConstraint)
+                                .thenComparingInt(List::size)
+                                .thenComparingDouble(all -> all.stream()
+                                        .mapToDouble(Rejection::missing)
+                                        .sum()))
+                        .map(all -> all.get(0).rule() == RejectReason.UnfulfilledRole ? all.subList(0, 1) : all)
+                        .map(all -> all.stream().map(Rejection::sentence).collect(Collectors.joining("; ")))
+                        .distinct()
+                        .limit(REASONS_MAX)
+                        .toList();
         return reasons.isEmpty() ? List.of("no agent for it takes tasks") : reasons;
+    }
+
+    private static boolean breaksConstraint(List<Rejection> all) {
+        return all.stream().anyMatch(one -> one.rule() == RejectReason.UnfulfilledConstraint);
     }
 }

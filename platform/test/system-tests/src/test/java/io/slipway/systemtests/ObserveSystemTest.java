@@ -55,7 +55,8 @@ class ObserveSystemTest {
     void anAppOnEveryNodeIsForecastMeasuredAndDrained() throws IOException {
         try (Slipway slipway = Slipway.up(folder.resolve("home"), "--agents", "2", "--resources", "cpus:2;mem:1024")) {
             String file = Files.writeString(folder.resolve("logs.json"), """
-                    {"id":"/ops/logs","cmd":"sleep 3600","cpus":1,"mem":256,"everyNode":true}""").toString();
+                    {"id":"/ops/logs","cmd":"sleep 3600","cpus":1,"mem":256,"everyNode":true,
+                     "acceptedResourceRoles":["*","slave_public"]}""").toString();
             assertThat(slipway.cli("deploy", "-f", file, "--dry-run").out()).contains("/ops/logs fits: 2 instances");
             slipway.send("POST", "/v2/apps", Files.readString(Path.of(file)));
             List<String> agents = slipway.awaitRunning("ops/logs", 2, SOON).stream()

@@ -61,7 +61,6 @@ abstract class UiPagesAndLimits extends UiPart {
                 vips | networking | /shop/web
                 edge | networking/edge | shop.example.com
                 dns | networking/dns?name=cart.shop.marathon.mesos | 127.0.0.
-                capacity | capacity | Without the largest node
                 quotas | quotas | marathon
                 secrets | secrets | /db
                 users | users | vera
@@ -300,5 +299,18 @@ abstract class UiPagesAndLimits extends UiPart {
                     SOON,
                     () -> String.valueOf(ui.page().evaluate("window.heard")).contains('"' + kind + '"') ? kind : null);
         }
+    }
+
+    @Test
+    void anAppOnEveryNodeCountsForCapacity() {
+        send("POST", "/v2/apps", "{'id':'/collector','cmd':'sleep 3600','cpus':0.1,'mem':32,'everyNode':true}");
+        ui.open("/ui/service/collector");
+        ui.sees("One instance on every node that matches");
+        ui.sees("Running");
+        ui.open("/ui/capacity");
+        ui.sees("/collector");
+        ui.sees("Without the largest node");
+        ui.inspect("capacity");
+        send("DELETE", "/v2/apps/collector?force=true", "");
     }
 }

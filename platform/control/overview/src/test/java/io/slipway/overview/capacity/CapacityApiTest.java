@@ -150,6 +150,26 @@ class CapacityApiTest {
     }
 
     @Test
+    void agentsThatShareAHostNameEachGetAnInstance() {
+        CapacityCluster.Machine twin = cluster.agent("small", 2, "");
+
+        agrees(app("/logs", "'everyNode':true"), true, "big (1), small (2)");
+        assertThat(twin.commands()).containsExactly("run /logs");
+        cluster.ask(HttpRequest.get("/slipway/v1/capacity?without=small"), 400);
+    }
+
+    @Test
+    void aPublicAgentWithRoomIsNotNamedAsAReason() {
+        cluster.agent("edge", 4, "", "slave_public");
+
+        assertThat(text(cluster.fit(
+                        app("/logs", "'everyNode':true,'cpus':3,'acceptedResourceRoles':['*','slave_public']"))))
+                .contains(
+                        "hosts:{big:1,edge:1}",
+                        "reasons:[agent small has 2 CPUs free, 1 less than the 3 the app needs]");
+    }
+
+    @Test
     void showsWhatIsBookedUsedAndLent() {
         cluster.deploy(app("/shop/web", "'instances':3,'cpus':2,'mem':256"));
         big.report(0.1, 100, Duration.ofHours(1), "cpus:3;mem:1024");

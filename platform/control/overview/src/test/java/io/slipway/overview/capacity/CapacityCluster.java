@@ -48,6 +48,7 @@ final class CapacityCluster {
     private final CapacityApi api;
     private final Scheduler scheduler;
     final Master master;
+    private int port = 5051;
 
     CapacityCluster() {
         MemoryLog log = MemoryLog.single(new MemoryDisk());
@@ -68,13 +69,18 @@ final class CapacityCluster {
     }
 
     Machine agent(String host, int cpus, String attributes) {
+        return agent(host, cpus, attributes, Resources.UNRESERVED);
+    }
+
+    Machine agent(String host, int cpus, String attributes, String role) {
         Machine agent = new Machine();
         agent.session.send(new FromAgent.Register(
                 new AgentInfo(
                         null,
                         host,
-                        5051,
-                        Resources.parse("cpus:" + cpus + ";mem:8192;disk:1000;ports:[31000-31999]"),
+                        port++,
+                        Resources.parse("cpus:" + cpus + ";mem:8192;disk:1000;ports:[31000-31999]")
+                                .withRole(role),
                         Attributes.parse(attributes),
                         "0.2.0"),
                 List.of(),
