@@ -1,7 +1,7 @@
 // Creates and edits apps and pods, with the same form.
 import { html } from 'htm/preact';
 import { useMemo } from 'preact/hooks';
-import { exchange, withQuery } from '../core/api.js';
+import { exchange, get, withQuery } from '../core/api.js';
 import { useData } from '../core/data.js';
 import { sentence } from '../core/format.js';
 import { go, here, links } from '../core/router.js';
