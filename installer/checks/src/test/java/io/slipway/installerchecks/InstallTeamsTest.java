@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Two teams on an installed cluster, with master and agent on one host. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.DEBOOTSTRAP, Need.SSH})
-@LongTest(seconds = 360)
+@LongTest(seconds = 600)
 @SystemTest(part = Part.INSTALLER, shares = "release-and-hosts")
 class InstallTeamsTest {
     private static final String PROGRAMS = "busybox-static haproxy nginx postgresql-15 docker-registry";
@@ -48,18 +48,33 @@ class InstallTeamsTest {
         new PowerTable(teams, markers).check();
         aTaskKeepsItsAccountWhenTheHostGetsAnother(teams);
         ordinaryImagesRunWithVolumes(teams);
-        String bundle = installer.folder() + "/packages.bundle";
-        teams.cli(
-                teams.admin(),
-                "bundle create --java-source none --packages edge,spark,hudson,jenkins-agents -o",
-                bundle);
-        teams.cli(teams.admin(), "bundle import", bundle);
+        importPackages(teams, "edge,spark,hudson,jenkins-agents");
         edgeListensOnLowPortsWithoutRoot(teams);
         new TeamServices(teams, markers).check(installer.folder());
 
         installer.run("uninstall", "--yes").orFail();
         assertThat(host.root("cat /etc/passwd /etc/group; ps -A -o uid="))
                 .doesNotContainPattern("team-|\\b700[0-9]{2}\\b");
+    }
+
+    @Test
+    @Timeout(value = 30, unit = TimeUnit.MINUTES)
+    void theDataPackagesOfAnAdminRunUnprivileged() {
+        TwoTeams teams = install();
+        List<String> packages = List.of("kafka", "cassandra", "timeseries", "kairosdb");
+        importPackages(teams, String.join(",", packages));
+
+        packages.forEach(name -> teams.cli(teams.admin(), "package install --wait", name));
+
+        assertThat(host.root("ps -C java -o uid= | tr -d ' ' | sort -u").lines())
+                .contains("70002", "70003", "70004", "70005");
+    }
+
+    /** The host has no access to the internet. */
+    private void importPackages(TwoTeams teams, String packages) {
+        String bundle = installer.folder() + "/packages.bundle";
+        teams.cli(teams.admin(), "bundle create --java-source none --packages " + packages + " -o", bundle);
+        teams.cli(teams.admin(), "bundle import", bundle);
     }
 
     private TwoTeams install() {

@@ -1,12 +1,9 @@
 package io.slipway.installerchecks;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.slipway.testing.Await;
 import io.slipway.testing.Checkout;
 import io.slipway.testing.Commands;
 import io.slipway.testing.DockerEngine;
-import io.slipway.testing.LongTest;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
 import io.slipway.testing.Ports;
@@ -83,18 +80,5 @@ class LocalTeamsTest {
     @Test
     void noWayToStartACommandReachesAnotherTeam() throws IOException {
         new PowerTable(teams, new Markers(teams)).check();
-    }
-
-    @Test
-    @LongTest(seconds = 180)
-    void theDataPackagesOfAnAdminRunUnprivileged() {
-        teams.cli(teams.admin(), "demo --json");
-        teams.cli(teams.admin(), "package install kairosdb --wait");
-
-        assertThat(teams.root("stat -c %u " + teams.sandboxes() + "/stdout | sort -u")
-                        .lines())
-                .as("the users of Kafka, Cassandra, the pipeline and KairosDB")
-                .hasSize(4)
-                .doesNotContain("0");
     }
 }
