@@ -16,13 +16,17 @@ public record Sharing(@Nullable Integer priority, boolean revocable, Duration no
     /** Without a priority, on booked resources. */
     public static final Sharing NONE = new Sharing(null, false, Duration.ofSeconds(30));
 
+    /** The default of the packages' option, which has to be a number. */
+    private static final String NO_PRIORITY = "-1";
+
     /**
      * Reads the defaults of a service: {@code TASKS_PRIORITY}, {@code TASKS_REVOCABLE}, {@code TASKS_NOTICE_SECONDS}.
      */
     static Sharing of(Environment environment, Problems problems) {
+        String level = environment.text("TASKS_PRIORITY", "");
         try {
             return NONE.with(
-                            priority("TASKS_PRIORITY", environment.text("TASKS_PRIORITY", "")),
+                            level.equals(NO_PRIORITY) ? null : priority("TASKS_PRIORITY", level),
                             revocable("TASKS_REVOCABLE", environment.text("TASKS_REVOCABLE", "")))
                     .withNotice("TASKS_NOTICE_SECONDS", environment.text("TASKS_NOTICE_SECONDS", ""));
         } catch (IllegalArgumentException e) {
