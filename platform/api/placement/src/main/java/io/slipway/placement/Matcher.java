@@ -144,7 +144,7 @@ final class Matcher {
                         "has nothing to lend to this role, and a revocable task runs only on lent CPUs and memory");
             }
             String words = offered.isEmpty()
-                    ? "has no free CPUs or memory"
+                    ? "has no free CPUs or memory for role " + wanted
                     : "has no free resources for role " + wanted + ", only for " + offered
                             + "; check the app's acceptedResourceRoles";
             return rejection(RejectReason.UnfulfilledRole, "role", wanted, offered, 0, words);
