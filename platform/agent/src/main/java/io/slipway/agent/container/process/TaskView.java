@@ -46,6 +46,11 @@ record TaskView(Path records) {
 
     /** @param home of the user */
     void write(MountPlan plan, Confinement confinement, Path home) throws IOException {
+        // A node that is a system container has its boot id mounted over the kernel's, and the new /proc lacks that.
+        Path boot = Path.of("/proc/sys/kernel/random/boot_id");
+        if (Files.isReadable(boot)) {
+            Files.write(records.resolve("boot"), Files.readAllLines(boot));
+        }
         int uid = confinement.uid();
         writeAccounts("passwd", confinement.user(), "x:" + uid + ":" + uid + "::" + home + ":/bin/sh");
         writeAccounts("group", confinement.user(), "x:" + uid + ":");

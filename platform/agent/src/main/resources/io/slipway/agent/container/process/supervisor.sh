@@ -9,6 +9,7 @@
 #   environment  a shell script that exports the task's variables, and may set its umask
 #   view         for a confined task, a script that makes its mounts before this one runs; it uses passwd and group
 #   exit.new     a file with content, so that the exit code can be written when the disk is full
+#   boot         with a view, the boot id as the agent sees it
 #   borrower     an empty file, if the task runs on lent resources
 #   abandoned    when a restarted agent finds no running task and has given up this launch
 # The supervisor writes to it:
@@ -155,6 +156,7 @@ start() { # PROGRAM...: runs in the task's session
     read_start "$$"
     boot=-
     [ -r /proc/sys/kernel/random/boot_id ] && read -r boot </proc/sys/kernel/random/boot_id
+    [ -r "$control/boot" ] && read -r boot <"$control/boot"
     printf '%s\n' "$$ $started $supervisor $boot" >"$control/process.new" &&
         mv -f "$control/process.new" "$control/process" || fail "cannot write $control/process"
     [ -e "$control/abandoned" ] && exit 125
