@@ -81,15 +81,15 @@ public final class UsageMonitor {
         this.machine = machine;
         this.events = events;
         this.master = master;
+    }
+
+    /** Starts measuring, after the tasks have been recovered. */
+    public void start() {
         for (String name : List.of(Resources.CPUS, Resources.MEM)) {
             String[] tags = {"agent", events.hostname(), "resource", name};
             services.metrics().gauge("agent.lendable", () -> lendable.amount(Revocable.name(name)), tags);
             services.metrics().gauge("agent.borrowed", () -> borrowed.amount(Revocable.name(name)), tags);
         }
-    }
-
-    /** Starts measuring, after the tasks have been recovered. */
-    public void start() {
         known = active().stream().collect(Collectors.toMap(run -> run, run -> Instant.EPOCH));
         timer = services.loop().every(TICK, this::tick);
         measure();
