@@ -46,6 +46,10 @@
         <module>platform/network/vips</module>
         <module>platform/control/services</module>
         <module>platform/control/autoscale</module>
+        <module>platform/control/backups</module>
+        <module>platform/control/history</module>
+        <module>platform/control/alerts</module>
+        <module>platform/control/problems</module>
         <module>platform/control/overview</module>
         <module>platform/clients/ui</module>
         <module>platform/clients/client</module>
@@ -92,6 +96,7 @@
         <version.nullaway>0.14.3</version.nullaway>
         <!-- The last line of releases that runs the classes which Mesos has generated. -->
         <protobuf.version>3.25.5</protobuf.version>
+        <version.aws>2.59.7</version.aws>
         <playwright.version>1.64.0</playwright.version>
     </properties>
 
@@ -215,6 +220,26 @@
             <dependency>
                 <groupId>io.slipway</groupId>
                 <artifactId>slipway-autoscale</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.slipway</groupId>
+                <artifactId>slipway-backups</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.slipway</groupId>
+                <artifactId>slipway-history</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.slipway</groupId>
+                <artifactId>slipway-alerts</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.slipway</groupId>
+                <artifactId>slipway-problems</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

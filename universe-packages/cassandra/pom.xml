@@ -9,9 +9,6 @@
     </parent>
     <artifactId>package-cassandra</artifactId>
     <description>Starts a Cassandra node as a task</description>
-    <properties>
-        <version.aws>2.59.7</version.aws>
-    </properties>
     <dependencies>
         <dependency>
             <groupId>org.jspecify</groupId>

@@ -83,6 +83,14 @@ class DependencyRulesTest {
             may(
                     "frontdoor",
                     "output master access routing ui membership replication mesosapi marathonapi json http runtime"),
+            may(
+                    "problems",
+                    "json http runtime replication membership overview master scheduler jobs endpoints events mesosapi marathonapi resources"),
+            may("alerts", "json http runtime replication membership"),
+            may(
+                    "history",
+                    "json http runtime replication membership master scheduler endpoints events mesosapi marathonapi resources"),
+            may("backups", "json http runtime replication membership jobs"),
             may("ui", "http"),
             may("universe.discovery", "client http runtime"),
             may("universe.framework", "framework placement http runtime resources " + API),
@@ -103,7 +111,7 @@ class DependencyRulesTest {
                     "cli client master scheduler jobs agent packages access routing dns vips services admission"
                             + " autoscale overview topology output probes frontdoor ui membership events mesoswire"
                             + " endpoints placement allocator artifacts replication certificates settings http runtime"
-                            + " resources "
+                            + " problems alerts history backups resources "
                             + API)));
 
     /** Packages that hold decisions only: no sockets, files, threads or clocks. */
