@@ -48,6 +48,9 @@ final class UserDoor {
         UserDoor stranger = new UserDoor(door, http, "");
         HttpResponse<String> answer =
                 stranger.ask("POST", "/acs/api/v1/auth/login", json(Map.of("uid", "admin", "password", password)));
+        if (answer.statusCode() != 200) {
+            throw new AssertionError("login: " + answer.statusCode() + " " + answer.body());
+        }
         try {
             return new UserDoor(
                     door,

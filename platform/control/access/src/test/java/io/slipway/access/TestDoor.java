@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A front door with a login, on simulated time and a log in memory. Its rooms answer with 200 and write down who came. */
@@ -94,6 +95,7 @@ public final class TestDoor {
 
     private final MemoryDisk disk = new MemoryDisk();
     private final Random random = new Random(DOORS.incrementAndGet());
+    private final Executor crypto;
     private MemoryLog log;
     private HttpHandler door;
     private HttpHandler onBehalf;
@@ -103,6 +105,12 @@ public final class TestDoor {
     private HttpResponse room = HttpResponse.json(200, "{}");
 
     public TestDoor() {
+        this(Runnable::run);
+    }
+
+    /** @param crypto creates keys and checks passwords */
+    TestDoor(Executor crypto) {
+        this.crypto = crypto;
         this.log = MemoryLog.single(disk);
         start();
     }
@@ -116,7 +124,7 @@ public final class TestDoor {
                 .withSights(new Sights(() -> teams, () -> policies))
                 .withAwaited(() -> awaited);
         Auth auth = Auth.on(
-                Runnable::run,
+                crypto,
                 TestKeys::signing,
                 config,
                 new ComponentContext(
@@ -185,6 +193,11 @@ public final class TestDoor {
     /** The same of the master. */
     public HttpResponse.Full masterOnBehalf(HttpRequest request) {
         return answer(masterOnBehalf, request);
+    }
+
+    /** Sends a request without waiting for its answer. */
+    CompletableFuture<? extends HttpResponse> send(HttpRequest request) {
+        return door.handle(request).toCompletableFuture();
     }
 
     /** An answer that may be of any kind. */

@@ -77,7 +77,7 @@ public final class AuthApi {
         this.tokens = tokens;
         this.login = login;
         this.audit = audit;
-        this.tokenIssuer = new TokenIssuer(login, sessions, audit, directory::accounts, lag);
+        this.tokenIssuer = new TokenIssuer(login, sessions, audit, directory::accounts, directory::firstKey, lag);
         this.lag = lag;
     }
 

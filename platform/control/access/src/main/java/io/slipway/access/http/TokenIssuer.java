@@ -16,7 +16,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Checks credentials, issues a token, and writes both outcomes to the audit log. Fails like {@link Login}. Thread-safe.
  */
-record TokenIssuer(Login login, Sessions sessions, Audit audit, Supplier<Accounts> accounts, ReplicationLag lag) {
+record TokenIssuer(
+        Login login,
+        Sessions sessions,
+        Audit audit,
+        Supplier<Accounts> accounts,
+        Supplier<CompletableFuture<Void>> firstKey,
+        ReplicationLag lag) {
     /** @param until the latest time at which the token expires */
     CompletableFuture<Sessions.Issued> byPassword(HttpRequest request, String uid, String password, Instant until) {
         return issued(
@@ -68,7 +74,7 @@ record TokenIssuer(Login login, Sessions sessions, Audit audit, Supplier<Account
     private CompletableFuture<Sessions.Issued> issued(
             HttpRequest request, String uid, Instant until, CompletableFuture<User> found) {
         return found.whenComplete((user, failure) -> logRefusal(request, uid, failure))
-                .thenApply(user -> newToken(request, user, until));
+                .thenCompose(user -> firstKey.get().thenApply(ready -> newToken(request, user, until)));
     }
 
     /** For a user whose credentials have been checked. */

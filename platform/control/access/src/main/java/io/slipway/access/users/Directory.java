@@ -37,6 +37,9 @@ public final class Directory {
 
     private volatile boolean leads;
 
+    /** Completes when the latest attempt to create a key has ended. */
+    private volatile CompletableFuture<Void> keyAttempt = CompletableFuture.completedFuture(null);
+
     /** Whether a new key is being created; used on the event loop only. */
     private boolean creatingKey;
 
@@ -89,6 +92,11 @@ public final class Directory {
     /** The current state. */
     public Accounts accounts() {
         return core.accounts();
+    }
+
+    /** Completes at once, unless this master is creating the cluster's first signing key, which can take seconds. */
+    public CompletableFuture<Void> firstKey() {
+        return accounts().signing().isPresent() ? CompletableFuture.completedFuture(null) : keyAttempt;
     }
 
     /** Whether this master leads, so that its state is up to date. */
@@ -222,7 +230,9 @@ public final class Directory {
             return;
         }
         creatingKey = true;
-        rotate().whenComplete((key, failure) -> loop.execute(() -> {
+        CompletableFuture<SigningKey> created = rotate();
+        keyAttempt = created.handle((key, failure) -> null);
+        var unused = created.whenComplete((key, failure) -> loop.execute(() -> {
             creatingKey = false;
             if (failure != null) {
                 LOG.warn("auth: no new signing key could be made: {}", failure.getMessage());
@@ -238,13 +248,13 @@ public final class Directory {
                 String id = ids.uuid().toString();
                 var unused = shell.submitNow((core, time) -> core.name(id));
             }
+            replaceOldKey();
             settings.first.ifPresent(first -> shell.submitNow((core, time) -> core.createFirst(admin(first, time)))
                     .thenAccept(created -> {
                         if (created) {
                             LOG.info("auth: created the first admin '{}'", first.uid());
                         }
                     }));
-            replaceOldKey();
         }
 
         @Override

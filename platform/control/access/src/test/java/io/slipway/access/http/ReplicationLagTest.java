@@ -52,6 +52,7 @@ class ReplicationLagTest {
             sessions,
             audit,
             core::accounts,
+            () -> CompletableFuture.completedFuture(null),
             lag);
     private final Gate gate = new Gate(
             TestDoor.PATHS,
