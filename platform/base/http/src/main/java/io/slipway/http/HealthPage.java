@@ -1,5 +1,7 @@
 package io.slipway.http;
 
+import io.slipway.runtime.health.Problem;
+import io.slipway.runtime.health.Space;
 import io.slipway.runtime.health.UnitHealth;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -21,13 +23,47 @@ public record HealthPage(String hostname, String ip, String version, String role
     public static String json(List<UnitHealth> units) {
         return units.stream()
                 .map(unit -> object(
-                        "id", JsonText.quote(unit.id()),
-                        "health", unit.healthy() ? "0" : "1",
-                        "output", JsonText.quote(unit.output()),
-                        "description", JsonText.quote(unit.description()),
-                        "help", "\"\"",
-                        "name", JsonText.quote(unit.name())))
+                        "id",
+                        JsonText.quote(unit.id()),
+                        "health",
+                        unit.healthy() ? "0" : "1",
+                        "output",
+                        JsonText.quote(unit.output()),
+                        "description",
+                        JsonText.quote(unit.description()),
+                        "help",
+                        "\"\"",
+                        "name",
+                        JsonText.quote(unit.name()),
+                        "problems",
+                        array(unit.problems().stream().map(HealthPage::json).toList()),
+                        "spaces",
+                        array(unit.spaces().stream().map(HealthPage::json).toList())))
                 .collect(Collectors.joining(",", "[", "]"));
+    }
+
+    private static String json(Problem problem) {
+        return object(
+                "id", JsonText.quote(problem.id()),
+                "kind", JsonText.quote(problem.kind()),
+                "severity", JsonText.quote(problem.severity().text()),
+                "subject", JsonText.quote(problem.subject()),
+                "path", JsonText.quote(problem.path()),
+                "cause", JsonText.quote(problem.cause()),
+                "since", JsonText.quote(problem.since().toString()),
+                "next", JsonText.quote(problem.next()));
+    }
+
+    private static String json(Space space) {
+        return object(
+                "name", JsonText.quote(space.name()),
+                "task", JsonText.quote(space.task()),
+                "usedBytes", Long.toString(space.usedBytes()),
+                "sizeBytes", Long.toString(space.sizeBytes()));
+    }
+
+    private static String array(List<String> items) {
+        return items.isEmpty() ? "" : "[" + String.join(",", items) + "]";
     }
 
     /** Creates the response. */
@@ -44,10 +80,13 @@ public record HealthPage(String hostname, String ip, String version, String role
                         "dcos_diagnostics_version", JsonText.quote(version)));
     }
 
-    /** @param members alternating names and JSON values */
+    /** @param members alternating names and JSON values; those with an empty value are left out */
     private static String object(String... members) {
         StringBuilder object = new StringBuilder("{");
         for (int i = 0; i < members.length; i += 2) {
+            if (members[i + 1].isEmpty()) {
+                continue;
+            }
             object.append(i == 0 ? "" : ",")
                     .append(JsonText.quote(members[i]))
                     .append(':')
