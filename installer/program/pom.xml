@@ -21,6 +21,10 @@
         </dependency>
         <dependency>
             <groupId>io.slipway</groupId>
+            <artifactId>slipway-backups</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.slipway</groupId>
             <artifactId>slipway-certificates</artifactId>
         </dependency>
         <dependency>

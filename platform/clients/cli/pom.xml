@@ -28,6 +28,10 @@
         </dependency>
         <dependency>
             <groupId>io.slipway</groupId>
+            <artifactId>slipway-backups</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.slipway</groupId>
             <artifactId>slipway-marathon-api</artifactId>
         </dependency>
         <dependency>

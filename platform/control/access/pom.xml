@@ -16,6 +16,10 @@
         </dependency>
         <dependency>
             <groupId>io.slipway</groupId>
+            <artifactId>slipway-events</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.slipway</groupId>
             <artifactId>slipway-marathon-api</artifactId>
         </dependency>
         <dependency>

@@ -1,5 +1,6 @@
 package io.slipway.installer.cli;
 
+import io.slipway.backups.file.BackupException;
 import io.slipway.cli.command.CommandErrors;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.command.CommandLines;
@@ -50,6 +51,7 @@ public final class InstallerCommands {
         }
         if (failure instanceof CommandException
                 || failure instanceof StateException
+                || failure instanceof BackupException
                 || failure instanceof RolloutException
                 || failure instanceof CredentialsException
                 || failure instanceof ReleaseException) {

@@ -1,5 +1,9 @@
 package io.slipway.node.command;
 
+import io.slipway.backups.file.BackupException;
+import io.slipway.backups.file.BackupFile;
+import io.slipway.backups.file.BackupKey;
+import io.slipway.backups.file.OpenedBackup;
 import io.slipway.node.process.Home;
 import io.slipway.node.process.HomeOwnership;
 import io.slipway.node.process.NodeException;
@@ -54,6 +58,9 @@ final class RestoreCommand implements Callable<Integer> {
     @Parameters(paramLabel = "FILE", description = "File written by 'slipway backup'.")
     private Path file = Path.of("");
 
+    @Option(names = "--key-file", paramLabel = "FILE", description = "Key of an encrypted backup.")
+    private @Nullable Path keyFile;
+
     @ArgGroup(multiplicity = "1")
     private Target target = new Target();
 
@@ -90,7 +97,7 @@ final class RestoreCommand implements Callable<Integer> {
         } catch (ConfigException e) {
             e.problems().forEach(problem -> err.println("slipway restore: " + problem));
             return 2;
-        } catch (NodeException | LogException e) {
+        } catch (NodeException | LogException | BackupException e) {
             err.println("slipway restore: " + e.getMessage());
             return 1;
         } finally {
@@ -99,15 +106,19 @@ final class RestoreCommand implements Callable<Integer> {
     }
 
     private void restore(Path folder, Optional<Path> config, MembershipSettings members, PrintWriter out) {
+        OpenedBackup backup = BackupFile.open(file, Optional.ofNullable(keyFile).map(BackupKey::read));
         HomeOwnership ownership = HomeOwnership.of(folder, config);
         boolean success = false;
         try (Home home = Home.open(folder)) {
             MembershipSettings alone = members.restored();
-            long index = RaftLog.restore(file, alone.log(home.resolve("log")));
+            long index = RaftLog.restore(file, backup.state(), alone.log(home.resolve("log")));
             WholeFile.replace(home.resolve(MembershipSettings.RESTORED), "from " + file + ", entry " + index + "\n");
             success = true;
             out.println("Restored everything up to entry " + index + " into " + folder
                     + ownership.user().map(user -> ", which belongs to " + user).orElse("") + ".");
+            out.println(backup.time()
+                            .map(time -> "The backup is from " + time + ". ")
+                            .orElse("") + "Later changes are undone: removed users and revoked tokens work again.");
             if (config.isPresent() && ownership.user().isEmpty() && "root".equals(System.getProperty("user.name"))) {
                 out.println("Its files belong to root. If the service runs as another user, change the owner before you"
                         + " start it: chown -R USER: " + folder);

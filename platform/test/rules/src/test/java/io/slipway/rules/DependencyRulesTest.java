@@ -68,7 +68,7 @@ class DependencyRulesTest {
             may("scheduler", "endpoints placement framework replication http runtime resources " + API),
             may("agent", "mesoswire artifacts http runtime resources " + API),
             may("packages", "artifacts replication http runtime resources " + API),
-            may("access", "mesoswire replication http runtime resources " + API),
+            may("access", "events mesoswire replication http runtime resources " + API),
             may("routing", "endpoints http runtime " + API),
             may("dns", "http runtime json"),
             may("vips", "endpoints http runtime json marathonapi"),
@@ -104,8 +104,8 @@ class DependencyRulesTest {
             may("pipeline.timeseries", "runtime"),
             may("pipeline.batch", "pipeline.timeseries"),
             may("client", "http runtime resources " + API),
-            may("installer", "cli client certificates settings http runtime"),
-            may("cli", "client packages artifacts http runtime resources " + API),
+            may("installer", "cli client backups certificates settings http runtime"),
+            may("cli", "client backups packages artifacts http runtime resources " + API),
             may(
                     "node",
                     "cli client master scheduler jobs agent packages access routing dns vips services admission"
@@ -327,7 +327,8 @@ class DependencyRulesTest {
         onlyIn("com.nimbusds..", "io.slipway.access.tokens..", "io.slipway.access.sso..");
         onlyIn("at.favre.lib..", "io.slipway.access.passwords..");
         onlyIn("org.shredzone..", "io.slipway.universe.edge..");
-        onlyIn("software.amazon..", "io.slipway.universe.cassandra..");
+        onlyIn("software.amazon..", "io.slipway.universe.cassandra..", "io.slipway.backups.store..");
+        onlyIn("com.google.crypto..", "io.slipway.backups.file..");
         onlyIn("org.apache.kafka..", "io.slipway.universe.kafka..", "io.slipway.pipeline.timeseries..");
         onlyIn("org.apache.spark..", "io.slipway.universe.sparkmanager..", "io.slipway.pipeline.batch..");
         onlyIn("com.datastax..", "io.slipway.pipeline.timeseries..");

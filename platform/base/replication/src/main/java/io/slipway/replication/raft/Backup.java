@@ -75,6 +75,11 @@ record Backup(String cluster, long index, Snapshot snapshot) {
         } catch (IOException e) {
             throw new LogException("cannot read the backup " + file + ": " + e, e);
         }
+        return decode(bytes, file);
+    }
+
+    /** @param file where the bytes come from, for messages */
+    static Backup decode(byte[] bytes, Path file) {
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
             if (in.readLong() != MAGIC) {
                 throw new LogException(

@@ -20,6 +20,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -351,12 +352,21 @@ public final class RaftLog implements ReplicatedLog {
      * @throws io.slipway.runtime.config.ConfigException if {@code config} has more than one member
      */
     public static long restore(Path file, RaftLogConfig config) {
+        return restore(file, Backup::read, config);
+    }
+
+    /** The same with the decrypted content of the file. */
+    public static long restore(Path file, byte[] content, RaftLogConfig config) {
+        return restore(file, name -> Backup.decode(content, name), config);
+    }
+
+    private static long restore(Path file, Function<Path, Backup> reader, RaftLogConfig config) {
         Problems problems = new Problems();
         problems.check(
                 config.members().size() == 1 && !config.joining(),
                 config.members().size() + " members to restore, expected 1: start it alone and add the others");
         problems.throwIfAny();
-        Backup backup = Backup.read(file);
+        Backup backup = reader.apply(file);
         LogFolder.refuseUnlessEmpty(config.folder());
         try (LogFolder folder = LogFolder.open(config)) {
             folder.writeSnapshot(backup.snapshot());
