@@ -68,6 +68,10 @@ public final class NetworkTransport implements HttpTransport {
      * @throws IllegalArgumentException if {@code base} is no http or https address
      */
     public NetworkTransport(URI base, Duration connectTimeout, Duration answerTimeout, Optional<SSLContext> tls) {
+        this(base, answerTimeout, client(base, connectTimeout, tls));
+    }
+
+    private NetworkTransport(URI base, Duration answerTimeout, HttpClient client) {
         boolean http = "http".equals(base.getScheme()) || "https".equals(base.getScheme());
         if (!http || base.getHost() == null || base.getRawQuery() != null) {
             throw new IllegalArgumentException(
@@ -76,12 +80,21 @@ public final class NetworkTransport implements HttpTransport {
         String text = base.toString();
         this.base = text.endsWith("/") ? text.substring(0, text.length() - 1) : text;
         this.answerTimeout = answerTimeout;
+        this.client = client;
+    }
+
+    private static HttpClient client(URI base, Duration connectTimeout, Optional<SSLContext> tls) {
         HttpClient.Builder builder = WebClient.plain().connectTimeout(connectTimeout);
-        if (base.getScheme().equals("https")) {
+        if ("https".equals(base.getScheme())) {
             builder.sslParameters(TlsContexts.parameters());
             tls.ifPresent(builder::sslContext);
         }
-        this.client = builder.build();
+        return builder.build();
+    }
+
+    /** A transport to another server with the same scheme, which shares this one's threads and connection pool. */
+    public NetworkTransport to(URI other) {
+        return new NetworkTransport(other, answerTimeout, client);
     }
 
     @Override

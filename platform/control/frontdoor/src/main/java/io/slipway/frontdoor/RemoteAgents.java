@@ -8,7 +8,6 @@ import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.HttpTransport;
 import io.slipway.http.NetworkTransport;
-import io.slipway.http.RecentTransports;
 import io.slipway.http.ResponseReader;
 import io.slipway.master.http.MasterAccess;
 import io.slipway.mesosapi.AgentId;
@@ -19,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Forwards requests to agents in other processes, at the address with which they registered. Agents authenticate this
@@ -26,12 +26,11 @@ import javax.net.ssl.SSLContext;
  */
 public final class RemoteAgents implements AgentRoutes {
 
-    private static final int TRANSPORTS_MAX = 32;
-
     private final MasterAccess master;
     private final Optional<BearerToken> token;
     private final String scheme;
-    private final RecentTransports transports;
+    private final Optional<SSLContext> tls;
+    private @Nullable NetworkTransport shared;
 
     /**
      * Routes to the agents of a master.
@@ -43,10 +42,16 @@ public final class RemoteAgents implements AgentRoutes {
         this.master = master;
         this.token = token;
         this.scheme = tls.isPresent() ? "https" : "http";
-        this.transports = new RecentTransports(
-                address -> new NetworkTransport(
-                        address, NetworkTransport.CONNECT_TIMEOUT, NetworkTransport.ANSWER_TIMEOUT, tls),
-                TRANSPORTS_MAX);
+        this.tls = tls;
+    }
+
+    /** One client for all agents: each is asked every few seconds, and keeps its connection. */
+    private synchronized HttpTransport transport(URI address) {
+        if (shared == null) {
+            shared = new NetworkTransport(
+                    address, NetworkTransport.CONNECT_TIMEOUT, NetworkTransport.ANSWER_TIMEOUT, tls);
+        }
+        return shared.to(address);
     }
 
     @Override
@@ -72,7 +77,7 @@ public final class RemoteAgents implements AgentRoutes {
     private HttpHandler handler(AgentInfo agent) {
         String host = agent.hostname().contains(":") ? "[" + agent.hostname() + "]" : agent.hostname();
         URI address = URI.create(scheme + "://" + host + ":" + agent.port());
-        HttpTransport transport = transports.to(address);
+        HttpTransport transport = transport(address);
         return request -> ask(address, transport, request);
     }
 
