@@ -36,6 +36,7 @@ public final class Proxies {
     public static final Duration BUSY = Duration.ofSeconds(60);
 
     private final LongSupplier nanos;
+    private final TrafficLedger ledger;
     private final Predicate<String> runs;
     private final Map<String, List<Watch>> byOwner = new HashMap<>();
     private final Map<ProxyKind, List<Watch>> byKind = new EnumMap<>(ProxyKind.class);
@@ -87,6 +88,12 @@ public final class Proxies {
     public Proxies(LongSupplier nanos, Predicate<String> runs) {
         this.runs = runs;
         this.nanos = nanos;
+        this.ledger = new TrafficLedger(nanos);
+    }
+
+    /** The requests to all tasks, watched or not. */
+    public TrafficLedger ledger() {
+        return ledger;
     }
 
     /** Replaces the tasks that one component wants to know about. */

@@ -19,9 +19,11 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -83,8 +85,9 @@ public final class TrafficApi implements HttpHandler, AutoCloseable {
 
     private CompletionStage<HttpResponse> take(JsonPart report, ProxyKind kind) {
         String id = kind + " " + name(report.get("id"));
-        Map<String, TaskTraffic> tasks = new HashMap<>();
-        report.list("tasks", TrafficApi::task).forEach(task -> tasks.put(task.getKey(), task.getValue()));
+        Map<String, TaskTraffic> all = new HashMap<>();
+        report.list("tasks", TrafficApi::task).forEach(task -> all.put(task.getKey(), task.getValue()));
+        Map<String, TaskTraffic> tasks = proxies.ledger().report(id, kind, all, proxies.wanted(kind));
         Duration pause = switch (proxies.report(id, name(report.get("host")), kind, tasks, about(report))) {
             case AWAITED -> AWAITED;
             case COUNTING -> COUNTING;
@@ -97,7 +100,9 @@ public final class TrafficApi implements HttpHandler, AutoCloseable {
                 new CompletableFuture<Boolean>().completeOnTimeout(true, least.toMillis(), TimeUnit.MILLISECONDS);
         return waiting(kind).await(limit).thenCombineAsync(spaced, (woken, waited) -> {
             proxies.answers(id, Duration.ZERO);
-            return HttpResponse.json(200, Json.bytes(Json.object().set("tasks", Json.texts(proxies.wanted(kind)))));
+            Set<String> next = new LinkedHashSet<>(proxies.wanted(kind));
+            next.addAll(proxies.ledger().ask(id));
+            return HttpResponse.json(200, Json.bytes(Json.object().set("tasks", Json.texts(next))));
         });
     }
 

@@ -10,6 +10,7 @@ import io.slipway.access.secrets.Secrets;
 import io.slipway.access.teams.Teams;
 import io.slipway.access.visibility.Sights;
 import io.slipway.admission.Admission;
+import io.slipway.endpoints.UsageFeed;
 import io.slipway.events.EventFile;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpTransport;
@@ -59,6 +60,7 @@ record SharedComponents(
         Auth auth,
         Enforcement enforcement,
         Started plans,
+        UsageFeed usage,
         ClusterNames names,
         NodeNetwork network) {
     /** @param leader the components of the leader, as a node of the cluster */
@@ -110,6 +112,7 @@ record SharedComponents(
                         new NameGuard(teams::view, auth::pathsOfDevelopers, process.metrics()),
                         new Inventories(master, scheduler, jobs, auth)),
                 plans,
+                new UsageFeed(),
                 names,
                 network(base, names, leader));
     }
