@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.dns.Directory;
 import io.slipway.dns.copy.ZoneChanges;
+import io.slipway.dns.copy.ZoneFeed;
 import io.slipway.dns.names.Answer;
 import io.slipway.dns.names.Entry;
 import io.slipway.dns.names.Zone;
@@ -41,9 +42,10 @@ public final class MesosDnsApi implements HttpHandler {
     /** What it serves. */
     public static final Component COMPONENT = Component.of("names", "/mesos_dns")
             .serves("GET", MasterNames.PATH, Need.NODE, "names for the DNS servers of agents")
+            .serves("GET", ZoneFeed.PATH, Need.NODE, "all names, for agents")
             .serves("GET", ZoneChanges.PATH, Need.NODE, "names for the other masters")
             .serves("GET", "/mesos_dns/v1/**", Need.VIEW, "names of tasks and nodes")
-            .followers("", "/mesos_dns/v1/(records|config|version|resolve)", Follower.HERE)
+            .followers("", "/mesos_dns/v1/(records|zone|config|version|resolve)", Follower.HERE)
             .followers("GET HEAD", "/mesos_dns/v1/(hosts|services)/.*", Follower.READ)
             .shows("/mesos_dns/v1/.*", Shows.NO_DEFINITIONS);
 

@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The names for an agent, which asks any master. While none answers, the last answers stay in use (RFC 8767), because
+ * The names for an agent, which asks any master. While none answers, its copy of the zone and the last answers stay in use (RFC 8767), because
  * tasks keep running then. Thread-safe.
  */
 public final class MasterNames implements Names {
@@ -37,17 +37,24 @@ public final class MasterNames implements Names {
     /** After so long a client gets an earlier answer, if there is one. */
     private static final long PATIENCE_MS = 300;
 
+    /** An answer of this age may be newer than the copy. */
+    static final Duration RECENT = Duration.ofSeconds(3);
+
+    private final Names copy;
     private final Supplier<List<URI>> masters;
     private final Function<URI, HttpTransport> transports;
     private final Clock clock;
     private final Map<String, Known> known = new LinkedHashMap<>(16, 0.75f, true);
     private final Map<String, CompletableFuture<Found>> asked = new HashMap<>();
     private volatile @Nullable URI answered;
+    private boolean failing;
+    private long failedNanos;
 
     private record Known(Found found, long askedNanos) {}
 
     /** @param transports authenticate this agent; their time limit is how long a master that hangs delays the next */
-    public MasterNames(Supplier<List<URI>> masters, Function<URI, HttpTransport> transports, Clock clock) {
+    public MasterNames(Supplier<List<URI>> masters, Function<URI, HttpTransport> transports, Names copy, Clock clock) {
+        this.copy = copy;
         this.masters = masters;
         this.transports = transports;
         this.clock = clock;
@@ -66,10 +73,24 @@ public final class MasterNames implements Names {
                     ? start(name, now)
                     : CompletableFuture.failedFuture(new IOException("too many queries wait for the masters"));
         }
-        return last == null
-                ? next.copy()
-                : next.exceptionally(failure -> last.found())
-                        .completeOnTimeout(last.found(), PATIENCE_MS, TimeUnit.MILLISECONDS);
+        Found spare = spare(name, last, now);
+        if (spare == null || (last == null && !spare.exists())) {
+            return next.copy(); // the name may be newer than the copy, so only a master may deny it
+        }
+
+        CompletableFuture<Found> result = next.exceptionally(failure -> spare);
+        if (failing && now - failedNanos < RECENT.toNanos()) {
+            result.complete(spare);
+        }
+        return result.completeOnTimeout(spare, PATIENCE_MS, TimeUnit.MILLISECONDS);
+    }
+
+    private @Nullable Found spare(String name, @Nullable Known last, long now) {
+        Found earlier = last == null ? null : last.found();
+        if (last != null && now - last.askedNanos() < RECENT.toNanos()) {
+            return earlier;
+        }
+        return copy.find(name).exceptionally(failure -> earlier).join();
     }
 
     private CompletableFuture<Found> start(String name, long now) {
@@ -92,6 +113,8 @@ public final class MasterNames implements Names {
 
     private synchronized void ended(String name, @Nullable Found found, long askedNanos) {
         asked.remove(name);
+        failing = found == null;
+        failedNanos = clock.nanoTime();
         if (found != null && known.put(name, new Known(found, askedNanos)) == null && known.size() > NAMES_MAX) {
             known.remove(known.keySet().iterator().next());
         }

@@ -3,11 +3,18 @@ package io.slipway.dns.copy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.dns.Directory;
+import io.slipway.dns.names.Answer;
 import io.slipway.dns.names.Entry;
+import io.slipway.http.HttpResponse;
 import io.slipway.json.Json;
+import io.slipway.runtime.time.Clock;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ZoneCopyTest {
     private final Directory follower = directory();
@@ -83,5 +90,32 @@ class ZoneCopyTest {
         leader.markComplete();
         update();
         assertThat(follower.zone().entries().values()).containsExactly(task(2));
+    }
+
+    private static HttpResponse.Full page(ZoneFeed feed, SavedZone agent) {
+        feed.update(true);
+        return (HttpResponse.Full) feed.answer(agent.request(), Runnable::run).join();
+    }
+
+    @Test
+    void anAgentGetsCompleteZonesAndKeepsThemForItsNextProcess(@TempDir Path home) throws IOException {
+        Path file = Files.writeString(home.resolve("names.gz"), "damaged");
+        ZoneFeed feed = new ZoneFeed(leader, "first");
+        Entry db = new Entry.Task("f", "db", "marathon", "db", "S1", null, List.of());
+        leader.change(zone -> zone.with(new Entry.Agent("S1", "name", 2)).with(db));
+        try (SavedZone agent = new SavedZone(file, Clock.system())) {
+            assertThat(agent.find("db.marathon")).isCompletedExceptionally();
+            assertThat(page(feed, agent).status()).isEqualTo(503);
+            leader.markComplete();
+            agent.accept(page(feed, agent).body());
+            assertThat(agent.find("db.marathon").join().exists()).isTrue();
+            leader.change(zone -> zone.without(db.key()).with(task(0)));
+            agent.accept(page(feed, agent).body());
+        }
+
+        try (SavedZone next = new SavedZone(file, Clock.system())) {
+            assertThat(next.find("web.marathon").join().answers()).containsExactly(new Answer.Address("10.0.0.9"));
+            assertThat(next.find("db.marathon").join().exists()).isFalse();
+        }
     }
 }

@@ -6,6 +6,7 @@ import io.slipway.dns.names.Answer;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.LoopbackTransport;
 import io.slipway.runtime.time.Clock;
+import java.io.IOException;
 import java.net.URI;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -22,12 +23,14 @@ class MasterNamesTest {
     private final Map<URI, CompletableFuture<HttpResponse>> responses = new HashMap<>();
     private final List<URI> asked = new ArrayList<>();
     private long nanos;
+    private CompletableFuture<Found> copied = CompletableFuture.failedFuture(new IOException("no copy"));
     private final MasterNames names = new MasterNames(
             () -> List.of(ONE, TWO),
             master -> new LoopbackTransport(request -> {
                 asked.add(master);
                 return responses.getOrDefault(master, CompletableFuture.completedFuture(HttpResponse.empty(503)));
             }),
+            name -> copied,
             new Clock() {
                 @Override
                 public Instant now() {
@@ -78,5 +81,20 @@ class MasterNamesTest {
         assertThat(names.find("never-asked")).isCompletedExceptionally();
         responses.put(ONE, new CompletableFuture<>());
         assertThat(later()).isEqualTo(last);
+    }
+
+    @Test
+    void answersFromItsCopyWithoutMastersUnlessItHasJustHeardBetter() {
+        Found ofCopy = answers(ONE, 1);
+        copied = CompletableFuture.completedFuture(ofCopy);
+        Found last = answers(ONE, 2);
+        assertThat(later()).isEqualTo(last);
+
+        responses.clear();
+        assertThat(later()).isEqualTo(last);
+        nanos += MasterNames.RECENT.toNanos();
+        assertThat(later()).isEqualTo(ofCopy);
+        responses.put(ONE, new CompletableFuture<>());
+        assertThat(names.find("never-asked")).isCompletedWithValue(ofCopy);
     }
 }

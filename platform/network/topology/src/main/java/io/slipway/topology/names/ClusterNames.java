@@ -3,6 +3,7 @@ package io.slipway.topology.names;
 import io.slipway.dns.Directory;
 import io.slipway.dns.copy.ZoneChanges;
 import io.slipway.dns.copy.ZoneCopy;
+import io.slipway.dns.copy.ZoneFeed;
 import io.slipway.dns.http.MesosDnsApi;
 import io.slipway.dns.names.Entry;
 import io.slipway.dns.names.Zone;
@@ -39,6 +40,7 @@ import org.slf4j.LoggerFactory;
 /** The directory of a master, which follows the cluster while this master leads, and else the leader's. Thread-safe. */
 public final class ClusterNames implements AutoCloseable {
     private static final Duration TICK = Duration.ofMillis(250);
+    private static final Duration TO_AGENTS = Duration.ofMillis(500);
     private static final Duration RESOLVE_AGAIN = Duration.ofSeconds(30);
     /** Between two readings of the endpoints, so that a large app that changes all the time costs little. */
     private static final Duration PAUSE = Duration.ofMillis(100);
@@ -59,6 +61,7 @@ public final class ClusterNames implements AutoCloseable {
     private final Directory directory = new Directory(Directory.Resolver.SYSTEM, resolving);
     private final FeedFollower copy;
     private final ZoneChanges changes;
+    private final ZoneFeed forAgents;
     private final Clock clock;
     private final MasterAccess master;
     private final EndpointFeed feed;
@@ -84,6 +87,7 @@ public final class ClusterNames implements AutoCloseable {
         EventLoop loop = context.loop();
         this.clock = context.clock();
         this.changes = new ZoneChanges(directory, context.ids().hex(4));
+        this.forAgents = new ZoneFeed(directory, context.ids().hex(4));
         this.master = master;
         this.feed = feed;
         this.lastReadNanos = clock.nanoTime();
@@ -91,7 +95,10 @@ public final class ClusterNames implements AutoCloseable {
         this.leadership = leadership;
         this.copy =
                 new FeedFollower("names-copy", () -> List.of(() -> leader), new ZoneCopy(directory, () -> !leads()));
-        this.timers = List.of(loop.every(TICK, this::follow), loop.every(RESOLVE_AGAIN, directory::refresh));
+        this.timers = List.of(
+                loop.every(TICK, this::follow),
+                loop.every(TO_AGENTS, () -> forAgents.update(leads())),
+                loop.every(RESOLVE_AGAIN, directory::refresh));
         feed.subscribe((before, after) -> readEndpointsSoon());
     }
 
@@ -106,7 +113,8 @@ public final class ClusterNames implements AutoCloseable {
 
     /** The API of Mesos-DNS. */
     public HttpHandler api(Optional<DnsServer> server) {
-        return new MesosDnsApi(directory, changes, () -> server, Build.VERSION, blocking);
+        HttpHandler api = new MesosDnsApi(directory, changes, () -> server, Build.VERSION, blocking);
+        return request -> request.path().equals("/v1/zone") ? forAgents.answer(request, blocking) : api.handle(request);
     }
 
     /** The names for the DNS server of this master. */
@@ -193,6 +201,7 @@ public final class ClusterNames implements AutoCloseable {
     public void close() {
         timers.forEach(EventLoop.Timer::cancel);
         copy.close();
+        forAgents.update(false);
         reading.shutdownNow();
         blocking.shutdownNow();
         resolving.shutdownNow();

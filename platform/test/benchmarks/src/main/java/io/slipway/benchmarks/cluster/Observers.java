@@ -12,12 +12,14 @@ import io.slipway.json.Json;
 import io.slipway.runtime.time.Clock;
 import io.slipway.vips.copy.VipCopy;
 import io.slipway.vips.table.Backend;
+import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -60,7 +62,11 @@ final class Observers implements AutoCloseable {
 
     /** Each test is a query, as of a busy client: so the agent's last answer is as old as it can be. */
     private Predicate<String> agentNames(URI url) {
-        MasterNames names = new MasterNames(() -> List.of(url), any -> master, Clock.system());
+        MasterNames names = new MasterNames(
+                () -> List.of(url),
+                any -> master,
+                name -> CompletableFuture.failedFuture(new IOException("no copy")),
+                Clock.system());
         AtomicReference<List<Answer>> last = new AtomicReference<>(List.of());
         return ip -> {
             var unused = names.find(NAME).thenAccept(found -> last.set(found.answers()));
