@@ -45,7 +45,7 @@ final class Summaries {
         table.print(terminal);
         String door = door(session);
         terminal.line("Release " + release.id().id() + ", " + Format.seconds(time) + ". Front door: " + door);
-        session.credentials().ifPresent(own -> login(terminal, session, own, door));
+        session.credentials().ifPresent(own -> login(terminal, session, own, String.join(",", doors(session))));
     }
 
     /** Shows how to log in, without the password. */
@@ -92,11 +92,14 @@ final class Summaries {
     }
 
     private static String door(Session session) {
+        return doors(session).stream().findFirst().orElse("");
+    }
+
+    private static List<String> doors(Session session) {
         return session.inventory().masters().stream()
                 .map(master -> (session.secured() ? "https://" : "http://") + master.address() + ":"
                         + session.inventory().ports().frontDoor())
-                .findFirst()
-                .orElse("");
+                .toList();
     }
 
     private static Duration duration(Rollout.Summary summary, HostSpec host) {

@@ -11,6 +11,7 @@ import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.loop.EventLoop;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -33,7 +34,7 @@ public final class HttpAgentGateway implements AgentGateway {
     private static final String TOKEN_VARIABLE = "SLIPWAY_TOKEN";
     private static final int TOKEN_BYTES = 32;
 
-    private final List<Master> masters;
+    private volatile List<Master> masters;
     private final Optional<BearerToken> token;
     private final Function<URI, HttpTransport> transports;
     private final EventLoop loop;
@@ -98,6 +99,11 @@ public final class HttpAgentGateway implements AgentGateway {
             }
 
             @Override
+            public void confirm(Runnable then) {
+                onLoop(() -> session.confirm(then));
+            }
+
+            @Override
             public void close() {
                 onLoop(session::close);
             }
@@ -112,6 +118,11 @@ public final class HttpAgentGateway implements AgentGateway {
         }
     }
 
+    /** From now on these are the masters, at least one. The present session stays. */
+    public void use(List<URI> addresses) {
+        masters = addresses.stream().map(this::at).toList();
+    }
+
     /** All masters, in the order in which to try them. */
     List<Master> inOrder() {
         List<Master> order = from(next.get());
@@ -124,15 +135,15 @@ public final class HttpAgentGateway implements AgentGateway {
     }
 
     private List<Master> from(int index) {
-        List<Master> order = new ArrayList<>(masters.subList(index, masters.size()));
-        order.addAll(masters.subList(0, index));
+        List<Master> order = new ArrayList<>(masters);
+        Collections.rotate(order, -index);
         return order;
     }
 
     /** The masters to ask for the leader during a session with {@code master}, each time starting with another one. */
     List<Master> others(Master master) {
         List<Master> others = from(Math.floorMod(asked.getAndIncrement(), masters.size()));
-        others.remove(master);
+        others.removeIf(other -> other.address().equals(master.address()));
         return others;
     }
 

@@ -67,6 +67,7 @@ final class HttpSession {
     private final Optional<BearerToken> token;
     private final AgentGateway.Listener listener;
     private final Deque<FromAgent> waiting = new ArrayDeque<>();
+    private final List<Runnable> unconfirmed = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
     private final Deque<HttpAgentGateway.Master> untried = new ArrayDeque<>();
     private final Set<URI> tried = new HashSet<>();
@@ -137,6 +138,12 @@ final class HttpSession {
             open.close();
             stream = null;
         }
+    }
+
+    /** Runs {@code then} when the master has accepted a request that is sent after this call. */
+    void confirm(Runnable then) {
+        unconfirmed.add(then);
+        send(new FromAgent.Pong());
     }
 
     private void end(String reason) {
@@ -226,6 +233,8 @@ final class HttpSession {
             messages.add(MesosJson.fromAgent(waiting.remove()));
         }
         long mine = attempt;
+        List<Runnable> confirmed = List.copyOf(unconfirmed);
+        unconfirmed.clear();
         to.transport()
                 .send(request(Json.bytes(body), id))
                 .whenComplete((answer, failure) -> onLoop(mine, () -> {
@@ -236,6 +245,7 @@ final class HttpSession {
                         end(address() + ": a message was answered with " + words(answer.status(), answer.body()));
                     } else {
                         flush();
+                        confirmed.forEach(Runnable::run);
                     }
                 }));
     }
@@ -338,8 +348,8 @@ final class HttpSession {
                 LOG.info("{} runs a later release; ignored a message: {}", address(), e.getMessage());
                 return;
             }
-            if (message instanceof ToAgent.Ping && watch != null) {
-                watch.pinged();
+            if (message instanceof ToAgent.Ping && watch != null && master != null) {
+                watch.pinged(gateway.others(master));
             }
             listener.onMessage(ownDoor == null ? message : gateway.forThisMachine(message, ownDoor));
         }

@@ -10,6 +10,7 @@ import java.net.URISyntaxException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -38,7 +39,7 @@ final class LeaderWatch {
     private final Optional<BearerToken> token;
     private final URI current;
     private final AtomicLong intervalMs;
-    private final List<HttpAgentGateway.Master> others;
+    private List<HttpAgentGateway.Master> others;
     private final Consumer<URI> onOther;
     private EventLoop.@Nullable Timer timer;
     private long pingedNanos;
@@ -70,8 +71,11 @@ final class LeaderWatch {
         await();
     }
 
-    /** A ping has arrived. */
-    void pinged() {
+    /** A ping has arrived; the masters to ask may have changed. */
+    void pinged(List<HttpAgentGateway.Master> present) {
+        if (!Set.copyOf(present).equals(Set.copyOf(others))) {
+            others = present;
+        }
         long now = loop.clock().nanoTime();
         long sinceMs = Duration.ofNanos(now - pingedNanos).toMillis();
         intervalMs.set(Math.max(SHORTEST.toMillis(), Math.min(sinceMs, LONGEST.toMillis())));

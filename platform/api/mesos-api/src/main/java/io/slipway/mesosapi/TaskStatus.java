@@ -38,6 +38,9 @@ public record TaskStatus(
         @Nullable ContainerId containerId,
         CheckResults checks,
         Attached attached) {
+    /** The label of an update that says that the agent has restarted the task; its value is how often so far. */
+    public static final String RESTARTS_LABEL = "SLIPWAY_RESTARTS";
+
     /** An update without results of other checks, and not of an executor. */
     public TaskStatus(
             TaskId taskId,
@@ -138,6 +141,12 @@ public record TaskStatus(
         public int number() {
             return number;
         }
+    }
+
+    /** The value of {@link #RESTARTS_LABEL}; 0 if this update is not about a restart. */
+    public int restarts() {
+        String count = attached.labels().get(RESTARTS_LABEL);
+        return count != null && count.matches("[0-9]{1,9}") ? Integer.parseInt(count) : 0;
     }
 
     /** A copy with another state. */

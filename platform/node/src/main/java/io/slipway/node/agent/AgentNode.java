@@ -79,7 +79,12 @@ public final class AgentNode implements Node {
         NodeNetwork network = process.closers()
                 .add(
                         "network",
-                        new NodeNetwork(config, ports.names(), ports.vipSources(), process.ids(), process.clock()));
+                        new NodeNetwork(
+                                config,
+                                ports.names(config.dns().isPresent()),
+                                ports.vipSources(),
+                                process.ids(),
+                                process.clock()));
         HttpHandler api = new NestedContainers().inFrontOf(agent.handler());
         ports.open(network.inFrontOf(withEvents(api, new EventsApi(events))));
         try {

@@ -5,9 +5,11 @@ import io.slipway.admission.CertificateRenewal;
 import io.slipway.agent.Agent;
 import io.slipway.agent.session.HttpAgentGateway;
 import io.slipway.certificates.CertificateException;
+import io.slipway.dns.copy.SavedZone;
 import io.slipway.dns.source.MasterNames;
 import io.slipway.dns.source.Names;
 import io.slipway.http.AuthorizedTransport;
+import io.slipway.http.FeedFollower;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpTransport;
@@ -151,13 +153,20 @@ final class AgentPorts {
      * @param agent completed when the agent has started
      */
     AgentGateway connectToMasters(EventLoop loop, CompletableFuture<Agent> agent) {
+        KnownMasters known =
+                new KnownMasters(settings.masters(), settings.home().resolve("masters.txt"));
+        CompletableFuture<HttpAgentGateway> created = new CompletableFuture<>();
         HttpAgentGateway gateway = new HttpAgentGateway(
-                settings.masters(),
+                known.all(),
                 settings.joinToken(),
-                master -> transport(master, ANSWER_LIMIT),
+                master -> known.learningFrom(
+                        master,
+                        transport(master, ANSWER_LIMIT),
+                        all -> created.join().use(all)),
                 loop,
                 process.ids(),
                 Optional.of(taskPort));
+        created.complete(gateway);
         doors = gateway::doors;
         HttpHandler proxy = new TaskApiProxy(
                 process.paths(),
@@ -175,14 +184,23 @@ final class AgentPorts {
                 master -> transport(master, ANSWER_LIMIT)));
         taskApi.complete(
                 taskPort.tokens()
-                        ? new TaskTokenAuth(token -> agent.thenCompose(known -> known.taskWith(token)), proxy)
+                        ? new TaskTokenAuth(token -> agent.thenCompose(started -> started.taskWith(token)), proxy)
                         : proxy);
         return gateway;
     }
 
-    /** The names of the cluster, from its masters. */
-    Names names() {
-        return new MasterNames(() -> doors.get(), asNode(NAMES_LIMIT), process.clock());
+    /**
+     * The names of the cluster, from its masters.
+     *
+     * @param served whether this agent has a DNS server; only then it keeps a copy
+     */
+    Names names(boolean served) {
+        SavedZone copy =
+                process.closers().add("names", new SavedZone(settings.home().resolve("names.gz"), process.clock()));
+        if (served) {
+            process.closers().add("the copy of names", new FeedFollower("names-copy", vipSources(), copy));
+        }
+        return new MasterNames(() -> doors.get(), asNode(NAMES_LIMIT), copy, process.clock());
     }
 
     /** The masters, for the table of virtual IPs. */

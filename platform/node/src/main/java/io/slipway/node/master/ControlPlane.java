@@ -21,6 +21,7 @@ import io.slipway.master.Master;
 import io.slipway.master.MasterConfig;
 import io.slipway.master.http.AgentProof;
 import io.slipway.membership.LeaderForwarder;
+import io.slipway.membership.MasterDoors;
 import io.slipway.node.process.Home;
 import io.slipway.node.process.OverloadLimits;
 import io.slipway.node.process.ProcessContext;
@@ -170,9 +171,15 @@ public final class ControlPlane {
                 : Optional.empty();
         ServicePaths paths = new ServicePaths(scheduler().endpoints());
         door.open(
-                paths.inFrontOf(auth().gate(forwarder)),
+                paths.inFrontOf(auth().gate(namingMasters(forwarder))),
                 revocation,
                 path -> paths.find(path).isPresent());
+    }
+
+    private HttpHandler namingMasters(HttpHandler door) {
+        return base.config().membership().isReplicated()
+                ? new MasterDoors(base.raft(), base.leadership(), base.shared().loop()).inFrontOf(door)
+                : door;
     }
 
     /** Without TLS, nodes identify themselves by the join token. */

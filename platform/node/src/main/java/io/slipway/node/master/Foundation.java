@@ -48,6 +48,7 @@ record Foundation(
         ReplicatedLog log = new MeasuredLog(raft, process.metrics(), process.clock());
         ComponentContext shared = process.component("node");
         raft.keepFormatLevel(shared.loop());
+        raft.announce(config.frontDoor());
         Leadership.Self self = new Leadership.Self(config.membership().self(), config.frontDoor());
         Leadership leadership =
                 new Leadership(self, shared.loop(), log, raft::leader, schedules, raft::majorityContactMs, onFailure);

@@ -19,6 +19,11 @@ public interface AgentGateway {
         /** Sends a message. Messages arrive in order. They are lost without an error once the session has ended. */
         void send(FromAgent message);
 
+        /** Runs {@code then} when the master has shown that it still gets messages; never if the session ends first. */
+        default void confirm(Runnable then) {
+            then.run();
+        }
+
         @Override
         void close();
     }

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 /**
  * The identity and state of a member, which members exchange before they take part. Format, big-endian: format (1 byte,
  * 1), cluster, member, folder, stage and founders (2 bytes + UTF-8 each), then the number of folders (4 bytes) and each
- * as member and folder, then the latest level (4 bytes) and the build (2 bytes + UTF-8), which 0.1.0
+ * as member and folder, then the latest level (4 bytes), the build and the front door (2 bytes + UTF-8 each), which 0.1.0
  * neither sends nor reads.
  *
  * @param cluster its cluster
@@ -26,6 +26,7 @@ import java.util.TreeMap;
  *     founder, or started before these ids were recorded
  * @param latestLevel the highest format level that its version reads
  * @param build what it runs
+ * @param door the URL at which it serves clients; empty if it is not known
  */
 record MemberIdentity(
         String cluster,
@@ -35,7 +36,8 @@ record MemberIdentity(
         String founders,
         Map<String, String> folders,
         int latestLevel,
-        Build build) {
+        Build build,
+        String door) {
     private static final int FORMAT = 1;
 
     /** The only release that does not send its build. */
@@ -58,7 +60,11 @@ record MemberIdentity(
     /** A member that runs this version. */
     MemberIdentity(
             String cluster, String member, String folder, Stage stage, String founders, Map<String, String> folders) {
-        this(cluster, member, folder, stage, founders, folders, FormatLevel.LATEST, Build.own());
+        this(cluster, member, folder, stage, founders, folders, FormatLevel.LATEST, Build.own(), "");
+    }
+
+    MemberIdentity withDoor(String url) {
+        return new MemberIdentity(cluster, member, folder, stage, founders, folders, latestLevel, build, url);
     }
 
     byte[] encode() {
@@ -77,6 +83,7 @@ record MemberIdentity(
             }
             out.writeInt(latestLevel);
             out.writeUTF(build.text());
+            out.writeUTF(door);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -101,7 +108,8 @@ record MemberIdentity(
             }
             int latestLevel = in.available() > 0 ? in.readInt() : FormatLevel.FIRST;
             Build build = in.available() > 0 ? Build.parse(in.readUTF()) : UNREPORTED;
-            return new MemberIdentity(cluster, member, folder, stage, founders, folders, latestLevel, build);
+            String door = in.available() > 0 ? in.readUTF() : "";
+            return new MemberIdentity(cluster, member, folder, stage, founders, folders, latestLevel, build, door);
         } catch (IOException e) {
             throw new IllegalArgumentException("a truncated member identity", e);
         }

@@ -6,11 +6,13 @@ import io.slipway.replication.NotLeadingException;
 import io.slipway.runtime.config.Problems;
 import io.slipway.runtime.version.Build;
 import java.io.IOException;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -77,6 +79,13 @@ final class Membership {
 
     CompletableFuture<Map<String, Build>> builds() {
         return builds.of(list());
+    }
+
+    Map<String, URI> otherDoors() {
+        Map<String, URI> doors = new TreeMap<>();
+        list().forEach(status -> builds.door(status.member())
+                .ifPresent(url -> doors.put(status.member().id(), url)));
+        return doors;
     }
 
     List<MemberStatus> list() {

@@ -8,6 +8,7 @@ import io.slipway.runtime.config.Problems;
 import io.slipway.runtime.loop.EventLoop;
 import io.slipway.runtime.version.Build;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +54,7 @@ public final class RaftLog implements ReplicatedLog {
     private @Nullable RatisMember member;
     private @Nullable Membership membership;
     private @Nullable Bootstrap bootstrap;
+    private volatile String door = "";
     private boolean started;
     private boolean closed;
 
@@ -104,6 +106,20 @@ public final class RaftLog implements ReplicatedLog {
      */
     public void keepFormatLevel(EventLoop loop) {
         pipeline.keepLevel(new StoredLevel(loop));
+    }
+
+    /** Tells other members, when they ask, where this one serves clients. */
+    public void announce(URI frontDoor) {
+        door = frontDoor.toString();
+    }
+
+    /** What the present members have announced, by id, as of the last call of {@link #builds}. */
+    public Map<String, URI> doors() {
+        Map<String, URI> doors = membership().otherDoors();
+        if (!door.isEmpty()) {
+            doors.put(config.self(), URI.create(door));
+        }
+        return doors;
     }
 
     /** The builds of the members by id, within a second. For a member that does not answer, the last known one. */
@@ -226,12 +242,13 @@ public final class RaftLog implements ReplicatedLog {
         RatisMember known = member;
         MemberIdentity.Stage waits = config.joining() ? MemberIdentity.Stage.JOINING : MemberIdentity.Stage.FOUNDING;
         return new MemberIdentity(
-                config.cluster(),
-                config.self(),
-                opened.id(),
-                known != null && known.hasBegun() ? MemberIdentity.Stage.BEGUN : waits,
-                config.joining() ? "" : Bootstrap.list(config),
-                opened.founders());
+                        config.cluster(),
+                        config.self(),
+                        opened.id(),
+                        known != null && known.hasBegun() ? MemberIdentity.Stage.BEGUN : waits,
+                        config.joining() ? "" : Bootstrap.list(config),
+                        opened.founders())
+                .withDoor(door);
     }
 
     /** This member waits, and is about to be added. */

@@ -6,11 +6,8 @@ import io.slipway.cli.connection.Context;
 import io.slipway.cli.connection.SavedClusters;
 import io.slipway.cli.connection.WebBrowser;
 import io.slipway.client.json.Json;
-import io.slipway.http.HttpRequest;
 import java.net.URI;
-import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -33,7 +30,6 @@ import picocli.CommandLine.Option;
             "  slipway auth login --user ann --password-stdin < password.txt"
         })
 final class AuthLogin extends ApiCommand {
-    private static final int PING_SECONDS = 3;
 
     @Option(
             names = {"-u", "--user"},
@@ -66,7 +62,8 @@ final class AuthLogin extends ApiCommand {
             throw CommandException.usage("--user is for local accounts; leave it out for single sign-on");
         }
         if (user == null && client().accounts().hasSso()) {
-            Json login = new BrowserLogin(context(), client().accounts(), answering())
+            Json login = new BrowserLogin(
+                            context(), client().accounts(), context().answering(url()))
                     .run(noBrowser ? Optional.empty() : WebBrowser.of(context().environment()));
             save(login.get("uid").text(""), login.get("token").text(""));
             return;
@@ -78,23 +75,6 @@ final class AuthLogin extends ApiCommand {
         String uid = user == null ? askUser() : user;
         String password = passwordFromInput ? context().line() : context().secret("Password of " + uid);
         save(uid, client().accounts().login(uid, password));
-    }
-
-    /** Of several masters, the browser needs one that runs. */
-    private URI answering() {
-        List<String> masters = List.of(url().split(","));
-        for (String master : masters.subList(0, masters.size() - 1)) {
-
-            if (context()
-                    .transport(master.strip())
-                    .send(HttpRequest.get("/ping"))
-                    .orTimeout(PING_SECONDS, TimeUnit.SECONDS)
-                    .handle((response, failure) -> failure == null)
-                    .join()) {
-                return uri(master);
-            }
-        }
-        return uri(masters.get(masters.size() - 1));
     }
 
     private void save(String uid, String token) {

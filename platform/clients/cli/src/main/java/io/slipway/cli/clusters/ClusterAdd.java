@@ -4,17 +4,25 @@ import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.CaCertificates;
 import io.slipway.cli.connection.Context;
+import io.slipway.cli.connection.FailoverTransport;
 import io.slipway.cli.connection.SavedClusters;
 import io.slipway.client.ClientException;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.json.Json;
+import io.slipway.http.HttpTransport;
+import io.slipway.http.LearningTransport;
 import io.slipway.runtime.pem.Pem;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -26,6 +34,7 @@ import picocli.CommandLine.Parameters;
         name = "add",
         description = {
             "Saves a cluster under a name.",
+            "Commands learn the addresses of its other masters, and use any that answers.",
             "With https, the fingerprint of its certificate authority is shown for confirmation: compare"
                     + " it with the one that the installer printed. Certificates of other authorities are refused"
                     + " from then on."
@@ -73,12 +82,15 @@ final class ClusterAdd implements Runnable {
         if (!secure && (authority != null || fingerprint != null)) {
             throw CommandException.usage("--ca and --fingerprint are for https, and " + url + " is not");
         }
-        check(master, pem);
+        List<URI> named = check(pem);
         SavedClusters clusters = context.clusters();
         boolean again =
                 clusters.current().filter(known -> known.name().equals(name)).isPresent();
         boolean current = again || clusters.all().isEmpty();
         clusters.put(name, url, pem);
+        if (!named.isEmpty()) {
+            clusters.learn(name, named);
+        }
         if (current) {
             clusters.use(name);
         }
@@ -124,8 +136,8 @@ final class ClusterAdd implements Runnable {
     }
 
     private String shown(URI master) {
-        SlipwayClient client =
-                new SlipwayClient(context.transports().to(master, Optional.of(TrustAllManager.context())));
+        SlipwayClient client = new SlipwayClient(
+                anyMaster(one -> context.transports().to(one, Optional.of(TrustAllManager.context()))));
         return client.accounts()
                 .authority()
                 .orElseThrow(() -> new CommandException(
@@ -140,16 +152,25 @@ final class ClusterAdd implements Runnable {
         }
     }
 
-    /** Checks that the cluster responds with a certificate from this authority. */
-    private void check(URI master, Optional<String> pem) {
+    /** Checks that the cluster responds with a certificate from this authority. Returns its masters. */
+    private List<URI> check(Optional<String> pem) {
+        AtomicReference<List<URI>> named = new AtomicReference<>(List.of());
         Optional<SSLContext> tls = pem.map(CaCertificates::context);
         try {
-            var unused = new SlipwayClient(context.transports().to(master, tls))
+            var unused = new SlipwayClient(anyMaster(
+                            one -> new LearningTransport(context.transports().to(one, tls), one, List::of, named::set)))
                     .accounts()
                     .authority();
+            return Objects.requireNonNull(named.get());
         } catch (ClientException e) {
-            throw new CommandException("cannot reach a cluster at " + master + " (" + e.getMessage()
+            throw new CommandException("cannot reach a cluster at " + url + " (" + e.getMessage()
                     + "). Nothing was saved; expected the URL of a master");
         }
+    }
+
+    /** Without any token: the address is not trusted yet. */
+    private HttpTransport anyMaster(Function<URI, HttpTransport> connect) {
+        return new FailoverTransport(
+                Stream.of(url.split(",", -1)).map(ApiCommand::uri).map(connect).toList());
     }
 }

@@ -36,6 +36,11 @@ final class ClusterList implements Runnable {
                             .map(known -> Json.object()
                                     .with("name", known.name())
                                     .with("url", known.url())
+                                    .with(
+                                            "masters",
+                                            Json.array(clusters.masters(known).stream()
+                                                    .map(Json::of)
+                                                    .toList()))
                                     .with("current", known.name().equals(current))
                                     .with("pinned", known.authority().isPresent())
                                     .with("logged_in", known.token().isPresent()))
@@ -51,7 +56,7 @@ final class ClusterList implements Runnable {
             table.row(
                     known.name().equals(current) ? "*" : "",
                     known.name(),
-                    known.url(),
+                    String.join(",", clusters.masters(known)),
                     known.token().isPresent() ? "yes" : "no");
         }
         table.print(context.terminal());

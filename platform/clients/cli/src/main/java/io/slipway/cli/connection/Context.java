@@ -3,6 +3,7 @@ package io.slipway.cli.connection;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.terminal.Terminal;
 import io.slipway.http.HttpTransport;
+import io.slipway.http.LearningTransport;
 import io.slipway.runtime.time.Clock;
 import io.slipway.runtime.time.Retry;
 import java.io.ByteArrayOutputStream;
@@ -150,18 +151,43 @@ public record Context(
      */
     public HttpTransport transport(String urls, Optional<String> authority) {
         Optional<SSLContext> tls = authority.map(pem -> CaCertificates.context(pem));
-        List<HttpTransport> doors = Stream.of(urls.split(",", -1))
-                .map(url -> connect(url.strip(), tls))
+        Optional<SavedClusters.Cluster> saved = savedAs(urls);
+        List<HttpTransport> doors = masters(urls).stream()
+                .map(url -> connect(url, tls, saved.or(() -> clusters().at(url))))
                 .toList();
         return doors.size() == 1 ? doors.get(0) : new FailoverTransport(doors);
     }
 
-    private HttpTransport connect(String url, Optional<SSLContext> given) {
+    /** These URLs; if a cluster was saved with exactly them, also those of its other masters. */
+    public List<String> masters(String urls) {
+        return savedAs(urls)
+                .map(clusters()::masters)
+                .orElseGet(
+                        () -> Stream.of(urls.split(",", -1)).map(String::strip).toList());
+    }
+
+    /** The first of {@link #masters} that answers, for a browser or another program. */
+    public URI answering(String urls) {
+        return ApiCommand.uri(
+                masters(urls).get(transport(urls) instanceof FailoverTransport several ? several.preferred() : 0));
+    }
+
+    private Optional<SavedClusters.Cluster> savedAs(String urls) {
+        return clusters().at(urls).filter(known -> known.url().equals(urls));
+    }
+
+    private HttpTransport connect(String url, Optional<SSLContext> given, Optional<SavedClusters.Cluster> known) {
         URI uri = ApiCommand.uri(url);
-        Optional<SavedClusters.Cluster> known = clusters().at(url);
+
         Optional<SSLContext> tls =
                 given.or(() -> known.flatMap(SavedClusters.Cluster::authority).map(CaCertificates::context));
-        HttpTransport plain = transports.to(uri, tls);
+        HttpTransport direct = transports.to(uri, tls);
+        HttpTransport plain = known.<HttpTransport>map(cluster -> new LearningTransport(
+                        direct,
+                        uri,
+                        () -> clusters().learnt(cluster),
+                        named -> clusters().learn(cluster.name(), named)))
+                .orElse(direct);
         String configured = environment.getOrDefault(TOKEN_VARIABLE, "");
         Optional<String> token =
                 configured.isEmpty() ? known.flatMap(SavedClusters.Cluster::token) : Optional.of(configured.strip());

@@ -1,8 +1,10 @@
 package io.slipway.cli.connection;
 
 import io.slipway.cli.command.CommandException;
+import io.slipway.http.LearningTransport;
 import io.slipway.runtime.files.WholeFile;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -10,11 +12,12 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
  * The clusters that the user has saved. They are in the folder {@code $SLIPWAY_CONFIG}, else {@code ~/.config/slipway}:
- * {@code clusters/} has a folder for each with the files {@code url}, {@code ca.pem} and {@code token}, and the file
+ * {@code clusters/} has a folder for each with the files {@code url}, {@code masters}, {@code ca.pem} and {@code token}, and the file
  * {@code current} names the selected one. All files have mode 0600. Not thread-safe.
  */
 public final class SavedClusters {
@@ -88,10 +91,38 @@ public final class SavedClusters {
      */
     public Optional<Cluster> at(String urls) {
         List<String> wanted = List.of(urls.split(","));
+        return with(wanted, known -> List.of(known.url.split(","))).or(() -> with(wanted, this::masters));
+    }
+
+    private Optional<Cluster> with(List<String> wanted, Function<Cluster, List<String>> addresses) {
         return Stream.concat(current().stream(), all().stream())
-                .filter(known -> Stream.of(known.url.split(","))
+                .filter(known -> addresses.apply(known).stream()
                         .anyMatch(master -> wanted.stream().anyMatch(url -> same(master, url))))
                 .findFirst();
+    }
+
+    /** The URLs that the user gave, and then those that the cluster has named. */
+    public List<String> masters(Cluster cluster) {
+        return Stream.concat(
+                        Stream.of(cluster.url.split(",", -1)),
+                        learnt(cluster).stream().map(URI::toString))
+                .map(url -> url.strip().replaceAll("/+$", ""))
+                .distinct()
+                .toList();
+    }
+
+    List<URI> learnt(Cluster cluster) {
+        return LearningTransport.parse(
+                read(folderOf(cluster.name).resolve("masters")).orElse(""));
+    }
+
+    /** Saves the masters that a cluster has named, unless the folder is read-only: no command fails for that. */
+    public void learn(String name, List<URI> masters) {
+        try {
+            WholeFile.replacePrivate(folderOf(name).resolve("masters"), LearningTransport.text(masters) + "\n");
+        } catch (IOException e) {
+            return; // the next command tries again
+        }
     }
 
     private static boolean same(String one, String other) {
@@ -130,7 +161,7 @@ public final class SavedClusters {
 
     /** Deletes a cluster. */
     public void remove(String name) {
-        for (String file : List.of("url", "ca.pem", "token")) {
+        for (String file : List.of("url", "masters", "ca.pem", "token")) {
             delete(folderOf(name).resolve(file));
         }
         delete(folderOf(name));

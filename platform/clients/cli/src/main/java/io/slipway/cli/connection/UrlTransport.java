@@ -10,7 +10,10 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
+import java.net.NoRouteToHostException;
 import java.net.Proxy;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.util.List;
@@ -73,6 +76,21 @@ final class UrlTransport implements HttpTransport {
         if (request.body().length > 0) {
             connection.setDoOutput(true);
             connection.setFixedLengthStreamingMode(request.body().length);
+        }
+        connection.connect();
+        try {
+            return exchange(request, connection);
+        } catch (SocketException | SocketTimeoutException e) {
+            // The JDK connects again by itself after a break. If that fails, the request was sent all the same.
+            boolean again = e instanceof ConnectException
+                    || e instanceof NoRouteToHostException
+                    || String.valueOf(e.getMessage()).startsWith("Connect timed");
+            throw again ? new IOException("the connection was lost before the response") : e;
+        }
+    }
+
+    private static HttpResponse.Full exchange(HttpRequest request, HttpURLConnection connection) throws IOException {
+        if (request.body().length > 0) {
             try (OutputStream out = connection.getOutputStream()) {
                 out.write(request.body());
             }

@@ -49,16 +49,17 @@ public final class OpenCommand extends ApiCommand {
 
     /** Asks the cluster first, so that a wrong id or address is reported here and not in a browser. */
     private String address() {
+        String master = context().answering(url()).toString();
         String path = "/" + id.replaceAll("^/+|/+$", "");
         if (path.equals("/")) {
             SchedulerInfo unused = client().info();
-            return UiLinks.dashboard(url());
+            return UiLinks.dashboard(master);
         }
         if (client().groups().find(path).isPresent()) {
-            return UiLinks.group(url(), path);
+            return UiLinks.group(master, path);
         }
         return UiLinks.service(
-                url(),
+                master,
                 client().pods().find(path).isPresent()
                         ? path
                         : Apps.get(client(), path).id());
