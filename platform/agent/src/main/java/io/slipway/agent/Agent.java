@@ -104,7 +104,7 @@ public final class Agent {
         this.services = services;
         this.identity = new AgentIdentity(known, services.checkpoints(), services.blocking());
         this.events = new AgentEvents(services.events(), identity, config.hostname());
-        this.tasks = new TaskRegistry(services, this::send);
+        this.tasks = new TaskRegistry(services, this::send, this::confirm);
         TaskOrders orders = new TaskOrders(tasks, services, this::send);
         VolumeDeletion volumes = new VolumeDeletion(tasks, services);
         MachineReader machine = MachineReader.of(config.work());
@@ -306,6 +306,10 @@ public final class Agent {
 
     private void send(FromAgent message) {
         connection.send(message);
+    }
+
+    private void confirm(Runnable then) {
+        connection.confirm(then);
     }
 
     private void update(Reading reading) {

@@ -32,6 +32,7 @@ public final class AgentMeters {
             Meter.counter("agent.tasks.evicted", "Borrowers that were evicted, for memory or cpus.", "cause"),
             Meter.counter("agent.tasks.taken", "Tasks that the agent accepted."),
             Meter.counter("agent.tasks.ended", "Tasks that ended, by their last state.", "state"),
+            Meter.counter("agent.tasks.restarted", "Restarts of tasks while the agent had no master."),
             Meter.timer("agent.launch", "Time to start the container of a task, without fetching."),
             Meter.counter("agent.tasks.out.of.memory", "Tasks that the kernel killed because memory ran out."),
             Meter.counter("agent.checkpoint.failures", "Checkpoints that could not be written."),

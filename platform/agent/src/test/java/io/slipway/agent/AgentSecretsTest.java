@@ -8,6 +8,7 @@ import io.slipway.agent.testing.SwitchedFetcher;
 import io.slipway.agent.testing.TestTasks;
 import io.slipway.mesosapi.CommandSecrets;
 import io.slipway.mesosapi.HealthCheck;
+import io.slipway.mesosapi.KillPolicy;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.mesosapi.TaskState;
@@ -213,5 +214,77 @@ class AgentSecretsTest {
         master.drop("the master is gone");
 
         master.report(id, TaskState.TASK_RUNNING);
+    }
+
+    private TaskId runApp(TaskInfo task) throws Exception {
+        master.send(new ToAgent.Run(
+                TestTasks.SCHEDULER,
+                task.withCommand(task.command().withEnvironment(Map.of("SLIPWAY_URL", "http://door")))));
+        master.report(task.taskId(), TaskState.TASK_RUNNING);
+        awaitStarts(task.taskId(), 1);
+        return task.taskId();
+    }
+
+    private List<String> starts(TaskId task) throws IOException {
+        Path file = sandbox(task).resolve("stdout");
+        return Files.exists(file) ? Files.readAllLines(file) : List.of();
+    }
+
+    private void awaitStarts(TaskId task, int count) throws Exception {
+        Await.until(count + " starts of " + task, () -> starts(task).size() == count);
+    }
+
+    @Test
+    void aRestartedAgentWithoutAMasterRestartsAppsWithTheirSecretsAndReportsThatLater() throws Exception {
+        master.secrets.put("db", "s3cret");
+        String program =
+                "trap '' TERM; rm -f end; echo ${#DB} $(wc -c <key); until [ -e end ]; do sleep 0.1; done; exit 3";
+        CommandSecrets secrets = new CommandSecrets(Map.of("DB", "db"), Map.of("key", "db"));
+        TaskId app = runApp(TestTasks.withSecrets(TestTasks.shell("app", program), secrets));
+        TaskId killed = runApp(TestTasks.shell("killed", program));
+        TaskId sick = runApp(TestTasks.with(
+                TestTasks.shell("sick", "rm -f end; echo started; exec sleep 1000"),
+                new HealthCheck(
+                        new HealthCheck.Command("[ ! -e end ]"),
+                        Duration.ZERO,
+                        Duration.ofMillis(200),
+                        Duration.ofMinutes(1),
+                        Duration.ofMinutes(1),
+                        1)));
+        TaskId foreign = run(TestTasks.shell("foreign", program));
+        master.report(foreign, TaskState.TASK_RUNNING);
+        awaitStarts(foreign, 1);
+        Await.until(
+                "health",
+                () -> master.reports(sick).stream().anyMatch(report -> Boolean.TRUE.equals(report.healthy())));
+        master.send(new ToAgent.Kill(TestTasks.FRAMEWORK_ID, killed, new KillPolicy(Duration.ofHours(1))));
+        master.report(killed, TaskState.TASK_KILLING);
+        master.answers(false);
+        agent.close(false);
+        open();
+        Await.until("the recovery", () -> master.registrations().size() >= 2);
+
+        for (TaskId task : List.of(killed, foreign, sick, app)) {
+            Files.createFile(sandbox(task).resolve("end"));
+        }
+        awaitStarts(sick, 2);
+        awaitStarts(app, 2);
+        Files.createFile(sandbox(app).resolve("end"));
+        awaitStarts(app, 3);
+        master.answers(true);
+        master.drop("the master is back");
+
+        master.report(killed, TaskState.TASK_KILLED);
+        master.report(foreign, TaskState.TASK_FAILED);
+        Await.until(
+                "the report",
+                () -> master.reports(app).stream()
+                        .anyMatch(report -> report.restarts() == 2
+                                && report.message().startsWith("exited with 3; restarted by its agent")));
+        Files.createFile(sandbox(app).resolve("end"));
+        master.report(app, TaskState.TASK_FAILED);
+        assertThat(starts(app)).containsExactly("6 6", "6 6", "6 6");
+        assertThat(List.of(starts(killed), starts(foreign))).allMatch(lines -> lines.size() == 1);
+        Await.until("no secret is left", () -> filesWith("s3cret").isEmpty());
     }
 }

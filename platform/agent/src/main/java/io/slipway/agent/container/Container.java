@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -71,6 +72,11 @@ public interface Container {
     /** Its image as {@code name@digest}, if this process has started it from a tag of a registry. */
     default Optional<String> image() {
         return Optional.empty();
+    }
+
+    /** The values of its {@link ContainerSpec#secrets}, as far as they could be read back from it. */
+    default Map<String, String> secrets() {
+        return Map.of();
     }
 
     /** When it was started. */

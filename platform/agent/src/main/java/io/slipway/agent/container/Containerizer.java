@@ -31,6 +31,9 @@ public interface Containerizer extends AutoCloseable {
      */
     CompletableFuture<Container> launch(ContainerSpec spec);
 
+    /** As {@link #launch}, for a container that has ended. Its sandbox is as the task has left it. */
+    CompletableFuture<Container> relaunch(ContainerSpec spec);
+
     /**
      * Finds a container that an earlier agent process launched, running or ended. Empty when its launch was never
      * started, so that it can be launched now.

@@ -129,6 +129,14 @@ public final class MasterConnection {
         }
     }
 
+    /** Runs {@code then} on the loop when the master has shown that it still answers; else never. */
+    public void confirm(Runnable then) {
+        if (registered && session != null) {
+            long mine = generation;
+            session.confirm(() -> post(mine, then));
+        }
+    }
+
     /** Whether the agent is registered now. Thread-safe. */
     public boolean isRegistered() {
         return registered;

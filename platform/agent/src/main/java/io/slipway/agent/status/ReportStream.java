@@ -27,6 +27,12 @@ final class ReportStream {
 
     /** Adds a report. Returns whether it is the next to send. */
     boolean add(TaskStatus status) {
+        if (status.restarts() > 0) {
+            // It outdates the others, of which a crash loop would collect thousands. The first may have been sent.
+            while (pending.size() > 1) {
+                pending.removeLast();
+            }
+        }
         latest = status;
         pending.add(status);
         return pending.size() == 1;

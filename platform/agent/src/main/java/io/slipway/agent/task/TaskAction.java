@@ -1,5 +1,6 @@
 package io.slipway.agent.task;
 
+import io.slipway.agent.container.ContainerExit;
 import io.slipway.mesosapi.HealthReport;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.TaskStatus.Reason;
@@ -25,6 +26,12 @@ sealed interface TaskAction {
 
     /** Start the container. */
     record Launch() implements TaskAction {}
+
+    /** Start the container again. */
+    record Relaunch() implements TaskAction {}
+
+    /** Report that the task runs again after this end. */
+    record ReportRestart(ContainerExit exit, String cause) implements TaskAction {}
 
     /** Give the task to its executor. */
     record Delegate() implements TaskAction {}

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -123,13 +124,21 @@ final class TaskContainer {
 
     /** Starts the container; the listener gets the result. */
     void launch() {
+        start(containerizer()::launch, listener::failed);
+    }
+
+    /** Starts the container again after its end. A failure counts as another end. */
+    void relaunch() {
+        start(containerizer()::relaunch, message -> listener.exited(new ContainerExit(null, null, message)));
+    }
+
+    private void start(Function<ContainerSpec, CompletableFuture<Container>> launcher, Consumer<String> failed) {
         long from = services.loop().clock().nanoTime();
-        containerizer()
-                .launch(spec())
+        launcher.apply(spec())
                 .whenComplete((started, failure) -> threads.onLoop(() -> {
                     if (started == null) {
                         @Nullable Throwable cause = Failures.cause(failure);
-                        listener.failed(cause == null ? "no container" : String.valueOf(cause.getMessage()));
+                        failed.accept(cause == null ? "no container" : String.valueOf(cause.getMessage()));
                         return;
                     }
                     services.metrics()

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>during RUNNING, when the container has ended
  * </ul>
  *
- * <p>A task with an executor goes from PREPARING to DELEGATED, where its executor reports its states.
+ * <p>A task with an executor goes from PREPARING to DELEGATED, where its executor reports its states. A task that the agent restarts goes from RUNNING back to STARTING.
  */
 final class TaskMachine {
     /** See {@link TaskMachine}. */
@@ -53,6 +53,8 @@ final class TaskMachine {
     private @Nullable Duration killGrace;
     private @Nullable HealthReport health;
     private boolean unhealthy;
+    private boolean killedOnlyByCheck;
+    private TaskAction.@Nullable ReportRestart restart;
     private @Nullable Instant lastProgress;
     private String warning = "";
     private @Nullable String eviction;
@@ -245,7 +247,25 @@ final class TaskMachine {
         if (killGrace != null) {
             return List.of(new TaskAction.Stop(killGrace));
         }
-        return List.of(report(TaskState.TASK_RUNNING, null, "", true), new TaskAction.StartChecks());
+        TaskAction report = restart == null ? report(TaskState.TASK_RUNNING, null, "", true) : restart;
+        return List.of(report, new TaskAction.StartChecks());
+    }
+
+    /** Whether nobody has ordered its end. */
+    boolean isWanted() {
+        return killGrace == null || killedOnlyByCheck;
+    }
+
+    /** Its container has ended, and is to be started again. It counts as unhealthy until a check succeeds. */
+    List<TaskAction> restart(ContainerExit exit, Instant now) {
+        String cause = lastReport(exit, ExitMessage.of(exit)).message();
+        restart = new TaskAction.ReportRestart(exit, cause);
+        phase = Phase.STARTING;
+        killGrace = null;
+        unhealthy = false;
+        killedOnlyByCheck = false;
+        health = health == null ? null : new HealthReport(false, 0, null, null, now, cause);
+        return List.of(new TaskAction.Relaunch());
     }
 
     /** It is to be killed. A second kill can shorten the grace, not extend it. */
@@ -253,6 +273,7 @@ final class TaskMachine {
         if (phase == Phase.ENDED) {
             return List.of();
         }
+        killedOnlyByCheck = false;
         boolean first = killGrace == null;
         Duration shortest = killGrace == null || grace.compareTo(killGrace) < 0 ? grace : killGrace;
         killGrace = shortest;
@@ -301,6 +322,7 @@ final class TaskMachine {
         actions.add(
                 report(TaskState.TASK_RUNNING, Reason.REASON_TASK_HEALTH_CHECK_STATUS_UPDATED, describe(report), true));
         actions.addAll(kill(policy.grace()));
+        killedOnlyByCheck = true;
         return actions;
     }
 

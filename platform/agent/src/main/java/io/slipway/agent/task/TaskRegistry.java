@@ -4,6 +4,7 @@ import io.slipway.agent.checkpoint.ReportRecord;
 import io.slipway.agent.checkpoint.TaskRecord;
 import io.slipway.agent.container.ImageCatalog;
 import io.slipway.agent.container.ImageSource;
+import io.slipway.agent.restart.MasterContact;
 import io.slipway.agent.status.Reports;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.ContainerId;
@@ -35,15 +36,20 @@ public final class TaskRegistry {
     private final TaskServices services;
     private final Consumer<FromAgent> master;
     private final Map<TaskKey, TaskRun> tasks = new LinkedHashMap<>();
+    private final MasterContact contact;
     private final TaskGroups groups;
     private final TaskExecutors executors;
     private final List<Runnable> endListeners = new ArrayList<>();
     private @Nullable Runnable onIdle;
-    private boolean connected;
+
     private boolean closing;
 
-    /** @param master sends a message to the master; drops it without a session */
-    public TaskRegistry(TaskServices services, Consumer<FromAgent> master) {
+    /**
+     * @param master sends a message to the master; drops it without a session
+     * @param confirmation see {@link MasterContact}
+     */
+    public TaskRegistry(TaskServices services, Consumer<FromAgent> master, Consumer<Runnable> confirmation) {
+        this.contact = new MasterContact(services.loop().clock(), confirmation);
         this.services = services;
         this.master = master;
         this.executors = new TaskExecutors(services.loop(), master);
@@ -72,12 +78,13 @@ public final class TaskRegistry {
      */
     public TaskRun add(TaskRecord record, ReportRecord reports, AgentId agentId) {
         TaskKey key = new TaskKey(record.frameworkId(), record.task().taskId());
-        TaskRun run = new TaskRun(record, agentId, reports, services, new Outlet(), master, new RunEvents(key));
+        TaskRun run =
+                new TaskRun(record, agentId, reports, services, new Outlet(), master, contact, new RunEvents(key));
         tasks.put(key, run);
         if (record.task().runsExecutor() && run.active()) {
             executors.add(run);
         }
-        if (connected) {
+        if (contact.isConnected()) {
             run.connected();
         }
         return run;
@@ -110,13 +117,13 @@ public final class TaskRegistry {
 
     /** A session with a master has started. */
     public void connected() {
-        connected = true;
+        contact.connected();
         List.copyOf(tasks.values()).forEach(TaskRun::connected);
     }
 
     /** The session with the master has ended. */
     public void disconnected() {
-        connected = false;
+        contact.disconnected();
         List.copyOf(tasks.values()).forEach(TaskRun::disconnected);
     }
 

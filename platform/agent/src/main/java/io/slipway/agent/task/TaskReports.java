@@ -3,6 +3,7 @@ package io.slipway.agent.task;
 import io.slipway.agent.checkpoint.ReportRecord;
 import io.slipway.agent.checkpoint.TaskRecord;
 import io.slipway.agent.container.Container;
+import io.slipway.agent.container.ContainerExit;
 import io.slipway.agent.status.Reports;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Bytes;
@@ -11,6 +12,7 @@ import io.slipway.mesosapi.ContainerId;
 import io.slipway.mesosapi.ContainerInfo;
 import io.slipway.mesosapi.ExecutorId;
 import io.slipway.mesosapi.ExecutorInfo;
+import io.slipway.mesosapi.HealthReport;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.TaskStatus;
 import io.slipway.mesosapi.agent.FromAgent;
@@ -31,6 +33,7 @@ final class TaskReports {
     private final TaskServices services;
     private final Reports reports;
     private boolean silent;
+    private int restarts;
     private CheckResults results;
 
     /** @param before the reports when the agent was last restarted */
@@ -40,6 +43,8 @@ final class TaskReports {
         this.services = services;
         this.reports = new Reports(
                 record.frameworkId(), record.task().taskId(), record.containerId(), before, services.loop(), outlet);
+        this.restarts =
+                before.pending().stream().mapToInt(TaskStatus::restarts).max().orElse(0);
         TaskStatus latest = reports.latest();
         this.results = latest == null ? CheckResults.before(record.task().options()) : latest.checks();
     }
@@ -50,6 +55,25 @@ final class TaskReports {
                 .flatMap(Container::image)
                 .map(image -> Map.of(ContainerInfo.IMAGE_LABEL, image))
                 .orElse(Map.of());
+        report(report, launched, labels);
+    }
+
+    /** Reports that the agent has started the task again after {@code exit}. */
+    void restarted(ContainerExit exit, String cause, @Nullable HealthReport health, @Nullable Container launched) {
+        restarts++;
+        String message = cause + "; restarted by its agent, which had no master"
+                + (restarts > 1 ? " (" + restarts + " times)" : "");
+        LOG.warn("task {}: {}", record.task().taskId(), message);
+        services.metrics().count("agent.tasks.restarted");
+        services.events().log("task-restarted", "task", record.task().taskId().value(), "reason", message);
+        results = CheckResults.before(record.task().options());
+        report(
+                new TaskAction.Report(TaskState.TASK_RUNNING, null, message, exit.code(), health, true),
+                launched,
+                Map.of(TaskStatus.RESTARTS_LABEL, String.valueOf(restarts)));
+    }
+
+    private void report(TaskAction.Report report, @Nullable Container launched, Map<String, String> labels) {
         TaskStatus status = new TaskStatus(
                 record.task().taskId(),
                 report.state(),

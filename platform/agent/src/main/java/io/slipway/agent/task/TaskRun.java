@@ -9,7 +9,11 @@ import io.slipway.agent.checkpoint.TaskRecord;
 import io.slipway.agent.container.Container;
 import io.slipway.agent.container.ContainerExit;
 import io.slipway.agent.container.ContainerKind;
+import io.slipway.agent.container.EndedContainer;
 import io.slipway.agent.container.LaunchException;
+import io.slipway.agent.restart.MasterContact;
+import io.slipway.agent.restart.RestartRule;
+import io.slipway.agent.restart.Restarter;
 import io.slipway.agent.status.Reports;
 import io.slipway.http.BearerToken;
 import io.slipway.mesosapi.AgentId;
@@ -27,6 +31,7 @@ import io.slipway.mesosapi.agent.ToAgent;
 import io.slipway.resources.Revocable;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -47,6 +52,8 @@ public final class TaskRun {
     private final TaskFetch fetch;
     private final TaskContainer container;
     private final Events events;
+    private final Restarter restarter;
+    private final boolean restartable;
     private @Nullable TaskHealth checks;
     private @Nullable StatusChecks statusChecks;
     private boolean recovered;
@@ -76,10 +83,13 @@ public final class TaskRun {
             TaskServices services,
             Reports.Outlet outlet,
             Consumer<FromAgent> master,
+            MasterContact contact,
             Events events) {
         this.record = record;
         this.services = services;
         this.events = events;
+        this.restarter = new Restarter(services.loop(), contact, services.ids().random());
+        this.restartable = RestartRule.allows(record.framework(), record.task());
         this.threads = new TaskThreads(services.loop(), services.blocking());
         this.reports = new TaskReports(record, agentId, before, services, outlet);
         this.secrets = new TaskSecrets(record, services, threads, master);
@@ -101,7 +111,15 @@ public final class TaskRun {
 
     /** Starts it after a restart of the agent, which found no container of it. */
     public void startAgain() {
-        perform(machine.startAgain());
+        if (restartable && latest().state() == TaskState.TASK_RUNNING) {
+            // Nothing may be fetched into a sandbox that the task has had.
+            resume(new EndedContainer(
+                    record.containerId(),
+                    record.accepted(),
+                    new ContainerExit(null, null, "the agent ended while it restarted the task")));
+        } else {
+            perform(machine.startAgain());
+        }
     }
 
     /** Starts its container, because all tasks of its group can be started. */
@@ -202,6 +220,7 @@ public final class TaskRun {
 
     /** Kills it. The grace is that of {@code policy}, else the task's own, else 3 s. */
     public void kill(@Nullable KillPolicy policy) {
+        restarter.release();
         perform(machine.kill(grace(policy)));
     }
 
@@ -219,7 +238,9 @@ public final class TaskRun {
     /** A session with a master has started. */
     void connected() {
         reports.connected();
-        if (machine.phase() == TaskMachine.Phase.AWAITING_SECRETS) {
+        restarter.release();
+        if (machine.phase() == TaskMachine.Phase.AWAITING_SECRETS
+                || (restartable && machine.phase() == TaskMachine.Phase.RUNNING && !hasSecrets())) {
             secrets.request();
         }
     }
@@ -232,6 +253,9 @@ public final class TaskRun {
     /** The master has sent the task's secrets, as far as they exist. */
     void receiveSecrets(ToAgent.Secrets message) {
         if (machine.phase() != TaskMachine.Phase.AWAITING_SECRETS) {
+            if (machine.phase() == TaskMachine.Phase.RUNNING) {
+                secrets.receiveAgain(message.values());
+            }
             return;
         }
         try {
@@ -246,6 +270,7 @@ public final class TaskRun {
     /** Stops managing the task without stopping it: the next agent process will find it. */
     void detach() {
         threads.detach();
+        restarter.cancel();
         reports.close();
         stopChecks();
         fetch.cancel();
@@ -319,6 +344,11 @@ public final class TaskRun {
                 events.awaitsGroup();
             } else if (action instanceof TaskAction.Launch) {
                 launch();
+            } else if (action instanceof TaskAction.Relaunch) {
+                recovered = false;
+                container.relaunch();
+            } else if (action instanceof TaskAction.ReportRestart restart) {
+                reports.restarted(restart.exit(), restart.cause(), machine.health(), container.running());
             } else if (action instanceof TaskAction.Stop stop) {
                 stop(stop.grace());
             } else if (action instanceof TaskAction.Delegate) {
@@ -383,6 +413,12 @@ public final class TaskRun {
                 threads.onLoop(() -> launchFailed(String.valueOf(e.getMessage())));
             }
         });
+    }
+
+    /** Whether it could be started again without a master. */
+    private boolean hasSecrets() {
+        container().ifPresent(running -> secrets.recover(running.secrets()));
+        return secrets.hasVariables();
     }
 
     private void launchFailed(String message) {
@@ -464,7 +500,20 @@ public final class TaskRun {
 
         @Override
         public void exited(ContainerExit exit) {
-            perform(Revocable.isIn(record.task().resources()) ? machine.borrowerExited(exit) : machine.exited(exit));
+            boolean borrows = Revocable.isIn(record.task().resources());
+            Runnable report = () -> perform(borrows ? machine.borrowerExited(exit) : machine.exited(exit));
+            boolean evicted =
+                    borrows && exit.outOfMemory() != null && exit.outOfMemory().ofMachine();
+            boolean doneInPod = record.task().group() != null && !machine.killing() && Objects.equals(exit.code(), 0);
+            if (restartable && machine.isWanted() && !evicted && !doneInPod && hasSecrets()) {
+                stopChecks();
+                restarter.ended(
+                        report,
+                        () -> perform(
+                                machine.restart(exit, services.loop().clock().now())));
+            } else {
+                report.run();
+            }
         }
 
         @Override

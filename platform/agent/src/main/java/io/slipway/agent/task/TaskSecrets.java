@@ -3,6 +3,7 @@ package io.slipway.agent.task;
 import io.slipway.agent.checkpoint.TaskRecord;
 import io.slipway.agent.container.LaunchException;
 import io.slipway.mesosapi.CommandSecrets;
+import io.slipway.mesosapi.ContainerInfo;
 import io.slipway.mesosapi.agent.FromAgent;
 import java.io.IOException;
 import java.util.List;
@@ -12,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gets the secrets of one task from the master and keeps them in memory until the container has started. Owner: the
+ * Gets the secrets of one task from the master and keeps them in memory until the task has ended. Owner: the
  * agent's loop.
  */
 final class TaskSecrets {
@@ -54,6 +55,27 @@ final class TaskSecrets {
         values = SecretValues.of(wanted, received);
     }
 
+    /** Takes the master's answer for a task that runs already, unless a secret has been deleted. */
+    void receiveAgain(Map<String, String> received) {
+        if (SecretValues.missing(record.task().command().secrets(), received).isEmpty()) {
+            receive(received);
+        }
+    }
+
+    /** Takes the variables that an earlier agent process gave to the container. The files are still there. */
+    void recover(Map<String, String> variables) {
+        if (!hasVariables()) {
+            values = new SecretValues(variables, Map.of());
+        }
+    }
+
+    /** Whether it knows all variables that the container gets. */
+    boolean hasVariables() {
+        return record.task().command().secrets().variables().keySet().stream()
+                .allMatch(name -> name.equals(ContainerInfo.PULL_CONFIG_VARIABLE)
+                        || values.variables().containsKey(name));
+    }
+
     /** The values for the task's environment. */
     Map<String, String> variables() {
         return values.variables();
@@ -61,7 +83,7 @@ final class TaskSecrets {
 
     /** Whether the task gets secrets as files. */
     boolean hasFiles() {
-        return !values.files().isEmpty();
+        return !record.task().command().secrets().files().isEmpty();
     }
 
     /**

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,7 +51,7 @@ class DiskCleanupTest {
         SimulatedTime time = new SimulatedTime();
         Cache cache = new Cache();
         TaskServices services = SimulatedServices.of(work, time, Map.of(), cache);
-        TaskRegistry tasks = new TaskRegistry(services, message -> {});
+        TaskRegistry tasks = new TaskRegistry(services, message -> {}, Runnable::run);
         TaskOrders orders = new TaskOrders(tasks, services, message -> {});
         DiskCleanup cleanup = new DiskCleanup(
                 services,

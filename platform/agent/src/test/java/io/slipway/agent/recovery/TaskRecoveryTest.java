@@ -37,7 +37,7 @@ class TaskRecoveryTest {
     void failsATaskWhoseContainerItCannotLookFor() throws Exception {
         SimulatedTime time = new SimulatedTime();
         TaskServices services = SimulatedServices.of(work, time, Map.of(), new SwitchedFetcher());
-        TaskRegistry tasks = new TaskRegistry(services, message -> {});
+        TaskRegistry tasks = new TaskRegistry(services, message -> {}, Runnable::run);
         AgentInfo info = new AgentInfo(RecordingMaster.AGENT, "h", 1, Resources.EMPTY, Attributes.NONE, "1");
         AgentIdentity identity = new AgentIdentity(info, services.checkpoints(), services.blocking());
         TaskRecord record = new TaskRecord(

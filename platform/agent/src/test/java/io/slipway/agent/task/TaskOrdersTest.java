@@ -34,7 +34,7 @@ class TaskOrdersTest {
     @BeforeEach
     void start() throws Exception {
         TaskServices services = SimulatedServices.of(work, time, Map.of(), fetcher);
-        tasks = new TaskRegistry(services, sent::add);
+        tasks = new TaskRegistry(services, sent::add, Runnable::run);
         orders = new TaskOrders(tasks, services, sent::add);
         tasks.connected();
     }

@@ -33,6 +33,20 @@ public final class TestTasks {
             Set.of(FrameworkInfo.Capability.TASK_KILLING_STATE),
             Map.of());
 
+    /** The same with the name of the scheduler of apps. */
+    public static final FrameworkInfo SCHEDULER = new FrameworkInfo(
+            FRAMEWORK_ID,
+            "marathon",
+            "",
+            List.of("*"),
+            Duration.ofDays(7),
+            true,
+            "",
+            "",
+            "",
+            FRAMEWORK.capabilities(),
+            Map.of());
+
     private TestTasks() {}
 
     /** A task that runs a shell text. */

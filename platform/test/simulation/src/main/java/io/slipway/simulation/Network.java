@@ -67,6 +67,11 @@ public final class Network {
                 }
 
                 @Override
+                public void confirm(Runnable then) {
+                    connection.toMaster(end -> connection.toClient(then, false), false);
+                }
+
+                @Override
                 public void close() {
                     connection.closedByClient();
                 }

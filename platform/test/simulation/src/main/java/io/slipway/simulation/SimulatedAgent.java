@@ -1,10 +1,12 @@
 package io.slipway.simulation;
 
+import io.slipway.agent.restart.MasterContact;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.FrameworkInfo;
 import io.slipway.mesosapi.TaskGroup;
 import io.slipway.mesosapi.TaskId;
+import io.slipway.mesosapi.TaskInfo;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.TaskStatus;
 import io.slipway.mesosapi.agent.AgentGateway;
@@ -26,6 +28,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +60,8 @@ public final class SimulatedAgent {
     private Duration backoff = MIN_BACKOFF;
     private Duration spread = Duration.ZERO;
     private boolean rebooted;
+    private final MasterContact contact;
+    private BiPredicate<FrameworkInfo, TaskInfo> restartable = (framework, task) -> false;
     private @Nullable SimulatedLending lending;
 
     private record TaskKey(FrameworkId framework, TaskId task) {}
@@ -69,6 +74,7 @@ public final class SimulatedAgent {
             Attributes attributes) {
         this.time = world.time();
         this.faults = world.faults();
+        this.contact = new MasterContact(time, this::confirm);
         this.ids = world.ids();
         this.history = world.history();
         this.connections = connections;
@@ -84,6 +90,16 @@ public final class SimulatedAgent {
     /** The probability that a task fails soon after its start. */
     public void setCrashChance(double chance) {
         crashChance = chance;
+    }
+
+    /** From now on it restarts these of its new tasks while it has no master, with the real {@link Restarter}. */
+    void restartAlone(BiPredicate<FrameworkInfo, TaskInfo> rule) {
+        restartable = rule;
+    }
+
+    private void confirm(Runnable then) {
+        long mine = generation;
+        Objects.requireNonNull(session).confirm(() -> post(mine, then));
     }
 
     /** From now on it measures its tasks in this period, lends what they leave idle, and evicts. Call it once. */
@@ -115,6 +131,7 @@ public final class SimulatedAgent {
     public void start() {
         if (loop == null) {
             loop = time.newLoop("agent " + info.hostname());
+            contact.disconnected();
             backoff = MIN_BACKOFF;
             for (SimulatedTask task : tasks.values()) {
                 if (rebooted) {
@@ -272,6 +289,7 @@ public final class SimulatedAgent {
         }
         Duration pause = backoff.multipliedBy(500 + faults.below(501)).dividedBy(1000);
         if (was) {
+            contact.disconnected();
             pause = pause.plus(spread.multipliedBy(faults.below(1001)).dividedBy(1000));
         }
         schedule(pause, this::open);
@@ -304,6 +322,8 @@ public final class SimulatedAgent {
             backoff = MIN_BACKOFF;
             schedule(PING_TIMEOUT, this::close);
             tasks.values().forEach(SimulatedTask::sendNow);
+            contact.connected();
+            tasks.values().forEach(SimulatedTask::release);
             if (lending != null) {
                 lending.connected();
                 measure();
@@ -369,6 +389,9 @@ public final class SimulatedAgent {
                 history.observer(framework, run.task().taskId()),
                 update(framework, run.task().group()));
         tasks.put(key, task);
+        if (restartable.test(run.framework(), run.task())) {
+            task.restartWithout(contact);
+        }
         if (!total().contains(Revocable.ordinary(used()))) {
             throw new AssertionError(this + " has [" + total() + "], its tasks use [" + used() + "]");
         }

@@ -1,6 +1,10 @@
 package io.slipway.simulation;
 
+import io.slipway.agent.restart.MasterContact;
+import io.slipway.agent.restart.Restarter;
 import io.slipway.mesosapi.AgentId;
+import io.slipway.mesosapi.Bytes;
+import io.slipway.mesosapi.CheckResults;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.TaskStatus;
@@ -10,6 +14,8 @@ import io.slipway.runtime.testing.SimulatedLoop;
 import io.slipway.runtime.testing.SimulatedTime;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +40,9 @@ public final class SimulatedTask {
     private @Nullable TaskState unseen;
 
     private boolean killing;
+    private @Nullable MasterContact contact;
+    private @Nullable Restarter restarter;
+    private int restarts;
     private @Nullable String eviction;
     private final long startNanos;
     private Duration resend = FIRST_RESEND;
@@ -55,6 +64,9 @@ public final class SimulatedTask {
 
         /** Its process has ended. */
         void over();
+
+        /** Its agent has started its process again. */
+        void restarted();
     }
 
     SimulatedTask(
@@ -127,9 +139,9 @@ public final class SimulatedTask {
     void recovered(SimulatedLoop agentLoop) {
         loop = agentLoop;
         resend = FIRST_RESEND;
+        restarter = null;
         if (unseen != null) {
-            report(unseen);
-            unseen = null;
+            seen(unseen);
         } else if (alive && killing) {
             endSoon();
         } else if (alive && latest.state() == TaskState.TASK_STARTING) {
@@ -166,6 +178,7 @@ public final class SimulatedTask {
     void powerLost() {
         die();
         unseen = null;
+        restarter = null;
     }
 
     /** The agent has restarted after a reboot of its machine. */
@@ -178,6 +191,7 @@ public final class SimulatedTask {
     }
 
     void kill() {
+        release();
         if (alive && !killing) {
             killing = true;
             observer.killed(latest.state());
@@ -193,6 +207,9 @@ public final class SimulatedTask {
 
     /** The framework was removed: the process ends without a status update. */
     void forget() {
+        if (restarter != null) {
+            restarter.cancel();
+        }
         die();
         reports.clear();
         cancel();
@@ -232,10 +249,47 @@ public final class SimulatedTask {
         }
         die();
         if (loop != null && !loop.isCrashed()) {
-            report(state);
+            seen(state);
         } else {
             unseen = state;
         }
+    }
+
+    /** Makes it one that its agent restarts. */
+    void restartWithout(MasterContact master) {
+        contact = master;
+    }
+
+    int restarts() {
+        return restarts;
+    }
+
+    /** Reports an end that is held back. */
+    void release() {
+        if (restarter != null) {
+            restarter.release();
+        }
+    }
+
+    private void seen(TaskState end) {
+        Runnable report = () -> {
+            unseen = null;
+            report(end);
+        };
+        if (contact == null || killing) {
+            report.run();
+            return;
+        }
+        unseen = end;
+        if (restarter == null) {
+            restarter = new Restarter(Objects.requireNonNull(loop), contact, ids.random());
+        }
+        restarter.ended(report, () -> {
+            unseen = null;
+            alive = true;
+            observer.restarted();
+            report(TaskState.TASK_RUNNING, Map.of(TaskStatus.RESTARTS_LABEL, String.valueOf(++restarts)));
+        });
     }
 
     private void die() {
@@ -246,8 +300,13 @@ public final class SimulatedTask {
     }
 
     private void report(TaskState state) {
+        report(state, Map.of());
+    }
+
+    private void report(TaskState state, Map<String, String> labels) {
         latest = TaskStatus.of(info.taskId(), state, TaskStatus.Source.SOURCE_EXECUTOR, time.now())
                 .withUuid(ids.uuid())
+                .with(CheckResults.NONE, new TaskStatus.Attached(null, Bytes.NONE, labels))
                 .on(agent);
         if (eviction != null && state == TaskState.TASK_KILLED) {
             latest = latest.because(TaskStatus.Reason.REASON_CONTAINER_PREEMPTED, eviction);

@@ -48,6 +48,10 @@ public final class TaskHistory {
             throw new AssertionError(
                     "task " + task + " is started on " + agent + " but was started on " + before + " before");
         }
+        runs(framework, task);
+    }
+
+    private void runs(FrameworkId framework, TaskId task) {
         TaskId other = running.putIfAbsent(instance(framework, task), task);
         if (other != null) {
             throw new AssertionError(
@@ -89,6 +93,11 @@ public final class TaskHistory {
             @Override
             public void over() {
                 running.remove(instance(framework, task), task);
+            }
+
+            @Override
+            public void restarted() {
+                runs(framework, task);
             }
         };
     }

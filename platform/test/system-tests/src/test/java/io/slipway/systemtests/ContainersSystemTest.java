@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.testing.Await;
 import io.slipway.testing.Commands;
 import io.slipway.testing.DockerEngine;
+import io.slipway.testing.LongTest;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
 import io.slipway.testing.SystemTest;
@@ -663,5 +664,33 @@ class ContainersSystemTest {
                         : null);
         cli("app", "remove", "stubborn", "--wait");
         assertThat(page(slipway.awaitRunning("next", 1, SOON).get(0))).isEqualTo("in the image\n");
+    }
+
+    @Test
+    @LongTest(seconds = 40)
+    void aRestartedAgentWithoutAMasterRestartsAContainerWithItsSecretsAndVolume() throws IOException {
+        cli("secret", "create", "alone/password", "--value-file", write("password", "hunter2"));
+        add("alone", """
+                'cmd':'echo x >>/var/db/starts; echo $PASSWORD $(cat /etc/key) $(wc -l </var/db/starts); sleep 1000',
+                'env':{'PASSWORD':{'secret':'p'}},'secrets':{'p':{'source':'alone/password'}},'user':'web',
+                'container':{'type':'MESOS','docker':{%s},'volumes':[
+                  {'containerPath':'data','mode':'RW','persistent':{'size':10}},
+                  {'containerPath':'/var/db','hostPath':'data','mode':'RW'},
+                  {'containerPath':'/etc/key','secret':'p'}]}""".formatted(NGINX));
+        awaitOutput("alone", "hunter2 hunter2 1");
+        String task = slipway.awaitRunning("alone", 1, SOON).get(0).path("id").asText();
+
+        cluster.master.kill();
+        try {
+            agent.kill();
+            engine.docker("kill", engine.docker("ps", "-q").strip());
+            agent.start();
+            Await.despiteErrors("the restart", SOON, () -> agent.output().contains(task + ": ended by SIGKILL"));
+        } finally {
+            cluster.master.start();
+        }
+
+        assertThat(awaitFailure("alone")).contains("restarted by its agent");
+        assertThat(awaitOutput("alone", "hunter2 hunter2 2")).contains("hunter2 hunter2 1");
     }
 }

@@ -76,7 +76,7 @@ final class MasterFleet implements AutoCloseable {
         this(folder, site, agentCount, more, "cpus:2;mem:256;disk:256");
     }
 
-    private MasterFleet(Path folder, Site site, int agentCount, Map<String, String> more, String resources) {
+    MasterFleet(Path folder, Site site, int agentCount, Map<String, String> more, String resources) {
         this.folder = folder;
         this.site = site;
         this.more = more;

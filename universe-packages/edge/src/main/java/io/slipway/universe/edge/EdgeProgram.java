@@ -7,6 +7,7 @@ import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.HttpTransport;
 import io.slipway.runtime.files.FileTree;
+import io.slipway.runtime.files.Sha256;
 import io.slipway.runtime.time.Clock;
 import io.slipway.runtime.time.Pause;
 import io.slipway.universe.discovery.TaskConnection;
@@ -44,26 +45,30 @@ import org.slf4j.LoggerFactory;
 public final class EdgeProgram {
     private static final Logger LOG = LoggerFactory.getLogger(EdgeProgram.class);
     private static final String OWNERS = "owners";
+    private static final String ANSWERS = "answers-" + Sha256.of(setting("MESOS_TASK_ID", ""));
     private static final long RETRY_MS = 250;
 
     /** Many tasks change at once in a deployment. */
     private static final long GATHER_MS = 50;
 
-    private final HttpTransport cluster = TaskConnection.of(Map.of(
+    private final HttpTransport connection = TaskConnection.of(Map.of(
             "SLIPWAY_URL",
             setting("SLIPWAY_URL", ""),
             "SLIPWAY_TOKEN",
             setting("SLIPWAY_ACCOUNT_TOKEN", setting("SLIPWAY_TOKEN", ""))));
-    private final SecretFolder secrets = SecretFolder.of(
-            new SlipwayClient(cluster).secrets(),
-            setting("MARATHON_APP_ID", "/edge").substring(1));
+    private final LastAnswers cluster;
+    private final SecretFolder secrets;
     private final HaProxy haproxy;
     private final Edge edge;
     private final TrafficReports reports;
     private Map<String, String> owners;
     private String version = "";
 
-    private EdgeProgram(Front ports, HaProxy haproxy) {
+    private EdgeProgram(Front ports, HaProxy haproxy) throws IOException {
+        this.cluster = new LastAnswers(connection, haproxy.folder().resolve(ANSWERS));
+        this.secrets = SecretFolder.of(
+                new SlipwayClient(cluster).secrets(),
+                setting("MARATHON_APP_ID", "/edge").substring(1));
         this.haproxy = haproxy;
         this.owners = secrets.find(OWNERS).map(Json::parse).orElse(Json.object()).fields().entrySet().stream()
                 .collect(Collectors.toMap(
@@ -120,6 +125,9 @@ public final class EdgeProgram {
             for (Path other : all) {
                 if (!other.equals(folder)
                         && Files.getOwner(other, LinkOption.NOFOLLOW_LINKS).equals(Files.getOwner(folder))) {
+                    if (Files.isDirectory(other.resolve(ANSWERS)) && !Files.exists(folder.resolve(ANSWERS))) {
+                        Files.move(other.resolve(ANSWERS), folder.resolve(ANSWERS));
+                    }
                     FileTree.delete(other);
                 }
             }
@@ -138,6 +146,9 @@ public final class EdgeProgram {
     }
 
     private static void stop(HaProxy haproxy) {
+        if (haproxy.hasEnded()) {
+            return; // a crash: the next start needs the answers, and removes the folder
+        }
         try {
             haproxy.close();
             FileTree.delete(haproxy.folder());
@@ -171,6 +182,9 @@ public final class EdgeProgram {
                 Map.of("/status", any -> status().toString()));
         try (server) {
             while (!haproxy.hasEnded()) {
+                if (edge.state().serves()) {
+                    cluster.stopReplaying();
+                }
                 Pause.sleep(Duration.ofMillis(RETRY_MS));
             }
         }
@@ -229,6 +243,7 @@ public final class EdgeProgram {
                                     .collect(Collectors.toMap(Map.Entry::getKey, one -> Json.of(one.getValue()))))
                             .toString());
             owners = contested;
+            Optional<String> unused = secrets.find(OWNERS); // so that it is among the last answers
         }
         return GATHER_MS;
     }

@@ -56,19 +56,29 @@ record ConfinedContainer(ContainerSpec spec, Confinement confinement) {
     void prepare(ContainerInfo container) throws IOException {
         for (ContainerInfo.Mount mount : container.mounts()) {
             if (mount.source() instanceof ContainerInfo.Source.HostPath source) {
-                check(Path.of(source.path()));
+                check(spec, Path.of(source.path()));
             }
         }
         for (ContainerInfo.Parameter parameter : container.parameters()) {
             if (parameter.key().matches("v|volume") && parameter.value().matches("(?s)/.*:.*")) {
-                check(Path.of(parameter.value().split(":", 2)[0]));
+                check(spec, Path.of(parameter.value().split(":", 2)[0]));
             }
         }
         Sandboxes.keepToAgent(spec.sandbox().resolveSibling(""));
         SharedFiles.copy(spec.sandbox()); // root could change the cache's files for all tasks
     }
 
-    private void check(Path path) throws IOException {
+    /** For any container that has had its sandbox before, and may have put links where its volumes were. */
+    static void checkSandboxPaths(ContainerSpec spec, ContainerInfo container) throws IOException {
+        for (ContainerInfo.Mount mount : container.mounts()) {
+            if (mount.source() instanceof ContainerInfo.Source.HostPath source
+                    && !source.path().startsWith("/")) {
+                check(spec, Path.of(source.path()));
+            }
+        }
+    }
+
+    private static void check(ContainerSpec spec, Path path) throws IOException {
         Path real = real(spec.sandbox().resolve(path));
         if (path.isAbsolute()
                 && !real.equals(path.normalize())
@@ -77,7 +87,7 @@ record ConfinedContainer(ContainerSpec spec, Confinement confinement) {
                     "hostPath '" + path + "' has a symbolic link in it, which a confined task"
                             + " may not follow; name the path to which it leads");
         }
-        if (!path.isAbsolute() && !isOwn(real)) {
+        if (!path.isAbsolute() && !isOwn(spec, real)) {
             throw new IllegalArgumentException(
                     "hostPath '" + path + "' leads out of the sandbox; expected a path in it,"
                             + " or the containerPath of a whole persistent volume or of a secret");
@@ -85,7 +95,7 @@ record ConfinedContainer(ContainerSpec spec, Confinement confinement) {
     }
 
     /** A part of a volume is not: a running task could replace it by a link before the engine mounts it. */
-    private boolean isOwn(Path real) throws IOException {
+    private static boolean isOwn(ContainerSpec spec, Path real) throws IOException {
         for (Path folder : spec.folders()) {
             boolean secrets = folder.endsWith(spec.id().value());
             if (folder.toRealPath().equals(secrets ? real.getParent() : real)) {

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -58,6 +59,13 @@ record ContainerRecords(Path folder) {
             json.put("memoryLimit", exit.outOfMemory().limitBytes());
         }
         write(EXIT, json);
+    }
+
+    /** Must be called before the container is created again. */
+    void forgetRun() throws IOException {
+        for (String name : List.of(STARTED, OUTPUT, EXIT)) {
+            Files.deleteIfExists(folder.resolve(name));
+        }
     }
 
     Optional<ContainerExit> exit() throws IOException {

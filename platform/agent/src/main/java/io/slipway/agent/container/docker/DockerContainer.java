@@ -19,8 +19,10 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -59,6 +61,7 @@ final class DockerContainer implements Container {
     private final CompletableFuture<ContainerExit> exited = new CompletableFuture<>();
     private final CompletableFuture<String> warning = new CompletableFuture<>();
     private final AtomicLong cpuMilli;
+    private final Map<String, String> secrets = new ConcurrentHashMap<>();
     private volatile boolean stopping;
     private volatile boolean lostNetwork;
 
@@ -140,6 +143,7 @@ final class DockerContainer implements Container {
         for (boolean waited = false; ; waited = true) {
             try {
                 JsonNode inspected = engine.get(path + "/json");
+                readSecrets(inspected);
                 if (!inspected.at("/State/Running").asBoolean()) {
                     return exit(inspected);
                 }
@@ -165,6 +169,20 @@ final class DockerContainer implements Container {
                 }
             }
         }
+    }
+
+    private void readSecrets(JsonNode inspected) {
+        for (JsonNode variable : inspected.at("/Config/Env")) {
+            String[] parts = variable.asText().split("=", 2);
+            if (parts.length == 2 && spec.secrets().contains(parts[0])) {
+                secrets.put(parts[0], parts[1]);
+            }
+        }
+    }
+
+    @Override
+    public Map<String, String> secrets() {
+        return Map.copyOf(secrets);
     }
 
     /** Ends early when the container has ended. */

@@ -103,11 +103,25 @@ public final class DockerContainerizer implements Containerizer {
 
     @Override
     public CompletableFuture<Container> launch(ContainerSpec spec) {
+        return start(spec, false);
+    }
+
+    @Override
+    public CompletableFuture<Container> relaunch(ContainerSpec spec) {
+        return start(spec, true);
+    }
+
+    private CompletableFuture<Container> start(ContainerSpec spec, boolean again) {
         CompletableFuture<Container> launched = new CompletableFuture<>();
         wanted.add(spec.id());
         engine.run(() -> {
             launches.acquireUninterruptibly();
             try {
+                if (again) {
+                    engine.remove(ContainerRequest.name(spec.id())); // an engine that was away may still have it
+                    ConfinedContainer.checkSandboxPaths(spec, image(spec).container());
+                    new ContainerRecords(spec.records()).forgetRun();
+                }
                 launched.complete(launchNow(spec));
             } catch (IOException | RuntimeException e) {
                 abandon(spec.id());

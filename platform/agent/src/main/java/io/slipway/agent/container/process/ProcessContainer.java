@@ -14,7 +14,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -117,6 +119,13 @@ final class ProcessContainer implements Container {
     @Override
     public Instant started() {
         return started;
+    }
+
+    @Override
+    public Map<String, String> secrets() {
+        Map<String, String> values = new HashMap<>(spec.environment());
+        values.keySet().retainAll(spec.secrets());
+        return values;
     }
 
     Path records() {

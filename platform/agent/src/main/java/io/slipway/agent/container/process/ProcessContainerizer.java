@@ -90,10 +90,19 @@ public final class ProcessContainerizer implements Containerizer {
 
     @Override
     public CompletableFuture<Container> launch(ContainerSpec spec) {
+        return start(spec, false);
+    }
+
+    @Override
+    public CompletableFuture<Container> relaunch(ContainerSpec spec) {
+        return start(spec, true);
+    }
+
+    private CompletableFuture<Container> start(ContainerSpec spec, boolean again) {
         CompletableFuture<Container> launched = new CompletableFuture<>();
         runtime.run(() -> {
             try {
-                launched.complete(launchNow(spec));
+                launched.complete(launchNow(spec, again));
             } catch (LaunchException e) {
                 launched.completeExceptionally(e);
             } catch (IOException | RuntimeException e) {
@@ -159,15 +168,23 @@ public final class ProcessContainerizer implements Containerizer {
         cgroups.removeIfUnused();
     }
 
-    private Container launchNow(ContainerSpec spec) throws IOException {
+    private Container launchNow(ContainerSpec spec, boolean again) throws IOException {
+        if (!again) {
+            isolation.warnIfPartial(spec);
+        }
         List<String> asUser = isolation.prepare(spec);
         @Nullable Cgroup cgroup = cgroups.create(spec.id(), spec.limits(), settings.capCpu(), settings.maxProcesses());
         SupervisorFiles records = new SupervisorFiles(spec.records());
         ProcessContainer container = null;
         try {
             boolean terminal = hasTerminal(spec);
-            records.prepare(supervisorSettings(spec, cgroup, asUser, terminal), environment(spec));
-            if (spec.confinement() != null && !asUser.isEmpty()) {
+            SupervisorFiles.Settings supervised = supervisorSettings(spec, cgroup, asUser, terminal);
+            if (again) {
+                records.prepareAgain(supervised);
+            } else {
+                records.prepare(supervised, environment(spec));
+            }
+            if (!again && spec.confinement() != null && !asUser.isEmpty()) {
                 records.closeNewFilesToOthers();
             }
             if (spec.limits().borrowed()) {

@@ -1,11 +1,14 @@
 package io.slipway.agent.container.process;
 
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -35,8 +38,34 @@ record SupervisorFiles(Path folder) {
 
     /** Writes the files that the supervisor reads. It may start after this. */
     void prepare(Settings settings, Map<String, String> environment) throws IOException {
-        Files.writeString(folder.resolve("exit.new"), SPACE_FOR_EXIT_CODE);
+
         Files.writeString(folder.resolve("environment"), ShellText.exports(environment));
+        write(settings);
+    }
+
+    /** Removes what an ended supervisor has written. The variables stay, and with them a Java that was fetched. */
+    void prepareAgain(Settings settings) throws IOException {
+        for (String name : List.of("process", "exit", "abandoned")) {
+            Files.deleteIfExists(folder.resolve(name));
+        }
+        try (DirectoryStream<Path> pipes = Files.newDirectoryStream(folder, SupervisorFiles::isPipe)) {
+            for (Path pipe : pipes) {
+                Files.delete(pipe);
+            }
+        }
+        write(settings);
+    }
+
+    private static boolean isPipe(Path path) throws IOException {
+        try {
+            return Files.readAttributes(path, BasicFileAttributes.class).isOther();
+        } catch (NoSuchFileException e) {
+            return false; // a report is being saved
+        }
+    }
+
+    private void write(Settings settings) throws IOException {
+        Files.writeString(folder.resolve("exit.new"), SPACE_FOR_EXIT_CODE);
         Files.writeString(
                 folder.resolve("settings"),
                 "sandbox=" + ShellText.quote(settings.sandbox().toString()) + "\nlog_bytes=" + settings.logBytes()

@@ -103,9 +103,7 @@ public final class TaskIsolation {
      */
     List<String> prepare(ContainerSpec spec) throws IOException {
         Confinement confinement = spec.confinement();
-        if (confinement != null && level != Level.FULL) {
-            warn(spec);
-        }
+
         TaskUsers.Account account = users.resolve(spec.user(), confinement).orElse(null);
         if (account == null) {
             return List.of();
@@ -136,7 +134,11 @@ public final class TaskIsolation {
         return MountPlan.of(folders.hidden(), folders.plus(List.of(), own).programs());
     }
 
-    private void warn(ContainerSpec spec) throws IOException {
+    /** Tells a confined task what this agent lacks. Only for a new sandbox: later, {@code stderr} may be anything. */
+    void warnIfPartial(ContainerSpec spec) throws IOException {
+        if (spec.confinement() == null || level == Level.FULL) {
+            return;
+        }
         Files.writeString(
                 spec.sandbox().resolve("stderr"),
                 "[slipway] on this node " + level.words + "\n",

@@ -182,4 +182,17 @@ class TaskIsolationTest {
         assertThat(spec.sandbox().resolve("stderr")).content().contains("teams are not isolated");
         assertThat(none.describe(Attributes.NONE).values()).containsEntry("task-isolation", new Value.Text("none"));
     }
+
+    @Test
+    void aRestartedTaskIsConfinedAsBeforeAndGainsNothingByItsLinks() throws Exception {
+        Path file = Files.writeString(fixture.work.resolve("of-root"), "");
+        ContainerSpec spec = spec(SHOP, "echo $(id -un) $(umask) $KEY; ln -sf ../../of-root stderr");
+        String first = output(spec);
+
+        Await.get(Await.get(fixture.containers.relaunch(spec)).exited());
+
+        assertThat(fixture.stdout(spec)).isEqualTo(first + "team-shop 0027 key of team-shop\n");
+        assertThat(file).isEmptyFile();
+        assertThat(Files.getAttribute(file, "unix:uid")).isEqualTo(0);
+    }
 }

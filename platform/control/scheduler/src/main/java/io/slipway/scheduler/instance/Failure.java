@@ -70,6 +70,11 @@ public record Failure(
                         timestamp);
     }
 
+    /** Whether both describe one end. A task that its agent restarts has several. */
+    public boolean isSameEnd(Failure other) {
+        return taskId.equals(other.taskId) && timestamp.toEpochMilli() == other.timestamp.toEpochMilli();
+    }
+
     /** Adds the cause from {@code status}, a later status update of the same task. */
     public Failure explainedBy(TaskStatus status) {
         return new Failure(

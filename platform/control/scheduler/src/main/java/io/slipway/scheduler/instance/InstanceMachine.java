@@ -91,6 +91,11 @@ public final class InstanceMachine {
         return new Outcome.Changed(instance.as(condition, now, updated));
     }
 
+    /** Whether the agent reports that it has restarted the task. A master's repetition has another time and message. */
+    public static boolean isRestart(TaskStatus status) {
+        return status.restarts() > 0 && status.uuid() != null;
+    }
+
     /** Drops the current task; if it reappears, it counts as an earlier incarnation. */
     public static Instance withoutTask(Instance instance, Instant now) {
         return instance.again(now);
@@ -115,7 +120,7 @@ public final class InstanceMachine {
     private static Run updatedRun(Instance instance, Run run, TaskStatus status, Condition condition) {
         boolean unreachable = condition == Condition.UNREACHABLE || condition == Condition.UNREACHABLE_INACTIVE;
         Instant started = run.startedAt();
-        if (condition == Condition.RUNNING && started == null) {
+        if (condition == Condition.RUNNING && (started == null || isRestart(status))) {
             started = status.timestamp();
         }
         // A master that cannot reach an agent, or that answers task reconciliation, does not know the health.
@@ -135,7 +140,8 @@ public final class InstanceMachine {
         return new Outcome.Ended(condition, next, failure);
     }
 
-    private static Failure failure(Instance instance, Run run, TaskStatus status) {
+    /** The failure that an update reports. */
+    public static Failure failure(Instance instance, Run run, TaskStatus status) {
         return new Failure(
                 instance.app(),
                 status.taskId(),

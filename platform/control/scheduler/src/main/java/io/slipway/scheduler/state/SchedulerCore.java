@@ -186,7 +186,7 @@ public final class SchedulerCore implements Core<Entry> {
 
     private void note(Failure failure) {
         List<Failure> newer = new ArrayList<>(failures(failure.app()));
-        int again = newer.stream().map(Failure::taskId).toList().indexOf(failure.taskId());
+        int again = newer.stream().map(failure::isSameEnd).toList().indexOf(true);
         if (again >= 0) {
             newer.set(again, failure); // a better message for the same failure
         } else {

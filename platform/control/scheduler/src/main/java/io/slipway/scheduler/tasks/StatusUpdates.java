@@ -220,12 +220,24 @@ public final class StatusUpdates {
     }
 
     private static Result currentTask(DecisionBuilder builder, Instance instance, Run run, TaskStatus status) {
+        if (InstanceMachine.isRestart(status)) {
+            restarted(builder, instance, run, status);
+        }
         Outcome outcome = InstanceMachine.reported(instance, status, builder.now());
         if (outcome instanceof Outcome.Changed changed) {
             changed(builder, instance, run, changed.instance(), status);
             return Result.NOTHING;
         }
         return outcome instanceof Outcome.Ended ended ? ended(builder, instance, run, ended, status) : Result.NOTHING;
+    }
+
+    /** The instance stays, and its app has a failure more. */
+    private static void restarted(DecisionBuilder builder, Instance instance, Run run, TaskStatus status) {
+        Failure failure = InstanceMachine.failure(instance, run, status.withState(TaskState.TASK_FAILED));
+        if (builder.core().failures(instance.app()).stream().noneMatch(failure::isSameEnd)) {
+            builder.record(new Entry.TaskFailed(failure));
+            builder.publish(ApiEvents.statusUpdate(instance, run, status, builder.now()));
+        }
     }
 
     private static void changed(DecisionBuilder builder, Instance before, Run run, Instance after, TaskStatus status) {
