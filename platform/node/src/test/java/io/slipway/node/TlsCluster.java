@@ -30,6 +30,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -74,14 +75,17 @@ abstract class TlsCluster {
         distribution = System.getProperty("slipway.dist");
         Files.createDirectories(folder.resolve("dist/universe"));
         System.setProperty("slipway.dist", folder.resolve("dist").toString());
-        ca = ClusterCa.create(folder.resolve("ca"), "prod", Clock.system());
+        ClusterCa old = ClusterCa.create(folder.resolve("ca"), "prod", ago(YEAR.multipliedBy(2)));
+        ca = ClusterCa.load(folder.resolve("ca"), Clock.system());
         Path admin = folder.resolve("initial-admin");
         Files.writeString(admin, "admin:" + new Passwords(4).hash(PASSWORD) + "\n");
         String members = Stream.of("m1", "m2", "m3")
                 .map(name -> name + "@127.0.0.1:" + Ports.free())
                 .collect(Collectors.joining(","));
         for (String name : List.of("m1", "m2", "m3")) {
-            ca.issueMaster(name, List.of("127.0.0.1"), YEAR).write(tls(name));
+            // All were off for longer than their certificates lasted.
+            old.issueMaster(name, List.of("127.0.0.1"), YEAR).write(tls(name));
+            old.renewalKey().write(tls(name));
             Map<String, String> flags = flags(name, "member-id", name, "members", members, "cluster-id", "prod");
             flags.put("initial-admin-file", admin.toString());
             MasterNode master = MasterNode.start(
@@ -104,6 +108,20 @@ abstract class TlsCluster {
         closers.onClose("a1", agent::close);
         agentDoor = URI.create(agent.url());
         await(() -> agents().size() == 1);
+    }
+
+    static Clock ago(Duration time) {
+        return new Clock() {
+            @Override
+            public Instant now() {
+                return Clock.system().now().minus(time);
+            }
+
+            @Override
+            public long nanoTime() {
+                return Clock.system().nanoTime();
+            }
+        };
     }
 
     static HttpResponse.Full logIn(URI door, String password) {

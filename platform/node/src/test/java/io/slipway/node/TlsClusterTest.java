@@ -4,18 +4,34 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slipway.access.http.Callers;
+import io.slipway.certificates.ClusterCa;
+import io.slipway.certificates.MasterRenewal;
+import io.slipway.cli.connection.ErrorMessages;
+import io.slipway.client.SlipwayClient;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.HttpTransport;
 import io.slipway.http.NetworkTransport;
+import io.slipway.http.Peer;
+import io.slipway.http.jetty.HttpServer;
+import io.slipway.http.jetty.HttpServerConfig;
+import io.slipway.http.tls.NodeTls;
+import io.slipway.http.tls.ServerTls;
+import io.slipway.http.tls.TlsFolder;
+import io.slipway.runtime.time.Clock;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -25,6 +41,9 @@ import org.junit.jupiter.api.Test;
 
 /** The permissions of users, tasks and nodes in a cluster with TLS and logins. */
 class TlsClusterTest extends TlsCluster {
+    private static final HttpRequest METRICS =
+            HttpRequest.get("/metrics").withHeaders(Headers.of("Accept", "text/plain"));
+
     @Test
     void runsATaskThatReachesTheMastersWithItsOwnToken() throws Exception {
         Path told = folder.resolve("environment");
@@ -207,6 +226,74 @@ class TlsClusterTest extends TlsCluster {
                         .startsWith("HTTP/1.1 400")
                         .contains("requires HTTPS");
             }
+        }
+    }
+
+    @Test
+    void runningMasterRenewsItsCertificate() throws IOException {
+        X509Certificate before = node("m3").certificate();
+        assertThat(MasterRenewal.renewIfDue(tls("m3"), ago(Duration.ofDays(364))))
+                .as("it has a day left")
+                .isTrue();
+
+        await(() -> ask(doors.get(2), user, METRICS)
+                .text()
+                .lines()
+                .filter(line -> line.startsWith("certificate_expiry_timestamp_seconds{certificate=\"node\"}"))
+                .anyMatch(line -> Double.parseDouble(line.substring(line.indexOf(' ')))
+                        > (double) before.getNotAfter().toInstant().getEpochSecond()));
+        assertThat(ask(agentDoor, node("m3").context(AGENTS), HttpRequest.get("/system/health/v1"))
+                        .text())
+                .contains("slipway-certificates");
+    }
+
+    @Test
+    void certificateInASecretIsAProblemUntilItIsReplaced() throws IOException {
+        String path = "/secrets/v1/secret/default/edge/certificates/shop";
+        for (int days : List.of(20, 90)) {
+            ca.issueMaster("x", List.of("shop.example"), Duration.ofDays(days)).write(tls("shop"));
+            String body = JSON.writeValueAsString(
+                    Map.of("value", Files.readString(tls("shop").resolve("node.pem"))));
+            assertThat(ask(doors.get(0), user, HttpRequest.json(days == 20 ? "PUT" : "PATCH", path, body))
+                            .status())
+                    .isLessThan(300);
+            await(() -> ask(leader(), user, HttpRequest.get("/system/health/v1"))
+                            .text()
+                            .contains("the secret edge/certificates/shop expires on")
+                    == (days == 20));
+        }
+        assertThat(ask(leader(), user, METRICS).text())
+                .contains("secret_certificate_expiry_timestamp_seconds{secret=\"edge/certificates/shop\"}");
+    }
+
+    @Test
+    void commandsNameTheDateOfAnExpiredCertificateAndTheFix() {
+        Clock then = ago(Duration.ofDays(3));
+        ClusterCa.load(folder.resolve("ca"), then)
+                .issueMaster("m9", List.of("127.0.0.1"), Duration.ofDays(1))
+                .write(tls("m9"));
+        NodeTls expired = NodeTls.open(
+                tls("m9"),
+                new TlsFolder.Wanted(Peer.Role.MASTER, false, Optional.empty(), List.of()),
+                Optional.empty(),
+                then);
+        HttpServerConfig config = HttpServerConfig.on("127.0.0.1", 0, Set.of())
+                .withTls(Optional.of(new ServerTls(expired.frontDoor(), ServerTls.Clients.ANYBODY)));
+        try (HttpServer server =
+                HttpServer.start(config, request -> CompletableFuture.completedFuture(HttpResponse.empty(200)))) {
+            String url = "https://127.0.0.1:" + server.port();
+            Duration limit = Duration.ofSeconds(20);
+            SlipwayClient client =
+                    new SlipwayClient(new NetworkTransport(URI.create(url), limit, limit, Optional.of(user)));
+
+            assertThatThrownBy(() -> client.apps().list())
+                    .satisfies(failure -> assertThat(ErrorMessages.of(failure, () -> url))
+                            .contains(
+                                    "expired on "
+                                            + expired.certificate()
+                                                    .getNotAfter()
+                                                    .toInstant(),
+                                    "slipway install deploy"));
         }
     }
 }

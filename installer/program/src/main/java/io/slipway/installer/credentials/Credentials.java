@@ -59,7 +59,7 @@ public final class Credentials {
             return new Credentials(ca, folder, masters, ServiceAccount.openOrCreate(state), clock);
         } catch (CertificateException | UncheckedIOException e) {
             throw new CredentialsException("cannot use the cluster's certificate authorities: " + e.getMessage()
-                    + ". Restore the folder from a backup; without it the masters' certificates cannot be renewed");
+                    + ". Restore the folder from a backup; without it the installer cannot change the cluster");
         }
     }
 

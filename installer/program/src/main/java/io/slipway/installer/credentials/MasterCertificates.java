@@ -1,6 +1,7 @@
 package io.slipway.installer.credentials;
 
 import io.slipway.certificates.ClusterCa;
+import io.slipway.certificates.MasterRenewal;
 import io.slipway.certificates.TlsFiles;
 import io.slipway.http.tls.CertificateNames;
 import io.slipway.installer.plan.Node;
@@ -16,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -31,8 +31,6 @@ import java.util.stream.Stream;
  * certificate is issued if there is none, after two thirds of its lifetime, and if the master's addresses change.
  */
 final class MasterCertificates {
-    /** The lifetime of a certificate. */
-    static final Duration VALIDITY = Duration.ofDays(365);
 
     private static final List<String> FILES = List.of(
             TlsFiles.CA,
@@ -61,12 +59,13 @@ final class MasterCertificates {
             Path certificate = own.resolve(TlsFiles.NODE);
             if (!isValid(certificate, hosts, clock.now())) {
                 Files.deleteIfExists(certificate); // the certificate is written last: if it exists, so does the key
-                ca.issueMaster(master.memberId(), hosts, VALIDITY).write(own);
+                ca.issueMaster(master.memberId(), hosts, MasterRenewal.VALIDITY).write(own);
             }
             List<TlsFile> files = new ArrayList<>();
             for (String name : FILES) {
                 files.add(new TlsFile(name, Files.readString(own.resolve(name)), name.endsWith(".key")));
             }
+            ca.renewalKey().files().forEach(key -> files.add(new TlsFile(key.name(), key.text(), key.secret())));
             return List.copyOf(files);
         } catch (IOException e) {
             throw new UncheckedIOException("the files of " + master.address() + " in " + own + ": " + e, e);
@@ -98,11 +97,7 @@ final class MasterCertificates {
      * hosts.
      */
     static boolean isValid(X509Certificate certificate, Collection<String> hosts, Instant now) {
-        Instant begin = certificate.getNotBefore().toInstant();
-        Instant end = certificate.getNotAfter().toInstant();
-        Instant renewal =
-                begin.plus(Duration.between(begin, end).multipliedBy(2).dividedBy(3));
-        return now.isBefore(renewal)
+        return now.isBefore(Pem.renewal(certificate))
                 && plain(CertificateNames.hosts(certificate)).equals(plain(hosts));
     }
 

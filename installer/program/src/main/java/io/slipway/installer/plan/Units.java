@@ -22,7 +22,7 @@ final class Units {
             CapabilityBoundingSet=%1$s
             AmbientCapabilities=%1$s
             ProtectSystem=strict
-            ReadWritePaths=/var/lib/slipway/master
+            ReadWritePaths=/var/lib/slipway/master -/etc/slipway/tls/master
             ProtectHome=yes
             PrivateTmp=yes
             PrivateDevices=yes

@@ -114,7 +114,8 @@ final class AgentAdmission {
 
     /**
      * Stops agents that were removed from the cluster and are added again, and deletes their revoked certificates.
-     * Their tasks are stopped when they join again.
+     * Their tasks are stopped when they join again. It does the same for agents whose certificate has expired while
+     * they ran; these keep their tasks.
      *
      * @return whether there were any
      */
@@ -124,11 +125,11 @@ final class AgentAdmission {
             revoked.addAll(masters.nodes().revokedKeys());
             return Optional.empty();
         });
-        List<HostSpec> specs =
-                revoked.isEmpty() ? List.of() : agents.stream().map(Node::spec).toList();
+        List<HostSpec> specs = agents.stream().map(Node::spec).toList();
         boolean any = false;
         for (Map.Entry<HostSpec, Outcome<Boolean>> each : fleet.onAll(specs, (spec, host) -> {
-                    boolean removed = isOf(certificate(host), revoked);
+                    String certificate = certificate(host);
+                    boolean removed = isOf(certificate, revoked) || hasExpired(certificate, clock.now());
                     if (removed) {
                         discard(host, "systemctl stop slipway-agent.service && ");
                     }
@@ -139,6 +140,15 @@ final class AgentAdmission {
             any |= each.getValue().value().orElse(false);
         }
         return any;
+    }
+
+    static boolean hasExpired(String certificate, Instant now) {
+        try {
+            return !now.isBefore(
+                    Pem.certificates(certificate).get(0).getNotAfter().toInstant());
+        } catch (GeneralSecurityException e) {
+            return false; // reported as the reason for a new token
+        }
     }
 
     /** Whether a certificate belongs to one of these keys. */

@@ -80,11 +80,18 @@ class CredentialsTest {
 
         assertThat(master)
                 .extracting(Secrets.TlsFile::name)
-                .containsExactly("ca.pem", "masters-ca.pem", "agents-ca.pem", "agents-ca.key", "node.key", "node.pem");
+                .containsExactly(
+                        "ca.pem",
+                        "masters-ca.pem",
+                        "agents-ca.pem",
+                        "agents-ca.key",
+                        "node.key",
+                        "node.pem",
+                        "masters-ca.key");
         assertThat(master)
                 .filteredOn(Secrets.TlsFile::secret)
                 .extracting(Secrets.TlsFile::name)
-                .containsExactly("agents-ca.key", "node.key");
+                .containsExactly("agents-ca.key", "node.key", "masters-ca.key");
         var leaf = Pem.certificates(file(master, "node.pem")).get(0);
         assertThat(CertificateNames.hosts(leaf))
                 .contains("m1.example", "10.0.0.1", "127.0.0.1", "localhost")

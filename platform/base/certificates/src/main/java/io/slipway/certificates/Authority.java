@@ -16,6 +16,7 @@ import java.util.List;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyUsage;
 import org.bouncycastle.cert.CertIOException;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
@@ -116,15 +117,41 @@ record Authority(X509Certificate certificate, PrivateKey key) {
 
     /** Issues the certificate of a node; returns it with this authority's own. */
     List<X509Certificate> issue(PublicKey open, Subject node, Duration validity, Clock clock) {
+        return issue(
+                open,
+                Names.subject(node.cluster(), node.name()),
+                Names.alternative(node),
+                node.role(),
+                validity,
+                clock);
+    }
+
+    /** Issues a master's certificate again, for the same key and names. */
+    List<X509Certificate> renew(X509Certificate old, Duration validity, Clock clock) {
+        try {
+            old.verify(certificate.getPublicKey());
+            JcaX509CertificateHolder read = new JcaX509CertificateHolder(old);
+            GeneralNames names = GeneralNames.fromExtensions(read.getExtensions(), Extension.subjectAlternativeName);
+            if (names == null) {
+                throw new CertificateException("the certificate has no subject alternative names");
+            }
+            return issue(old.getPublicKey(), read.getSubject(), names, Subject.Role.MASTER, validity, clock);
+        } catch (GeneralSecurityException e) {
+            throw new CertificateException("the certificate was not issued by '" + this + "'", e);
+        }
+    }
+
+    private List<X509Certificate> issue(
+            PublicKey open, X500Name subject, GeneralNames names, Subject.Role role, Duration validity, Clock clock) {
         Instant now = clock.now();
         Instant end = earlier(now.plus(validity), certificate.getNotAfter().toInstant());
-        var builder = builder(issuer(), Names.subject(node.cluster(), node.name()), open, now, end);
+        var builder = builder(issuer(), subject, open, now, end);
         try {
             JcaX509ExtensionUtils ids = new JcaX509ExtensionUtils();
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
             builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature));
-            builder.addExtension(Extension.extendedKeyUsage, false, node.role().purposes());
-            builder.addExtension(Extension.subjectAlternativeName, false, Names.alternative(node));
+            builder.addExtension(Extension.extendedKeyUsage, false, role.purposes());
+            builder.addExtension(Extension.subjectAlternativeName, false, names);
             builder.addExtension(Extension.subjectKeyIdentifier, false, ids.createSubjectKeyIdentifier(open));
             builder.addExtension(
                     Extension.authorityKeyIdentifier,
@@ -133,9 +160,7 @@ record Authority(X509Certificate certificate, PrivateKey key) {
             return List.of(sign(builder, key), certificate);
         } catch (CertIOException | GeneralSecurityException e) {
             throw new CertificateException(
-                    "cannot create the certificate of " + node.role().word() + " '" + node.name() + "': "
-                            + e.getMessage(),
-                    e);
+                    "cannot create the certificate of " + role.word() + " '" + subject + "': " + e.getMessage(), e);
         }
     }
 

@@ -157,6 +157,11 @@ public final class ClusterCa {
         return new TlsFiles(files);
     }
 
+    /** The file with which a master renews its own certificate, see {@link MasterRenewal}. */
+    public TlsFiles renewalKey() {
+        return new TlsFiles(List.of(new TlsFiles.Entry(TlsFiles.MASTERS_CA_KEY, KeyFiles.text(masters.key()), true)));
+    }
+
     /**
      * Creates a key and a certificate for an agent, for clusters that do not use join tokens.
      *

@@ -19,6 +19,9 @@ public record TlsFiles(List<Entry> files) {
     public static final String CA = "ca.pem";
     /** The certificate of the authority for masters. */
     public static final String MASTERS_CA = "masters-ca.pem";
+    /** The key of the authority for masters; only on masters, which renew their certificates with it. */
+    public static final String MASTERS_CA_KEY = "masters-ca.key";
+
     /** The certificate of the authority for agents. */
     public static final String AGENTS_CA = "agents-ca.pem";
     /** The key of the authority for agents; only on masters. */

@@ -1,10 +1,10 @@
 /**
  * Issues certificates. A cluster has a root and two authorities below it. So a stolen certificate of an agent cannot be
- * used as a master's, and a compromised master cannot issue certificates of other masters:
+ * used as a master's:
  *
  * <pre>
  * ca            the root; only signs the two authorities below
- *   masters-ca  issues the certificates of masters; only the installer has its key
+ *   masters-ca  issues the certificates of masters; masters that have its key renew their own
  *   agents-ca   issues those of agents; its key is on every master. Its certificates are only valid for clients
  * </pre>
  *

@@ -2,6 +2,7 @@ package io.slipway.http;
 
 import io.slipway.http.tls.TlsContexts;
 import io.slipway.runtime.loop.Failures;
+import io.slipway.runtime.pem.Expiry;
 import io.slipway.runtime.web.WebClient;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -181,7 +182,12 @@ public final class NetworkTransport implements HttpTransport {
                     cause);
         }
         if (cause instanceof SSLException) {
-            return new IOException(what + ": TLS failed: " + insecure(cause), cause);
+            return new IOException(
+                    what + ": TLS failed: "
+                            + Expiry.in(cause)
+                                    .map(date -> "its certificate expired on " + date)
+                                    .orElseGet(() -> insecure(cause)),
+                    cause);
         }
         String text = cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
         return new IOException(what + ": the connection was lost before the end of the response: " + text, cause);

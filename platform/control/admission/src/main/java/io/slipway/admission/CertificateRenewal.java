@@ -36,6 +36,7 @@ public final class CertificateRenewal {
     private final NodeTls tls;
     private final Supplier<List<URI>> masters;
     private final Function<URI, HttpTransport> network;
+    private volatile String failure = "";
 
     private CertificateRenewal(
             EventLoop loop,
@@ -57,7 +58,7 @@ public final class CertificateRenewal {
      * @param masters the front all of the masters, in the order in which to try them
      * @param network connects to them with the current certificate
      */
-    public static void start(
+    public static CertificateRenewal start(
             EventLoop loop,
             Path folder,
             NodeTls tls,
@@ -65,6 +66,12 @@ public final class CertificateRenewal {
             Function<URI, HttpTransport> network) {
         CertificateRenewal renewal = new CertificateRenewal(loop, folder, tls, masters, network);
         loop.execute(renewal::check);
+        return renewal;
+    }
+
+    /** Why the last renewal failed; empty if it did not. For any thread. */
+    public String failure() {
+        return failure;
     }
 
     private void check() {
@@ -129,11 +136,13 @@ public final class CertificateRenewal {
             failed(String.valueOf(e.getMessage()));
             return;
         }
+        failure = "";
         LOG.info("the certificate of this agent was renewed");
         checkAfter(CHECK_PERIOD_MIN);
     }
 
     private void failed(String why) {
+        failure = why;
         Instant end = tls.certificate().getNotAfter().toInstant();
         LOG.warn("the certificate of this agent, valid until {}, could not be renewed yet: {}", end, why);
         checkAfter(Duration.between(loop.clock().now(), end).dividedBy(TRIES));

@@ -13,6 +13,7 @@ import io.slipway.http.HttpResponse;
 import io.slipway.http.HttpTransport;
 import io.slipway.json.Json;
 import io.slipway.routing.TrafficReporter;
+import io.slipway.runtime.health.UnitHealth;
 import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.lifecycle.Closers;
 import io.slipway.runtime.time.Clock;
@@ -23,6 +24,7 @@ import io.slipway.vips.copy.VipCopy;
 import io.slipway.vips.nft.Programs;
 import io.slipway.vips.table.Vip;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -82,21 +84,23 @@ public final class NodeNetwork implements AutoCloseable {
                         CompletableFuture.failedFuture(new IOException("no leader has sent the virtual IPs yet")));
     }
 
-    /** An agent's API with the pages and the health units of DNS and virtual IPs. */
-    public HttpHandler inFrontOf(HttpHandler agent) {
+    /** An agent's API with the pages and the health units of DNS and virtual IPs, and with further units. */
+    public HttpHandler inFrontOf(HttpHandler agent, List<Supplier<UnitHealth>> further) {
         return dns.inFrontOf(request -> switch (request.path()) {
             case VipsApi.NODE -> VipsApi.report(vips);
-            case "/system/health/v1" -> agent.handle(request).thenApply(this::withUnits);
+            case "/system/health/v1" -> agent.handle(request).thenApply(page -> withUnits(page, further));
             default -> agent.handle(request);
         });
     }
 
-    private HttpResponse withUnits(HttpResponse response) {
+    private HttpResponse withUnits(HttpResponse response, List<Supplier<UnitHealth>> further) {
         if (!(response instanceof HttpResponse.Full full) || full.status() != 200) {
             return response;
         }
         JsonNode page = Json.parse(full.body());
-        Json.parse(HealthPage.json(List.of(dns.health(), vips.health()))).forEach(page.withArrayProperty("units")::add);
+        List<UnitHealth> units = new ArrayList<>(List.of(dns.health(), vips.health()));
+        further.forEach(unit -> units.add(unit.get()));
+        Json.parse(HealthPage.json(units)).forEach(page.withArrayProperty("units")::add);
         return HttpResponse.json(200, Json.bytes(page));
     }
 

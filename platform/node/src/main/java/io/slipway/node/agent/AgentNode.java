@@ -86,7 +86,7 @@ public final class AgentNode implements Node {
                                 process.ids(),
                                 process.clock()));
         HttpHandler api = new NestedContainers().inFrontOf(agent.handler());
-        ports.open(network.inFrontOf(withEvents(api, new EventsApi(events))));
+        ports.open(network.inFrontOf(withEvents(api, new EventsApi(events)), ports.units()));
         try {
             process.announce(home, ports.url());
         } catch (NodeException e) {

@@ -1,6 +1,7 @@
 package io.slipway.node.agent;
 
 import io.slipway.admission.AgentJoin;
+import io.slipway.admission.CertificateHealth;
 import io.slipway.admission.CertificateRenewal;
 import io.slipway.agent.Agent;
 import io.slipway.agent.session.HttpAgentGateway;
@@ -30,6 +31,7 @@ import io.slipway.node.settings.AgentSettings;
 import io.slipway.node.settings.ListenSettings;
 import io.slipway.node.settings.TlsSettings;
 import io.slipway.runtime.config.ConfigException;
+import io.slipway.runtime.health.UnitHealth;
 import io.slipway.runtime.loop.EventLoop;
 import io.slipway.vips.copy.VipChanges;
 import java.net.URI;
@@ -71,6 +73,7 @@ final class AgentPorts {
     private final CompletableFuture<HttpHandler> taskApi = new CompletableFuture<>();
     private final int port;
     private volatile Supplier<List<URI>> doors;
+    private volatile Optional<CertificateRenewal> renewal = Optional.empty();
     private final String url;
     private final HttpAgentGateway.TasksDoor taskPort;
 
@@ -131,6 +134,16 @@ final class AgentPorts {
                 .port();
     }
 
+    /** The health of its certificates; none without TLS. */
+    List<Supplier<UnitHealth>> units() {
+        Supplier<String> failure =
+                () -> renewal.map(CertificateRenewal::failure).orElse("");
+        return tls
+                .map(certificates -> CertificateHealth.of(certificates, failure, process.clock(), process.metrics()))
+                .stream()
+                .toList();
+    }
+
     /** The main port. */
     int port() {
         return port;
@@ -176,7 +189,7 @@ final class AgentPorts {
                 loop,
                 process.ids(),
                 taskPort.tokens());
-        tls.ifPresent(certificates -> CertificateRenewal.start(
+        renewal = tls.map(certificates -> CertificateRenewal.start(
                 process.loop("renewal"),
                 settings.tls().orElseThrow().folder(),
                 certificates,

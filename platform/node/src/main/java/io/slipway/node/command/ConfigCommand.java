@@ -1,6 +1,7 @@
 package io.slipway.node.command;
 
 import io.slipway.node.settings.CommonSettings;
+import io.slipway.node.settings.TlsSettings;
 import io.slipway.runtime.config.ConfigException;
 import io.slipway.runtime.config.Source;
 import io.slipway.runtime.config.StrayText;
@@ -77,7 +78,10 @@ final class ConfigCommand {
                     .read(List.of(
                             given, Source.environment(environment, role.get().settings())));
             CommonSettings.check(role.get(), values);
-            List<String> missing = CommonSettings.missingOnMachine(role.get(), values);
+            List<String> missing = new ArrayList<>(CommonSettings.missingOnMachine(role.get(), values));
+            if (role.get() == Role.MASTER) {
+                missing.addAll(TlsSettings.givenProblems(values));
+            }
             if (!missing.isEmpty()) {
                 throw new ConfigException(missing);
             }

@@ -88,11 +88,7 @@ public final class Components {
             Wiring.running(AutoscaleApi.COMPONENT, Components::autoscaler),
             Wiring.running(ServiceProxy.COMPONENT, Components::serviceProxy),
             Wiring.running(ServicesApi.COMPONENT, context -> context.shared().plans()),
-            Wiring.serving(
-                    Secrets.COMPONENT,
-                    context -> new TaskSecrets(
-                            context.shared().master()::runs,
-                            context.shared().secrets().api())),
+            Wiring.running(Secrets.COMPONENT, Components::secrets),
             Wiring.running(TeamsApi.COMPONENT, Components::teams),
             Wiring.serving(AuthApi.COMPONENT, context -> context.shared().auth().api()),
             Wiring.serving(MastersApi.COMPONENT, Components::masters),
@@ -102,7 +98,7 @@ public final class Components {
                             context.shared().enforcement(),
                             context.shared().auth().isOn())),
             Wiring.serving(FormatApi.COMPONENT, Components::format),
-            Wiring.serving(JoinApi.COMPONENT, Components::join),
+            Wiring.running(JoinApi.COMPONENT, Components::join),
             Wiring.serving(DiagnosticsApi.COMPONENT, Components::diagnostics).withoutPrefix(),
             Wiring.serving(HealthApi.COMPONENT, Components::health).withoutPrefix(),
             Wiring.serving(EventsApi.COMPONENT, Components::events).withoutPrefix(),
@@ -209,6 +205,12 @@ public final class Components {
                 base.config().frontDoor().toString());
     }
 
+    private static Started secrets(Wiring.Context context) {
+        Secrets secrets = context.shared().secrets();
+        return Started.serving(new TaskSecrets(context.shared().master()::runs, secrets.api()))
+                .withHealth(secrets::health);
+    }
+
     private static Started teams(Wiring.Context context) {
         SharedComponents shared = context.shared();
         return TeamsApi.start(
@@ -256,12 +258,13 @@ public final class Components {
         return Started.serving(proxy).withClose(reporter::close);
     }
 
-    private static HttpHandler join(Wiring.Context context) {
+    private static Started join(Wiring.Context context) {
         return context.base()
                 .config()
                 .tls()
-                .map(tls -> tls.joinApi().apply(context.shared().admission()))
-                .orElse(PrefixRouter.NOT_FOUND);
+                .map(tls -> Started.serving(tls.joinApi().apply(context.shared().admission()))
+                        .withHealth(tls.health()))
+                .orElse(Started.serving(PrefixRouter.NOT_FOUND));
     }
 
     private static HttpHandler diagnostics(Wiring.Context context) {

@@ -31,6 +31,7 @@ import io.slipway.overview.changes.WatchedWrites;
 import io.slipway.placement.Strategy;
 import io.slipway.replication.raft.LogTls;
 import io.slipway.replication.raft.RaftLog;
+import io.slipway.runtime.health.UnitHealth;
 import io.slipway.runtime.pem.Pem;
 import io.slipway.scheduler.Scheduler;
 import io.slipway.scheduler.SchedulerConfig;
@@ -43,6 +44,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /** Starts the {@link Components} of a master on its log, and puts them behind its front door. */
@@ -99,8 +101,10 @@ public final class ControlPlane {
      * @param log how the masters authenticate each other at the port of the log
      * @param masters for connections to the front doors of other masters
      * @param joinApi creates the API that issues the certificates of agents
+     * @param health of its certificates
      */
-    public record Tls(LogTls log, SSLContext masters, Function<Admission, HttpHandler> joinApi) {}
+    public record Tls(
+            LogTls log, SSLContext masters, Function<Admission, HttpHandler> joinApi, Supplier<UnitHealth> health) {}
 
     private ControlPlane(ProcessContext process, Config config, Home home, Consumer<String> onFailure) {
         CompletableFuture<SchedulerApi> scheduling = new CompletableFuture<>();

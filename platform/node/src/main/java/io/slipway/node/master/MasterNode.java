@@ -1,6 +1,8 @@
 package io.slipway.node.master;
 
+import io.slipway.admission.CertificateHealth;
 import io.slipway.admission.JoinApi;
+import io.slipway.admission.MasterCertificate;
 import io.slipway.frontdoor.FrontDoor;
 import io.slipway.frontdoor.RemoteAgents;
 import io.slipway.http.Peer;
@@ -58,6 +60,8 @@ public final class MasterNode implements Node {
         Home home = process.closers().add("home", Home.open(settings.home()));
         Logging.copyTo(settings.home());
         FrontDoor door = new FrontDoor();
+        Optional<MasterCertificate> renewal =
+                settings.tls().map(files -> MasterCertificate.renewed(files.folder(), process.clock()));
         Optional<NodeTls> tls = settings.tls().map(files -> files.open(process.clock()));
         Optional<ServerTls> serverTls = tls.map(
                 certificates -> new ServerTls(certificates.frontDoor(), ServerTls.Clients.ANYBODY, door::refusal));
@@ -81,7 +85,7 @@ public final class MasterNode implements Node {
                                 .<AgentProof>map(AgentProof.SharedToken::new)
                                 .orElseGet(AgentProof.Certificate::new)),
                         settings.membership(),
-                        tls.map(certificates -> tls(certificates, settings, process.clock())),
+                        tls.map(certificates -> tls(certificates, renewal.orElseThrow(), settings, process)),
                         settings.placement(),
                         settings.auth(),
                         settings.limits(),
@@ -96,12 +100,14 @@ public final class MasterNode implements Node {
                         controlPlane.master(),
                         settings.joinToken(),
                         tls.map(certificates -> certificates.context(AGENTS))));
+        renewal.ifPresent(one -> one.keepRenewed(process.loop("renewal"), controlPlane.events(), listen.hostname()));
         process.announce(home, url);
         logReady(controlPlane, settings.membership().self(), url);
         return new MasterNode(process, url);
     }
 
-    private static ControlPlane.Tls tls(NodeTls certificates, MasterSettings settings, Clock clock) {
+    private static ControlPlane.Tls tls(
+            NodeTls certificates, MasterCertificate renewal, MasterSettings settings, ProcessContext process) {
         return new ControlPlane.Tls(
                 new LogTls(certificates.keys(), certificates.trust(MASTERS)),
                 certificates.context(MASTERS),
@@ -110,7 +116,8 @@ public final class MasterNode implements Node {
                         certificates,
                         settings.tls().orElseThrow().folder(),
                         settings.agentCertificates(),
-                        clock));
+                        process.clock()),
+                CertificateHealth.of(certificates, renewal::failure, process.clock(), process.metrics()));
     }
 
     private static void logReady(ControlPlane controlPlane, String self, String url) {

@@ -54,6 +54,14 @@ public record TlsSettings(Path folder, TlsFolder.Wanted wanted, Optional<NodeTls
                 problems));
     }
 
+    /** What is wrong with the certificate for users, including its expiry, with which a master still starts. */
+    public static List<String> givenProblems(Values values) {
+        return values.get(MasterKeys.TLS_CERTIFICATE)
+                .flatMap(certificate -> values.get(MasterKeys.TLS_KEY).map(key -> new NodeTls.Given(certificate, key)))
+                .map(given -> NodeTls.problems(given, Clock.system()))
+                .orElse(List.of());
+    }
+
     /** Those of an agent; adds everything that is wrong to {@code problems}. */
     static Optional<TlsSettings> ofAgent(Values values, ListenSettings listen, List<URI> masters, Problems problems) {
         Optional<Path> folder = values.get(CommonKeys.TLS_FOLDER);

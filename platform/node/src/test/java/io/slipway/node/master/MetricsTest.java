@@ -6,8 +6,10 @@ import io.slipway.access.enforcement.Enforcement;
 import io.slipway.access.http.Gate;
 import io.slipway.access.login.Login;
 import io.slipway.access.names.NameGuard;
+import io.slipway.access.secrets.Secrets;
 import io.slipway.access.sso.SingleSignOn;
 import io.slipway.access.teamsetup.TeamsApi;
+import io.slipway.admission.CertificateHealth;
 import io.slipway.agent.AgentMeters;
 import io.slipway.autoscale.Autoscaler;
 import io.slipway.events.EventFile;
@@ -54,6 +56,8 @@ class MetricsTest {
                     AgentMeters.ALL,
                     EventFile.METERS,
                     Gate.METERS,
+                    CertificateHealth.METERS,
+                    Secrets.METERS,
                     Enforcement.METERS,
                     SingleSignOn.METERS,
                     NameGuard.METERS,

@@ -3,7 +3,9 @@ package io.slipway.http.tls;
 import io.slipway.http.Peer;
 import io.slipway.runtime.config.ConfigException;
 import io.slipway.runtime.config.Problems;
+import io.slipway.runtime.pem.Pem;
 import io.slipway.runtime.time.Clock;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.security.cert.X509Certificate;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
@@ -71,7 +74,8 @@ public final class NodeTls {
                 folder.resolve(TlsFolder.authority(Peer.Role.AGENT))));
         given.ifPresent(files -> watched.addAll(List.of(files.certificate(), files.key())));
         this.files = List.copyOf(watched);
-        State read = read(problems);
+        // An expired certificate for users must not keep a master from starting: the nodes do not need it.
+        State read = read(any -> true, problems);
         if (read == null) {
             throw new ConfigException(problems.messages());
         }
@@ -88,33 +92,30 @@ public final class NodeTls {
         return new NodeTls(folder, wanted, given, clock, new Problems());
     }
 
-    /** All problems for which {@link #open} would fail. */
+    /** All problems for which {@link #open} would fail, once a master has renewed its certificate. */
     public static List<String> problems(Path folder, TlsFolder.Wanted wanted, Optional<Given> given, Clock clock) {
         Problems problems = new Problems();
-        readFolder(folder, wanted, given, clock, problems);
+        boolean renews = wanted.role() == Peer.Role.MASTER && Files.exists(folder.resolve(TlsFolder.MASTERS_CA_KEY));
+        Optional<TlsFolder> unused = TlsFolder.read(folder, wanted, clock.now(), renews, problems);
+        given.ifPresent(files -> TlsFolder.given(files.certificate(), files.key(), clock.now(), any -> true, problems));
         return problems.messages();
     }
 
     /** All problems of a certificate of the front door for users and its key. */
     public static List<String> problems(Given given, Clock clock) {
         Problems problems = new Problems();
-        TlsFolder.given(given.certificate(), given.key(), clock.now(), problems);
+        TlsFolder.given(given.certificate(), given.key(), clock.now(), any -> false, problems);
         return problems.messages();
     }
 
-    private static @Nullable TlsFolder readFolder(
-            Path folder, TlsFolder.Wanted wanted, Optional<Given> given, Clock clock, Problems problems) {
-        Optional<TlsFolder> read = TlsFolder.read(folder, wanted, clock.now(), problems);
-        given.ifPresent(files -> TlsFolder.given(files.certificate(), files.key(), clock.now(), problems));
-        return read.orElse(null);
-    }
-
-    private @Nullable State read(Problems problems) {
+    /** @param mayLapse the certificates for users that are accepted outside their lifetime */
+    private @Nullable State read(Predicate<X509Certificate> mayLapse, Problems problems) {
         Map<Path, FileTime> stamps = TlsFolder.stamps(files);
-        TlsFolder read = TlsFolder.read(folder, wanted, clock.now(), problems).orElse(null);
+        TlsFolder read =
+                TlsFolder.read(folder, wanted, clock.now(), false, problems).orElse(null);
         NodeKeyManager.Pair second = given.isEmpty()
                 ? null
-                : TlsFolder.given(given.get().certificate(), given.get().key(), clock.now(), problems);
+                : TlsFolder.given(given.get().certificate(), given.get().key(), clock.now(), mayLapse, problems);
         if (read == null || !problems.messages().isEmpty()) {
             return null;
         }
@@ -147,7 +148,8 @@ public final class NodeTls {
             return state;
         }
         Problems problems = new Problems();
-        State fresh = read(problems);
+        NodeKeyManager.Pair inUse = known.second;
+        State fresh = read(second -> inUse != null && inUse.chain().contains(second), problems);
         if (fresh == null) {
             LOG.warn(
                     "cannot use the changed files in {}; the old ones stay in use: {}",
@@ -212,11 +214,12 @@ public final class NodeTls {
 
     /** When to renew the node's certificate: after two thirds of its lifetime. */
     public Instant renewal() {
-        X509Certificate certificate = certificate();
-        Instant begin = certificate.getNotBefore().toInstant();
-        return begin.plus(Duration.between(begin, certificate.getNotAfter().toInstant())
-                .multipliedBy(2)
-                .dividedBy(3));
+        return Pem.renewal(certificate());
+    }
+
+    /** The present certificate of the front door for users, if there is one. */
+    public Optional<X509Certificate> givenCertificate() {
+        return Optional.ofNullable(current().second).map(pair -> pair.chain().get(0));
     }
 
     /** Selects this node's certificate for connections. */

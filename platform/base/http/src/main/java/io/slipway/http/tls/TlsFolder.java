@@ -21,6 +21,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +53,9 @@ public record TlsFolder(
     public static final String NODE = "node.pem";
     /** Its key. */
     public static final String NODE_KEY = "node.key";
+    /** The key of the authority of masters, with which a master renews its certificate; optional. */
+    public static final String MASTERS_CA_KEY = "masters-ca.key";
+
     /** The key of the authority of agents. */
     public static final String AGENTS_CA_KEY = "agents-ca.key";
 
@@ -81,10 +85,12 @@ public record TlsFolder(
     /**
      * Reads a folder.
      *
+     * @param mayLapse whether the node's certificate is accepted outside its lifetime
      * @param problems gets all problems
      * @return empty if the folder cannot be used
      */
-    public static Optional<TlsFolder> read(Path folder, Wanted wanted, Instant now, Problems problems) {
+    public static Optional<TlsFolder> read(
+            Path folder, Wanted wanted, Instant now, boolean mayLapse, Problems problems) {
         Reader reader = new Reader(folder, problems);
         if (!Files.isDirectory(folder)) {
             problems.add("tls-folder = " + folder + ": the folder does not exist; expected one with " + CA
@@ -106,22 +112,31 @@ public record TlsFolder(
         }
         if (wanted.role == Peer.Role.MASTER) {
             reader.secret(AGENTS_CA_KEY);
+            if (Files.exists(folder.resolve(MASTERS_CA_KEY))) {
+                reader.secret(MASTERS_CA_KEY);
+            }
         }
         boolean joins = wanted.mayJoin && !Files.exists(folder.resolve(NODE));
         NodeKeyManager.Pair pair = joins ? null : reader.pair(NODE, NODE_KEY);
-        Peer node = pair == null ? null : reader.node(pair.chain().get(0), wanted, authorities, now);
+        if (pair != null && !mayLapse) {
+            reader.time(NODE, pair.chain().get(0), now);
+        }
+        Peer node = pair == null ? null : reader.node(pair.chain().get(0), wanted, authorities);
         return root == null || authorities.size() < Peer.Role.values().length || (node == null && !joins)
                 ? Optional.empty()
                 : Optional.of(new TlsFolder(root, authorities, node, pair));
     }
 
     /** Reads a certificate of the front door for users. @return null if it cannot be used */
-    static NodeKeyManager.@Nullable Pair given(Path certificate, Path key, Instant now, Problems problems) {
+    static NodeKeyManager.@Nullable Pair given(
+            Path certificate, Path key, Instant now, Predicate<X509Certificate> mayLapse, Problems problems) {
         Reader reader = new Reader(Path.of(""), problems);
         NodeKeyManager.Pair pair = reader.pair(certificate.toString(), key.toString());
         if (pair != null) {
             X509Certificate leaf = pair.chain().get(0);
-            reader.time(certificate.toString(), leaf, now);
+            if (!mayLapse.test(leaf)) {
+                reader.time(certificate.toString(), leaf, now);
+            }
             problems.check(
                     !CertificateNames.dnsNames(leaf).isEmpty(),
                     certificate + " has no host in its subject alternative names, so it would never be used;"
@@ -246,9 +261,8 @@ public record TlsFolder(
         }
 
         @Nullable
-        Peer node(X509Certificate leaf, Wanted wanted, Map<Peer.Role, X509Certificate> authorities, Instant now) {
+        Peer node(X509Certificate leaf, Wanted wanted, Map<Peer.Role, X509Certificate> authorities) {
             Path file = folder.resolve(NODE);
-            time(NODE, leaf, now);
             Peer peer = CertificateNames.peer(leaf).orElse(null);
             if (peer == null) {
                 problems.add(file + " has no node; expected one URI slipway://<cluster>/<role>/<name> among its"

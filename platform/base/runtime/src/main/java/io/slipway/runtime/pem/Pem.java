@@ -10,6 +10,8 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -142,5 +144,13 @@ public final class Pem {
                     "fingerprint '" + text + "': expected the SHA-256 of a certificate, 64 hexadecimal digits");
         }
         return bare;
+    }
+
+    /** When a certificate is due for renewal: after two thirds of its lifetime. */
+    public static Instant renewal(X509Certificate certificate) {
+        Instant begin = certificate.getNotBefore().toInstant();
+        return begin.plus(Duration.between(begin, certificate.getNotAfter().toInstant())
+                .multipliedBy(2)
+                .dividedBy(3));
     }
 }

@@ -1,5 +1,6 @@
 package io.slipway.cli.clusters;
 
+import io.slipway.cli.connection.ErrorMessages;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.CaCertificates;
@@ -163,8 +164,8 @@ final class ClusterAdd implements Runnable {
                     .authority();
             return Objects.requireNonNull(named.get());
         } catch (ClientException e) {
-            throw new CommandException("cannot reach a cluster at " + url + " (" + e.getMessage()
-                    + "). Nothing was saved; expected the URL of a master");
+            throw new CommandException(ErrorMessages.expired(e, url).orElse("cannot reach a cluster at " + url + " (" + e.getMessage()
+                    + "). Nothing was saved; expected the URL of a master"));
         }
     }
 

@@ -4,6 +4,7 @@ import io.slipway.cli.command.CommandErrors;
 import io.slipway.cli.command.CommandException;
 import io.slipway.client.ClientException;
 import io.slipway.client.json.Json;
+import io.slipway.runtime.pem.Expiry;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -34,7 +35,8 @@ public final class ErrorMessages {
     private static String of(ClientException failure, String url) {
         return switch (failure.code()) {
             case UNREACHABLE ->
-                untrusted(failure, url)
+                expired(failure, url)
+                        .or(() -> untrusted(failure, url))
                         .orElseGet(() -> "cannot reach a cluster at " + url + " (" + failure.getMessage() + ").\n"
                                 + (isLocal(url)
                                         ? "Start one on this machine with 'slipway up', or select another"
@@ -53,6 +55,14 @@ public final class ErrorMessages {
     private static boolean isLocal(String urls) {
         return Stream.of(urls.split(",", -1))
                 .anyMatch(url -> LOCAL.matcher(url.strip()).matches());
+    }
+
+    /** For a server whose certificate has expired. */
+    public static Optional<String> expired(ClientException failure, String url) {
+        return Expiry.in(failure)
+                .map(date -> "the certificate of " + url + " expired on " + date
+                        + ".\nRun 'slipway install deploy' to renew it; if it is your own, replace the file of tls-certificate"
+                        + " first. Without the installer, replace node.pem in the master's tls-folder.");
     }
 
     /** For a server whose certificate is not from a known authority. */

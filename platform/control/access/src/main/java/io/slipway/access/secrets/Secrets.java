@@ -9,7 +9,10 @@ import io.slipway.replication.LogException;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.replication.Shell;
 import io.slipway.runtime.component.ComponentContext;
+import io.slipway.runtime.health.UnitHealth;
 import io.slipway.runtime.loop.EventLoop;
+import io.slipway.runtime.metrics.Meter;
+import io.slipway.runtime.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -29,12 +32,20 @@ public final class Secrets {
                     Need.SECRET,
                     "secrets; with list=true their names");
 
+    /** Its metrics. */
+    public static final List<Meter> METERS = List.of(SecretCertificates.METER);
+
+    private static final UnitHealth.Unit UNIT = new UnitHealth.Unit(
+            "slipway-secrets", "Secret Store", "Keeps secrets, and watches the certificates among them");
     private static final Logger LOG = LoggerFactory.getLogger(Secrets.class);
 
     private final SecretsCore core = new SecretsCore();
     private final Shell<SecretsCore, SecretRecord, Void> shell;
+    private final Clock clock;
+    private volatile boolean leads;
 
     private Secrets(EventLoop loop, ReplicatedLog log) {
+        this.clock = loop.clock();
         this.shell = new Shell<>(loop, log, "secrets", core, effect -> {}, new Role());
     }
 
@@ -44,7 +55,18 @@ public final class Secrets {
      * @param context can be shared with other components
      */
     public static Secrets start(ComponentContext context, ReplicatedLog log) {
-        return new Secrets(context.loop(), log);
+        Secrets secrets = new Secrets(context.loop(), log);
+        context.metrics().declare(METERS);
+        context.metrics()
+                .gauges(
+                        "secret.certificate.expiry.timestamp.seconds",
+                        () -> secrets.leads ? secrets.core.certificates().samples() : List.of());
+        return secrets;
+    }
+
+    /** A certificate that ends is a problem of its team, and leaves the master healthy. */
+    public UnitHealth health() {
+        return UNIT.well("").withProblems(leads ? core.certificates().problems(clock.now()) : List.of());
     }
 
     /** The value of a secret in this master's state. A slash at the beginning of the path is ignored. */
@@ -91,14 +113,16 @@ public final class Secrets {
         return shell.submit((state, now) -> state.remove(path));
     }
 
-    private static final class Role implements Shell.LeadershipListener<SecretsCore> {
+    private final class Role implements Shell.LeadershipListener<SecretsCore> {
         @Override
         public void leading(SecretsCore state) {
+            leads = true;
             LOG.debug("secrets can be changed here");
         }
 
         @Override
         public void following() {
+            leads = false;
             LOG.debug("secrets are changed by the leader");
         }
 

@@ -41,7 +41,12 @@ final class SecretsCore implements Core<SecretRecord> {
     private static final Pattern PATH = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9._-]*(/[A-Za-z0-9_][A-Za-z0-9._-]*)*");
 
     private final Map<String, String> values = new ConcurrentSkipListMap<>();
+    private final SecretCertificates certificates = new SecretCertificates();
     private long totalLength;
+
+    SecretCertificates certificates() {
+        return certificates;
+    }
 
     Optional<String> find(String path) {
         return Optional.ofNullable(values.get(path));
@@ -151,9 +156,11 @@ final class SecretsCore implements Core<SecretRecord> {
     public void apply(SecretRecord record) {
         if (record instanceof SecretRecord.Put put) {
             String before = values.put(put.path(), put.value());
+            certificates.put(put.path(), put.value());
             totalLength += put.value().length() - (before == null ? 0 : before.length());
         } else if (record instanceof SecretRecord.Removed removed) {
             String before = values.remove(removed.path());
+            certificates.remove(removed.path());
             totalLength -= before == null ? 0 : before.length();
         } else {
             throw new IllegalStateException("unknown record " + record);
@@ -182,6 +189,8 @@ final class SecretsCore implements Core<SecretRecord> {
                 : CODEC.decode(snapshot, Snapshot.class).secrets();
         values.clear();
         values.putAll(restored);
+        certificates.clear();
+        restored.forEach(certificates::put);
         totalLength = restored.values().stream().mapToLong(String::length).sum();
     }
 }
