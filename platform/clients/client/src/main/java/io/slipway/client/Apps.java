@@ -130,6 +130,11 @@ public final class Apps {
         return api.get("/v2/tasks").get("tasks").items().stream().map(Task::new).toList();
     }
 
+    /** Stops tasks once proxies have taken them out. Their apps start others. */
+    public void kill(List<String> taskIds) {
+        Json unused = api.send("POST", "/v2/tasks/delete", Json.object().with("ids", Json.texts(taskIds)));
+    }
+
     /** The definition of a version. */
     public Json version(String id, String version) {
         return api.get(Paths.below(APPS, id) + "/versions/" + Paths.segment(version));

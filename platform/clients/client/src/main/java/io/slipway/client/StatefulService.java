@@ -13,10 +13,14 @@ public final class StatefulService {
     private final ApiClient api;
     private final String base;
 
+    /** Always answered by the cluster, also for an app that serves {@link #base} itself. */
+    private final String hosts;
+
     /** @param name the id of the app, such as {@code kafka} or {@code /data/kafka} */
     StatefulService(ApiClient api, String name) {
         this.api = api;
         this.base = Paths.below("/service", name) + "/v1";
+        this.hosts = Paths.below("/services", name) + "/v1/hosts/";
     }
 
     /** The names of its plans. */
@@ -84,6 +88,22 @@ public final class StatefulService {
     /** Starts a paused node again. */
     public Json resume(String pod) {
         return api.send("POST", base + "/pod/" + Paths.segment(pod) + "/resume", Json.MISSING);
+    }
+
+    /**
+     * Why its nodes on a host must not stop now; empty if they may.
+     *
+     * @param allowUnavailable whether data may be unavailable that has no replica on another host
+     */
+    public List<String> whyNeeded(String host, boolean allowUnavailable) {
+        return api.get(hosts + Paths.segment(host) + "/may-stop?allow_unavailable=" + allowUnavailable)
+                .get("reasons")
+                .texts();
+    }
+
+    /** Why its nodes on a host have not caught up with the others; empty if they have. */
+    public List<String> whyBehind(String host) {
+        return api.get(hosts + Paths.segment(host) + "/in-sync").get("reasons").texts();
     }
 
     /** Whether it is healthy, and the reasons if not. */

@@ -10,6 +10,7 @@ import io.slipway.marathonapi.TaskJson;
 import io.slipway.services.plan.Planner;
 import io.slipway.services.plan.ServiceState;
 import io.slipway.services.run.PlanEngine;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -45,6 +46,22 @@ final class PodRoutes {
                     return ServicesApi.json(200, Json.array().add(json));
                 })
                 .orElseGet(ServicesApi::notFound));
+    }
+
+    CompletionStage<HttpResponse> mayStop(Service service, String host, HttpRequest request) {
+        boolean allowUnavailable = request.query().flag(Planner.ALLOW_UNAVAILABLE, false);
+        return engine.active(service.state().app())
+                .thenCompose(plans -> engine.gates().mayStop(service.state(), plans, host, allowUnavailable))
+                .thenApply(PodRoutes::answer);
+    }
+
+    CompletionStage<HttpResponse> inSync(Service service, String host) {
+        return engine.gates().inSync(service.state(), host).thenApply(PodRoutes::answer);
+    }
+
+    private static HttpResponse answer(List<String> obstacles) {
+        return ServicesApi.json(
+                200, Json.object().put("yes", obstacles.isEmpty()).set("reasons", Json.texts(obstacles)));
     }
 
     /** Starts a plan for one node. */

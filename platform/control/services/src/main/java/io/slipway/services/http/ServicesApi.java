@@ -86,6 +86,8 @@ public final class ServicesApi implements HttpHandler {
         }
         on("POST", "/pod/{pod}/pause", (service, at, request) -> pods.pause(service, at.get("pod"), true, request));
         on("POST", "/pod/{pod}/resume", (service, at, request) -> pods.pause(service, at.get("pod"), false, request));
+        on("GET", "/hosts/{host}/may-stop", (service, at, request) -> pods.mayStop(service, at.get("host"), request));
+        get("/hosts/{host}/in-sync", (service, at) -> pods.inSync(service, at.get("host")));
         get("/endpoints", (service, at) -> done(json(200, ServiceJson.endpoints(service.state()))));
         get(
                 "/endpoints/{name}",

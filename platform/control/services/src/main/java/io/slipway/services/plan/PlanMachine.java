@@ -40,7 +40,9 @@ public final class PlanMachine {
     /** The question whether the node may stop now. */
     public static final String MAY_STOP = "may-stop";
 
-    static final String IN_SYNC = "in-sync";
+    /** The question whether a node has caught up. */
+    public static final String IN_SYNC = "in-sync";
+
     static final String HAS_LEFT = "has-left";
 
     private static final String SAFE_VALUE = "[A-Za-z0-9,._-]*";

@@ -64,6 +64,7 @@ public final class PlanEngine {
     private final ChangedServices changed;
     private final LostNodeWatch lost;
     private final NodePauses pauses;
+    private final HostGates gates;
     /** Why updates do not start, by app. */
     private final Map<String, String> obstacles = new HashMap<>();
 
@@ -94,6 +95,7 @@ public final class PlanEngine {
         this.nodes = nodes;
         this.changed = new ChangedServices(apps);
         this.pauses = new NodePauses(scheduler, nodes, events);
+        this.gates = new HostGates(nodes);
         this.lost = new LostNodeWatch(
                 this,
                 nodes,
@@ -111,6 +113,11 @@ public final class PlanEngine {
     /** Pauses nodes. */
     public NodePauses pauses() {
         return pauses;
+    }
+
+    /** Asks services about the restart of a host. */
+    public HostGates gates() {
+        return gates;
     }
 
     /** The present state of a service; empty if there is no such app. */

@@ -24,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -321,5 +322,34 @@ class ServicesApiTest {
                 .isTrue();
         assertThat(get("/services/db/v1/pod/db-1/info", 200).at("/0/info/host").asText())
                 .isEqualTo("10.0.0.1");
+    }
+
+    private String gate(String question) {
+        return get("/services/db/v1/hosts/10.0.0.1/" + question, 200).toString();
+    }
+
+    @Test
+    void hostMayStopOnlyIfItsNodeAgreesAndAllOthersServe() {
+        assertThat(gate("may-stop")).isEqualTo("{\"yes\":true,\"reasons\":[]}");
+        service.obstacles.put(1, "orders-3 has 2 of 3 replicas in sync");
+        assertThat(gate("may-stop")).contains("false", "db-1: orders-3 has 2 of 3 replicas in sync");
+        service.obstacles.clear();
+        service.singleReplicas.add(1);
+        assertThat(gate("may-stop")).contains("too few replicas");
+        assertThat(gate("may-stop?allow_unavailable=true")).contains("true");
+        service.missing = 1;
+        assertThat(gate("may-stop?allow_unavailable=true")).contains("db-2 is not healthy");
+    }
+
+    @Test
+    void hostWaitsForAPlanAndIsInSyncAfterItsNode() {
+        assertThat(gate("in-sync")).contains("true");
+        assertThat(send("POST", "/services/db/v1/pod/db-1/restart", "").status())
+                .isEqualTo(200);
+        assertThat(gate("may-stop")).contains("the plan 'restart' is running");
+        assertThat(Stream.generate(() -> gate("in-sync"))
+                        .limit(5000)
+                        .anyMatch(answer -> answer.contains("db-1: 2 partitions are not in sync")))
+                .isTrue();
     }
 }

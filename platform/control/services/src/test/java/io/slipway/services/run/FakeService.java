@@ -47,7 +47,7 @@ public final class FakeService implements SchedulerView {
     public final Map<Integer, String> obstacles = new HashMap<>();
     public final Map<Integer, Integer> generations = new HashMap<>();
     /** Nodes with data that has no other replica. */
-    final Set<Integer> singleReplicas = new HashSet<>();
+    public final Set<Integer> singleReplicas = new HashSet<>();
 
     public final EndpointPublisher apps = new EndpointPublisher();
     public String label = "";
