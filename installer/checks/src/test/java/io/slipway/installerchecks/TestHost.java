@@ -137,6 +137,18 @@ final class TestHost {
         engine.docker("kill", name);
     }
 
+    /** Lets {@code systemctl reboot} on the host work: its init process ends, and the engine starts it again. */
+    void allowReboot() {
+        root("systemd-detect-virt --container"); // only then systemd leaves devices and the kernel alone
+        engine.docker("update", "--restart", "unless-stopped", name);
+    }
+
+    /** How often the host has rebooted. */
+    int reboots() {
+        return Integer.parseInt(
+                engine.docker("inspect", "--format", "{{.RestartCount}}", name).strip());
+    }
+
     /** Starts the host again with the same disk. */
     void powerOn() {
         engine.docker("start", name);

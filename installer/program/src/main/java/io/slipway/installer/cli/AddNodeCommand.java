@@ -32,8 +32,9 @@ final class AddNodeCommand extends HostsCommand {
         try (Session session = session()) {
             for (HostSpec host : session.named(names)) {
                 if (host.isMaster()) {
-                    throw CommandException.usage(host.address()
-                            + " is a master; add it in place of another one with 'slipway install replace-master'");
+                    throw CommandException.usage(
+                            host.address()
+                                    + " is a master; 'slipway install' adds masters, and 'slipway install replace-master' replaces one");
                 }
             }
             preflight(session);

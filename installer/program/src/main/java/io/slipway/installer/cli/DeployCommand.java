@@ -9,6 +9,7 @@ import picocli.CommandLine.Mixin;
         name = "deploy",
         description = {
             "Brings all hosts to the state that cluster.yaml describes: masters first, then agents.",
+            "Masters that were added to cluster.yaml join the running cluster.",
             "Hosts that are up to date do not change. If it was interrupted, run it again to continue."
         },
         footer = {

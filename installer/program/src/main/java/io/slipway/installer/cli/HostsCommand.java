@@ -98,6 +98,7 @@ abstract class HostsCommand extends PhaseCommand {
 
     /** Deploys to all hosts. @throws CommandException if a host fails */
     final void deploy(Session session, ReleaseArchive release) {
+        session.grow(release);
         deploy(
                 session,
                 release,

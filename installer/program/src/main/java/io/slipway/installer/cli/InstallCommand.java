@@ -22,6 +22,7 @@ import picocli.CommandLine.Option;
             AddNodeCommand.class,
             RemoveNodeCommand.class,
             ReplaceMasterCommand.class,
+            PatchCommand.class,
             UpgradeCommand.class,
             RollbackCommand.class,
             FinalizeCommand.class,

@@ -34,7 +34,9 @@ final class PlanCommand extends HostsCommand {
         context().listener().phase("plan");
         try (Session session = session()) {
             ReleaseArchive release = session.releases().expected();
-            Rollout rollout = session.rollout(release);
+            List<HostSpec> added = session.addedMasters();
+            added.forEach(host -> session.note("masters: " + host + " joins, and copies the state from the others"));
+            Rollout rollout = added.isEmpty() ? session.rollout(release) : session.replacing(release);
             Map<Node, List<Step>> plan =
                     rollout.plan(rollout.nodes(session.inventory().hosts()));
             Map<HostSpec, String> refusals = rollout.refusals(plan);

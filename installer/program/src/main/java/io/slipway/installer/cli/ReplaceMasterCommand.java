@@ -119,16 +119,7 @@ final class ReplaceMasterCommand extends HostsCommand {
 
     private MasterReplacement replacement(Session session, HostSpec leaving) {
         return new MasterReplacement(
-                new MasterReplacement.Setting(
-                        session.fleet(),
-                        session.inventory(),
-                        session.state(),
-                        session.cluster(),
-                        context().clock(),
-                        terminal()::note),
-                leaving,
-                session.named(List.of(fresh)).get(0),
-                gone);
+                session.running(), leaving, session.named(List.of(fresh)).get(0), gone);
     }
 
     /** The lost machine was also an agent. */

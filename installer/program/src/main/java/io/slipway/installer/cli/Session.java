@@ -17,6 +17,7 @@ import io.slipway.installer.plan.Secrets;
 import io.slipway.installer.preflight.Facts;
 import io.slipway.installer.release.Archives;
 import io.slipway.installer.release.ReleaseArchive;
+import io.slipway.installer.rollout.MasterGrowth;
 import io.slipway.installer.rollout.MasterHistory;
 import io.slipway.installer.rollout.MasterReplacement;
 import io.slipway.installer.rollout.Members;
@@ -134,10 +135,36 @@ final class Session implements AutoCloseable {
     Rollout replacing(ReleaseArchive release) {
         if (releases().isUpgrading()) {
             throw new CommandException(
-                    "an upgrade is not finished, and masters of different releases cannot replace each other: run"
+                    "an upgrade is not finished, and masters of different releases cannot join each other: run"
                             + " 'slipway install upgrade' or 'slipway install rollback' again first");
         }
         return unchecked(release, false);
+    }
+
+    /** The masters that {@code cluster.yaml} has in addition to all those of the cluster. */
+    List<HostSpec> addedMasters() {
+        Set<String> before = masters(state);
+        return before.isEmpty()
+                        || !masters().containsAll(before)
+                        || MasterReplacement.pending(state).isPresent()
+                ? List.of()
+                : inventory.masters().stream()
+                        .filter(host -> !before.contains(host.address()))
+                        .toList();
+    }
+
+    /** Lets the {@link #addedMasters} join the cluster. */
+    void grow(ReleaseArchive release) {
+        List<HostSpec> added = addedMasters();
+        if (!added.isEmpty()) {
+            new MasterGrowth(running(), added).run(replacing(release));
+            saveMasters();
+        }
+    }
+
+    /** What changes of the running cluster work with. */
+    MasterReplacement.Setting running() {
+        return new MasterReplacement.Setting(fleet, inventory, state, cluster, context.clock(), this::note);
     }
 
     private Rollout unchecked(ReleaseArchive release, boolean stopAtFirst) {
@@ -159,7 +186,7 @@ final class Session implements AutoCloseable {
     /**
      * The masters keep the log together, so members can only be changed by the masters themselves, not by new settings.
      */
-    private void checkMasters() {
+    void checkMasters() {
         MasterReplacement.pending(state).ifPresent(host -> {
             throw new CommandException("master " + host
                     + " is rejoining, which was interrupted; finish this first: slipway install replace-master " + host
@@ -176,7 +203,9 @@ final class Session implements AutoCloseable {
         List<String> fresh = named.stream().filter(one -> !before.contains(one)).toList();
         String way = gone.size() == 1 && fresh.size() == 1
                 ? "to replace one: slipway install replace-master " + gone.get(0) + " " + fresh.get(0)
-                : "restore the list; 'slipway install replace-master' replaces masters one at a time";
+                : gone.isEmpty()
+                        ? "to add the new ones: slipway install deploy"
+                        : "restore the list; 'slipway install replace-master' replaces masters one at a time";
         throw CommandException.usage("the masters of the cluster are " + String.join(", ", before)
                 + ", but cluster.yaml has " + String.join(", ", named) + "; " + way);
     }

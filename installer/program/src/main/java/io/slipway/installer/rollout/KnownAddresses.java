@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  * Saves the addresses by which hosts reach each other: a lost machine cannot be asked for it, and the masters only know
  * this address.
  */
-final class KnownAddresses {
+public final class KnownAddresses {
     private static final String FILE = "addresses";
 
     private KnownAddresses() {}
@@ -35,6 +35,11 @@ final class KnownAddresses {
     /** The address of a host; empty if it is unknown. */
     static Optional<String> of(StateFolder state, HostSpec host) {
         return Optional.ofNullable(all(state).get(host.address()));
+    }
+
+    /** A host with its last known address, and without its Java. */
+    public static Node node(StateFolder state, HostSpec host) {
+        return new Node(host, of(state, host).orElse(host.address()), "");
     }
 
     private static Map<String, String> all(StateFolder state) {

@@ -118,7 +118,7 @@ public final class MasterReplacement {
     }
 
     private String memberId(HostSpec host) {
-        return new Node(host, KnownAddresses.of(setting.state(), host).orElse(host.address()), "").memberId();
+        return KnownAddresses.node(setting.state(), host).memberId();
     }
 
     private Ownership ownership() {

@@ -7,6 +7,7 @@ import io.slipway.installer.inventory.HostSpec;
 import io.slipway.installer.plan.Node;
 import io.slipway.installer.state.StateFolder;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -34,5 +35,15 @@ public final class Members {
         } catch (HostException | ClientException e) {
             return false;
         }
+    }
+
+    /** Why the others have no majority without a master; empty if they have. */
+    public static Optional<String> whyNeeded(List<Master> members, String id) {
+        return MasterRestarts.needed(members, id);
+    }
+
+    /** Why a master does not have the leader's state; empty if it has. */
+    public static Optional<String> whyBehind(List<Master> members, String id) {
+        return MasterReplacement.missing(members, id, id);
     }
 }

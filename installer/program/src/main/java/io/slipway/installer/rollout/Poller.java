@@ -34,7 +34,8 @@ public final class Poller {
         }
     }
 
-    static Optional<String> poll(Supplier<Optional<String>> missing) {
+    /** What is missing now; a failed request counts as that. */
+    public static Optional<String> poll(Supplier<Optional<String>> missing) {
         try {
             return missing.get();
         } catch (ClientException | HostException e) {

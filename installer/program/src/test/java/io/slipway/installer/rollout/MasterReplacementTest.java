@@ -152,4 +152,30 @@ class MasterReplacementTest {
                 .satisfies(former -> assertThat(former.host().address()).isEqualTo("10.0.0.1"))
                 .satisfies(former -> assertThat(former.gone()).isTrue());
     }
+
+    private void grow(String... hosts) {
+        Inventory after = FolderCluster.inventory("masters: [10.0.0.1, " + String.join(", ", hosts) + "]");
+        new MasterGrowth(
+                        new MasterReplacement.Setting(
+                                cluster.fleet, after, cluster.state, master, Clock.system(), told::add),
+                        after.masters().subList(1, 3))
+                .run(cluster.rollout(after));
+    }
+
+    @Test
+    void growthAddsNoMasterUntilAllRunAndCanBeRepeated() throws IOException {
+        lay("masters: [10.0.0.1]", "10.0.0.1", "10.0.0.2", "10.0.0.3", "10.0.0.4");
+        cluster.machine("10.0.0.4").breakUnits();
+        assertThatThrownBy(() -> grow("10.0.0.2", "10.0.0.4")).hasMessageContaining("does not start");
+        assertThat(master.orders).isEmpty();
+
+        grow("10.0.0.2", "10.0.0.3");
+        grow("10.0.0.2", "10.0.0.3");
+
+        assertThat(master.orders).containsExactly("add m-10-0-0-2", "add m-10-0-0-3");
+        assertThat(cluster.machine("10.0.0.3").read("/etc/slipway/master.conf")).contains("join = true\n");
+        assertThat(cluster.starts()).containsOnlyOnce("10.0.0.1 master restart");
+        assertThat(new MasterHistory(cluster.state).former())
+                .anyMatch(one -> one.host().address().equals("10.0.0.4"));
+    }
 }

@@ -1,10 +1,10 @@
 package io.slipway.cli.clusters;
 
-import io.slipway.cli.connection.ErrorMessages;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.CaCertificates;
 import io.slipway.cli.connection.Context;
+import io.slipway.cli.connection.ErrorMessages;
 import io.slipway.cli.connection.FailoverTransport;
 import io.slipway.cli.connection.SavedClusters;
 import io.slipway.client.ClientException;
@@ -164,8 +164,9 @@ final class ClusterAdd implements Runnable {
                     .authority();
             return Objects.requireNonNull(named.get());
         } catch (ClientException e) {
-            throw new CommandException(ErrorMessages.expired(e, url).orElse("cannot reach a cluster at " + url + " (" + e.getMessage()
-                    + "). Nothing was saved; expected the URL of a master"));
+            throw new CommandException(ErrorMessages.expired(e, url)
+                    .orElse("cannot reach a cluster at " + url + " (" + e.getMessage()
+                            + "). Nothing was saved; expected the URL of a master"));
         }
     }
 

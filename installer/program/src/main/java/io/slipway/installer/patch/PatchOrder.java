@@ -1,0 +1,27 @@
+package io.slipway.installer.patch;
+
+import io.slipway.runtime.files.Sha256;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * What to do on each host.
+ *
+ * @param command for {@code sh}, as root; may be empty
+ * @param allowUnavailable whether services may stop nodes whose data has no replica on another host
+ * @param deadline after which tasks are stopped that have not moved; empty for never
+ * @param waitLimit for each wait but that for the command
+ * @param runLimit for the command
+ */
+public record PatchOrder(
+        String command,
+        boolean reboot,
+        boolean allowUnavailable,
+        Optional<Duration> deadline,
+        Duration waitLimit,
+        Duration runLimit) {
+    /** The same for orders that do the same to a host. The command itself may contain a secret. */
+    String digest() {
+        return Sha256.of(reboot + " " + command);
+    }
+}

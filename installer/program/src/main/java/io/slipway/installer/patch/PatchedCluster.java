@@ -1,0 +1,166 @@
+package io.slipway.installer.patch;
+
+import io.slipway.client.ClientException;
+import io.slipway.client.Master;
+import io.slipway.client.Node;
+import io.slipway.client.SlipwayClient;
+import io.slipway.installer.inventory.HostSpec;
+import io.slipway.installer.rollout.KnownAddresses;
+import io.slipway.installer.rollout.MasterReplacement;
+import io.slipway.installer.rollout.Members;
+import io.slipway.installer.rollout.Poller;
+import io.slipway.installer.rollout.RolloutException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** The questions of a patch to the running cluster, and its waiting for the answers. Used by one thread. */
+final class PatchedCluster {
+    private static final Duration REPORT_PERIOD = Duration.ofSeconds(15);
+    private static final int UNKNOWN = 404;
+
+    private final MasterReplacement.Setting setting;
+    private final PatchOrder order;
+
+    PatchedCluster(MasterReplacement.Setting setting, PatchOrder order) {
+        this.setting = setting;
+        this.order = order;
+    }
+
+    SlipwayClient client() {
+        return setting.cluster().answering(setting.inventory().masters());
+    }
+
+    /** The name of a host in the cluster. */
+    String address(HostSpec host) {
+        return KnownAddresses.node(setting.state(), host).address();
+    }
+
+    private String memberId(HostSpec host) {
+        return KnownAddresses.node(setting.state(), host).memberId();
+    }
+
+    void note(HostSpec host, String text) {
+        setting.state().log(host.address(), "patch: " + text);
+        setting.progress().accept(host.address() + "  " + text);
+    }
+
+    void await(HostSpec host, String what, Supplier<Optional<String>> missing) {
+        await(host, what, order.waitLimit(), missing);
+    }
+
+    /** Reports from time to time what is missing. @throws RolloutException after the limit */
+    void await(HostSpec host, String what, Duration limit, Supplier<Optional<String>> missing) {
+        AtomicLong reported = new AtomicLong(setting.clock().nanoTime());
+        Poller.until(setting.clock(), limit, what, () -> {
+            Optional<String> now = Poller.poll(missing);
+            if (now.isPresent() && setting.clock().nanoTime() - reported.get() > REPORT_PERIOD.toNanos()) {
+                reported.set(setting.clock().nanoTime());
+                note(host, "waiting for " + what + ": " + now.get());
+            }
+            return now;
+        });
+    }
+
+    /** Repeats a question until a master answers it. */
+    <T> T ask(HostSpec host, Function<SlipwayClient, T> question) {
+        List<T> answers = new ArrayList<>();
+        tell(host, client -> answers.add(question.apply(client)));
+        return answers.get(0);
+    }
+
+    /** Repeats a request until a master accepts it. */
+    void tell(HostSpec host, Consumer<SlipwayClient> request) {
+        await(host, "the masters", () -> {
+            request.accept(client());
+            return Optional.empty();
+        });
+    }
+
+    /** The agent of a host, if it is connected. */
+    Optional<Node> agent(SlipwayClient client, HostSpec host) {
+        String address = address(host);
+        return client.nodes().list().stream()
+                .filter(one -> one.hostname().equals(address) && one.connected())
+                .findFirst();
+    }
+
+    boolean leads(HostSpec host) {
+        return host.isMaster()
+                && ask(host, client -> client.masters().leader())
+                        .map(Master::id)
+                        .equals(Optional.of(memberId(host)));
+    }
+
+    /** Why the masters need this host. The only master is never spared, so it does not wait. */
+    Optional<String> quorumObstacle(HostSpec host) {
+        return host.isMaster() && setting.inventory().masters().size() > 1
+                ? Members.whyNeeded(client().masters().list(), memberId(host))
+                : Optional.empty();
+    }
+
+    /** Why the masters or services need this host now. */
+    List<String> obstacles(HostSpec host, Workloads workloads) {
+        List<String> all = new ArrayList<>();
+        quorumObstacle(host).ifPresent(all::add);
+        for (String app : workloads.services(address(host))) {
+            all.addAll(reasons(app, client -> client.service(app).whyNeeded(address(host), order.allowUnavailable())));
+        }
+        return all.stream()
+                .map(why ->
+                        why.replaceAll("(start the plan|ask) with allow_unavailable=true", "use --allow-unavailable"))
+                .toList();
+    }
+
+    /** Why the daemons of a host are not back in the cluster. */
+    Optional<String> absence(HostSpec host) {
+        if (host.isMaster()) {
+            Optional<String> behind =
+                    Members.whyBehind(setting.cluster().at(host).masters().list(), memberId(host));
+            if (behind.isPresent()) {
+                return behind.map(why -> "its master: " + why);
+            }
+        }
+        if (!host.runsTasks()) {
+            return Optional.empty();
+        }
+        SlipwayClient client = client();
+        // The leader may not have noticed the reboot yet, so the agent itself has to answer.
+        return agent(client, host)
+                        .map(agent -> client.nodes().taskIds(agent.id()))
+                        .isPresent()
+                ? Optional.empty()
+                : Optional.of("its agent is not connected");
+    }
+
+    /** Why the apps of a host have not recovered. */
+    Optional<String> unrecovered(HostSpec host, PatchJournal.Turn turn) {
+        return Workloads.of(client())
+                .missing(turn.serving())
+                .or(() -> turn.services().stream()
+                        .flatMap(app ->
+                                reasons(app, client -> client.service(app).whyBehind(address(host))).stream())
+                        .findFirst());
+    }
+
+    private List<String> reasons(String app, Function<SlipwayClient, List<String>> question) {
+        SlipwayClient client = client();
+        try {
+            return question.apply(client).stream().map(why -> app + ": " + why).toList();
+        } catch (ClientException e) {
+            if (e.status() != UNKNOWN) {
+                throw e;
+            }
+            if (client.apps().find(app).isEmpty()) {
+                return List.of();
+            }
+            throw new RolloutException("the masters' release cannot ask " + app
+                    + " whether its nodes may stop; run 'slipway install upgrade' first.");
+        }
+    }
+}

@@ -1,0 +1,120 @@
+package io.slipway.installer.patch;
+
+import io.slipway.client.App;
+import io.slipway.client.Pod;
+import io.slipway.client.SlipwayClient;
+import io.slipway.client.Task;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The apps and pods of a cluster at one moment, and what the absence of a host means for them. */
+record Workloads(List<App> apps, List<Task> tasks, List<Pod> pods) {
+    private static final String PLANS = "SLIPWAY_SERVICE_PLANS";
+
+    static Workloads of(SlipwayClient client) {
+        return new Workloads(
+                client.apps().list(), client.apps().tasks(), client.pods().list());
+    }
+
+    /** The apps on a host that are asked before their nodes stop. */
+    List<String> services(String host) {
+        return apps(host)
+                .filter(app -> hasVolumes(app) || app.labels().containsKey(PLANS))
+                .map(App::id)
+                .toList();
+    }
+
+    /** Those of them with a healthy node there. One that was broken before is not waited for afterwards. */
+    List<String> healthyServices(String host) {
+        return services(host).stream()
+                .filter(id -> tasks(host)
+                        .anyMatch(task -> task.appId().equals(id)
+                                && task.running()
+                                && task.healthy().orElse(true)))
+                .toList();
+    }
+
+    /** The tasks on a host that cannot leave their volumes. */
+    List<String> tiedTasks(String host) {
+        return taskIds(host, Workloads::hasVolumes);
+    }
+
+    /** The tasks on a host, but for those of apps on every node, which a drain stops last. */
+    List<String> ordinaryTasks(String host) {
+        return taskIds(host, app -> !app.json().get("coverage").isObject());
+    }
+
+    /** The apps that only run on this host, and stop before a replacement runs. */
+    List<String> interrupted(String host) {
+        return apps(host)
+                .filter(app -> hasVolumes(app)
+                        || app.json()
+                                        .at("upgradeStrategy", "minimumHealthCapacity")
+                                        .decimal(1)
+                                == 0)
+                .map(App::id)
+                .filter(id -> tasks.stream()
+                        .noneMatch(
+                                task -> task.appId().equals(id) && !task.host().equals(host)))
+                .toList();
+    }
+
+    /** For each app and pod on a host, how many instances serve in the whole cluster. */
+    Map<String, Integer> serving(String host) {
+        Map<String, Integer> counts = new TreeMap<>();
+        apps(host).forEach(app -> counts.put(app.id(), healthy(app)));
+        pods.stream()
+                .filter(pod ->
+                        pod.instanceList().stream().anyMatch(one -> one.host().equals(host)))
+                .forEach(pod -> counts.put(pod.id(), pod.running()));
+        return counts;
+    }
+
+    /** An app or pod that has fewer serving instances than before, unless it was scaled in or removed. */
+    Optional<String> missing(Map<String, Integer> before) {
+        return Stream.concat(
+                        apps.stream().map(app -> lack(before, app.id(), healthy(app), app.wanted())),
+                        pods.stream().map(pod -> lack(before, pod.id(), pod.running(), pod.wanted())))
+                .flatMap(Optional::stream)
+                .findFirst();
+    }
+
+    private static Optional<String> lack(Map<String, Integer> before, String id, int serving, int wanted) {
+        int expected = Math.min(wanted, before.getOrDefault(id, 0));
+        return serving >= expected
+                ? Optional.empty()
+                : Optional.of(id + " has " + serving + " of " + expected + " healthy instances");
+    }
+
+    private List<String> taskIds(String host, Predicate<App> chosen) {
+        Set<String> ids = apps(host).filter(chosen).map(App::id).collect(Collectors.toSet());
+        return tasks(host)
+                .filter(task -> ids.contains(task.appId()))
+                .map(Task::id)
+                .toList();
+    }
+
+    private Stream<Task> tasks(String host) {
+        return tasks.stream().filter(task -> task.host().equals(host));
+    }
+
+    private Stream<App> apps(String host) {
+        Set<String> ids = tasks(host).map(Task::appId).collect(Collectors.toSet());
+        return apps.stream().filter(app -> ids.contains(app.id()));
+    }
+
+    private static int healthy(App app) {
+        return app.hasHealthChecks() ? app.healthy() : app.running();
+    }
+
+    private static boolean hasVolumes(App app) {
+        return app.json().at("container", "volumes").items().stream()
+                .anyMatch(volume -> volume.get("persistent").isObject());
+    }
+}
