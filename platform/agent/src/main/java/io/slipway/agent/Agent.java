@@ -28,6 +28,7 @@ import io.slipway.agent.machine.WorkerThreads;
 import io.slipway.agent.pressure.MachineReader;
 import io.slipway.agent.pressure.PressureMonitor;
 import io.slipway.agent.pressure.Reading;
+import io.slipway.agent.pressure.SpaceWatch;
 import io.slipway.agent.recovery.TaskRecovery;
 import io.slipway.agent.registration.MasterConnection;
 import io.slipway.agent.registration.MasterMessages;
@@ -83,6 +84,7 @@ public final class Agent {
     private final AgentEvents events;
     private final TaskRegistry tasks;
     private final PressureMonitor pressure;
+    private final SpaceWatch spaces;
     private final UsageMonitor usageMonitor;
     private final DiskCleanup cleanup;
     private final MasterConnection connection;
@@ -109,6 +111,7 @@ public final class Agent {
         VolumeDeletion volumes = new VolumeDeletion(tasks, services);
         MachineReader machine = MachineReader.of(config.work());
         this.pressure = new PressureMonitor(loop, threads.executor(), machine, events, this::send, this::update);
+        this.spaces = new SpaceWatch(services.volumes(), threads.executor(), loop.clock());
         this.usageMonitor = new UsageMonitor(
                 new Lender(known.resources(), config.lending()), services, tasks, machine, events, this::send);
         this.cleanup = new DiskCleanup(
@@ -128,7 +131,7 @@ public final class Agent {
                 loop, tasks.executors(), services.executorPort(), identity::info, config.executorTokens());
         this.execs = new ExecSessions(loop, services.ids());
         AgentSnapshots snapshots =
-                new AgentSnapshots(identity, loop.clock().now(), connection, services, tasks, pressure);
+                new AgentSnapshots(identity, loop.clock().now(), connection, services, tasks, pressure, spaces);
         FolderSizes sizes = new FolderSizes(loop.clock());
         DcosMetrics usage = new DcosMetrics(snapshots, machine, sizes, threads.executor(), loop.clock());
         DiskApi disk = new DiskApi(services.sandboxes().root(), services.volumes(), sizes, threads.executor());
@@ -314,6 +317,8 @@ public final class Agent {
 
     private void update(Reading reading) {
         cleanup.check(reading);
+        tasks.all().forEach(run -> spaces.watch(run.record()));
+        var unused = spaces.renew();
         meters.update(reading, pressure.pressures(), tasks.all());
     }
 

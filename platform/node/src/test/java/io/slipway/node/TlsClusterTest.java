@@ -45,6 +45,17 @@ class TlsClusterTest extends TlsCluster {
             HttpRequest.get("/metrics").withHeaders(Headers.of("Accept", "text/plain"));
 
     @Test
+    void theHealthOfTheClusterHasTheDisksOfAllMasters() throws IOException {
+        await(() -> json(ask(leader(), user, HttpRequest.get("/system/health/v1/report")))
+                        .path("Nodes")
+                        .findValuesAsText("UnitName")
+                        .stream()
+                        .filter("slipway-master-disk"::equals)
+                        .count()
+                == doors.size());
+    }
+
+    @Test
     void runsATaskThatReachesTheMastersWithItsOwnToken() throws Exception {
         Path told = folder.resolve("environment");
         String app = "{\"id\":\"/t\",\"cmd\":\"env > " + told + ".new; mv " + told + ".new " + told

@@ -188,12 +188,13 @@ resolv_before=$R/etc/resolv.conf.before-slipway
 resolved_drop_in=$R/etc/systemd/resolved.conf.d/slipway.conf
 resolv_mark='# Written by slipway install, for the name servers '
 look_resolver() {
+  first_server=$(sed -n 's/^nameserver[[:space:]]*\([^[:space:]]*\).*/\1/p' "$resolv" 2>/dev/null | head -n 1)
   if ! [ -f "$resolv_before" ]; then
     echo absent
-  elif [ -f "$resolved_drop_in" ]; then
+  elif [ -f "$resolved_drop_in" ] && [ "$first_server" = 127.0.0.53 ]; then
     grep -qx 'DNS=' "$resolved_drop_in" && sed -n 's/^DNS=\(.\)/\1/p' "$resolved_drop_in" || echo 'other servers'
   else
-    sed -n "s/^$resolv_mark//p" "$resolv" 2>/dev/null | grep . || echo 'other servers'
+    sed -n "s/^$resolv_mark//p" "$resolv" 2>/dev/null | grep -Fw -- "${first_server:-none}" || echo 'other servers'
   fi
 }
 save_resolver() { # FILE

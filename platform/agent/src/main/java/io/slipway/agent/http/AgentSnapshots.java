@@ -2,6 +2,7 @@ package io.slipway.agent.http;
 
 import io.slipway.agent.identity.AgentIdentity;
 import io.slipway.agent.pressure.PressureMonitor;
+import io.slipway.agent.pressure.SpaceWatch;
 import io.slipway.agent.registration.MasterConnection;
 import io.slipway.agent.task.TaskRegistry;
 import io.slipway.agent.task.TaskRun;
@@ -23,7 +24,8 @@ public record AgentSnapshots(
         MasterConnection connection,
         TaskServices services,
         TaskRegistry tasks,
-        PressureMonitor pressure)
+        PressureMonitor pressure,
+        SpaceWatch spaces)
         implements Supplier<CompletableFuture<AgentSnapshot>> {
     @Override
     public CompletableFuture<AgentSnapshot> get() {
@@ -43,7 +45,7 @@ public record AgentSnapshots(
                 connection.describe(),
                 services.containerizers().isolation(),
                 services.jdks(),
-                AgentUnits.of(services, connection, pressure.pressures(), all.size()),
+                AgentUnits.of(services, connection, pressure.pressures(), spaces.spaces(), all.size()),
                 all);
     }
 }

@@ -3,6 +3,7 @@ package io.slipway.agent.http;
 import io.slipway.agent.registration.MasterConnection;
 import io.slipway.agent.task.TaskServices;
 import io.slipway.mesosapi.agent.FromAgent;
+import io.slipway.runtime.health.Space;
 import io.slipway.runtime.health.UnitHealth;
 import java.util.List;
 import java.util.Locale;
@@ -21,14 +22,18 @@ final class AgentUnits {
     private AgentUnits() {}
 
     static List<UnitHealth> of(
-            TaskServices services, MasterConnection connection, List<FromAgent.Pressure> pressures, int tasks) {
+            TaskServices services,
+            MasterConnection connection,
+            List<FromAgent.Pressure> pressures,
+            List<Space> spaces,
+            int tasks) {
         return List.of(
                 connection.isRegistered()
                         ? AGENT.well("registered; " + tasks + " tasks")
                         : AGENT.unwell(connection.describe() + "; tasks keep running"),
                 CHECKPOINTS.unless(services.checkpoints().problem(), "the last one was written"),
                 FETCHER.unless(services.fetcher().problem(), "ready"),
-                resource(FromAgent.Pressure.Kind.DISK, "Disk", pressures),
+                resource(FromAgent.Pressure.Kind.DISK, "Disk", pressures).withSpaces(spaces),
                 resource(FromAgent.Pressure.Kind.MEMORY, "Memory", pressures),
                 resource(FromAgent.Pressure.Kind.PIDS, "Process Ids", pressures));
     }

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The disk space that folders take, by {@code du}: the JDK only knows the lengths of files, and those of Kafka are
- * sparse. A folder is only measured on request, and by one process at a time. Thread-safe.
+ * sparse. Requests for the same folder share one process. Thread-safe.
  */
 public final class FolderSizes {
     private static final Duration KEPT = Duration.ofMinutes(2);
@@ -40,7 +40,8 @@ public final class FolderSizes {
         return sizes.computeIfAbsent(folder, this::measure).copy();
     }
 
-    private CompletableFuture<Size> measure(Path folder) {
+    /** The present size. Blocks while it starts a process. */
+    public CompletableFuture<Size> measure(Path folder) {
         if (!Files.exists(folder)) {
             return CompletableFuture.completedFuture(new Size(0, true, clock.now()));
         }

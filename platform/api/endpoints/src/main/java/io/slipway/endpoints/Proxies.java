@@ -58,11 +58,24 @@ public final class Proxies {
      * What a load balancer reports about itself.
      *
      * @param task the task that it runs in; may be empty
+     * @param faults all that it cannot do, the refusals included
      */
-    public record About(String task, List<Refusal> refusals) {
+    public record About(String task, List<Refusal> refusals, List<Fault> faults) {
+        /** Without faults. */
+        public About(String task, List<Refusal> refusals) {
+            this(task, refusals, List.of());
+        }
+
         /** Of other proxies. */
         public static final About NOTHING = new About("", List.of());
     }
+
+    /**
+     * Something that a load balancer cannot do.
+     *
+     * @param app whose route it leaves out; empty for a fault of the load balancer itself
+     */
+    public record Fault(String app, String reason) {}
 
     /** @param due when it should have asked again, in nanoseconds */
     private record Proxy(String name, ProxyKind kind, Map<String, TaskTraffic> tasks, About about, long due) {
@@ -254,6 +267,11 @@ public final class Proxies {
                     own.stream().anyMatch(watch -> proxy.of(watch.task()).weight() > 0);
             return !own.stream().allMatch(leads ? proxy::agrees : proxy::hasReported);
         });
+    }
+
+    /** What all load balancers report about themselves. */
+    public synchronized List<About> balancers() {
+        return present(Set.of(ProxyKind.EDGE)).map(Proxy::about).toList();
     }
 
     /** Why a load balancer leaves out a version of an app; empty if none does. */

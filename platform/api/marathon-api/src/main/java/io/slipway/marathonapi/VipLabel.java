@@ -62,4 +62,10 @@ public record VipLabel(String target, int port) {
         String group = labels.get("HAPROXY_DEPLOYMENT_GROUP");
         return group == null ? app.toString() : "the deployment group " + group + " in " + app.parent();
     }
+
+    /** The path of the app or group in an {@link #owner}; empty for the root, and for tasks of other frameworks. */
+    public static String path(String owner) {
+        String last = owner.substring(owner.lastIndexOf(' ') + 1);
+        return last.startsWith("/") && last.length() > 1 ? last : "";
+    }
 }

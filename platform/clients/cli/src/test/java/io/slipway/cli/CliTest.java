@@ -384,8 +384,10 @@ class CliTest {
             CPUs         0.5 of 4 used
             Memory       512 MiB of 8 GiB used
             Apps         1, 1 task running
+            Jobs         none
             Deployments  1 running
-            Waiting      /shop/cart, 1 instance: agent 127.0.0.1 has 512 MiB memory free, 2048 MiB are needed
+            Waiting      1 instance; 'slipway app list' says why
+            Problems     not known: the cluster's release has no list of them; see 'slipway app list'
             More         URL/ui/
             """.replace("URL", door.url()));
         assertThat(tree.out()).isEqualTo(quick.out());

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class HealthTest {
     private static final String REPORT = "GET /system/health/v1/report";
+    private static final String PROBLEMS = "GET /slipway/v1/problems";
     private final FakeDoor door = new FakeDoor();
 
     @AfterEach
@@ -36,6 +37,39 @@ class HealthTest {
         assertThat(run.out()).contains("10.0.0.1  slipway-log  unhealthy  no member leads");
         assertThat(run.err()).contains("1 of 1 nodes is unhealthy");
         assertThat(CommandRun.of(door, "health", "--json").out()).contains("\"Output\"");
+    }
+
+    @Test
+    void onlyCriticalProblemsFail() {
+        door.on(REPORT, 200, report(0, "leads")).on(PROBLEMS, 200, problems("critical"));
+        CommandRun run = CommandRun.of(door, "health");
+
+        assertThat(run.exitCode()).isEqualTo(1);
+        assertThat(run.out())
+                .contains(
+                        "1 critical, 0 warnings",
+                        "critical   shop.report: job-failed, for 5",
+                        "its last run failed",
+                        "next: slipway job log shop.report",
+                        "Not checked  agent 10.0.0.2");
+        assertThat(CommandRun.of(door, "health", "--json").out()).contains("\"Nodes\"", "job-failed");
+        assertThat(CommandRun.of(door, "health", "--nodes").exitCode()).isZero();
+    }
+
+    @Test
+    void warningsAreShownAndDoNotFail() {
+        door.on(REPORT, 200, report(0, "leads")).on(PROBLEMS, 200, problems("warning"));
+        CommandRun run = CommandRun.of(door, "health");
+
+        assertThat(run.exitCode()).isZero();
+        assertThat(run.out()).contains("warning    shop.report");
+    }
+
+    private static String problems(String severity) {
+        return """
+            {"problems":[{"kind":"job-failed","severity":"%s","subject":"shop.report","cause":"its last run failed",
+              "since":"2026-01-01T00:00:00Z","next":"slipway job log shop.report"}],
+             "unchecked":["agent 10.0.0.2"],"at":"2026-01-01T00:05:00Z"}""".formatted(severity);
     }
 
     @Test

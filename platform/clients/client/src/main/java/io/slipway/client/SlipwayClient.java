@@ -151,6 +151,11 @@ public final class SlipwayClient {
         return new Capacity(api);
     }
 
+    /** Everything that needs a person. A cluster of 0.1.0 answers with status 404. */
+    public ProblemReport problems() {
+        return new ProblemReport(api.get("/slipway/v1/problems"));
+    }
+
     /** The health of all nodes. */
     public Health health() {
         return new Health(api.get("/system/health/v1/report"));

@@ -167,7 +167,7 @@ public final class Autoscaler {
         }
         proxies.watch(LOG_NAME, watches);
         long nanos = loop.clock().nanoTime();
-        health = UNIT.unlessAny(
+        health = UNIT.reporting(
                 sessions.values().stream()
                         .flatMap(session -> session.checkTrouble(nanos).stream())
                         .toList(),

@@ -6,6 +6,7 @@ import io.slipway.autoscale.rule.Reading;
 import io.slipway.autoscale.rule.Situation;
 import io.slipway.autoscale.rule.Verdict;
 import io.slipway.marathonapi.PathId;
+import io.slipway.runtime.health.Problem;
 import io.slipway.runtime.health.Trouble;
 import java.time.Duration;
 import java.time.Instant;
@@ -76,7 +77,7 @@ final class Session {
     }
 
     /** Why the app has not followed its load for minutes; empty if it has. Called at each tick. */
-    Optional<String> checkTrouble(long nanos) {
+    Optional<Problem> checkTrouble(long nanos) {
         trouble.attempted(
                 outcome()
                         .filter(last -> last.rule() == Verdict.Rule.ERROR || last.rule() == Verdict.Rule.NO_DATA)
@@ -86,7 +87,9 @@ final class Session {
         return Optional.of(trouble.lasting(nanos))
                 .filter(why -> !why.isEmpty())
                 .map(why -> app + " does not follow its load: " + why
-                        + "; check the source of its metrics, or change its 'autoscale'");
+                        + "; check the source of its metrics, or change its 'autoscale'")
+                .map(why -> Problem.critical("autoscale-failing", app.toString(), why, "slipway app autoscale " + app)
+                        .withPath(app.toString()));
     }
 
     Optional<Outcome> outcome() {

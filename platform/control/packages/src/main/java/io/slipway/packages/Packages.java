@@ -154,7 +154,7 @@ public final class Packages implements AutoCloseable {
             return UNIT.unwell(waiting + " requests wait for its " + WORKERS + " threads, and more are refused");
         }
         return Files.isReadable(universe)
-                ? UNIT.unlessAny(copying.problems(), waiting + " requests wait")
+                ? UNIT.reporting(copying.problems(), waiting + " requests wait")
                 : UNIT.unwell("the packages that come with the distribution cannot be read at " + universe
                         + "; reinstall the distribution");
     }

@@ -114,7 +114,11 @@ public final class TrafficApi implements HttpHandler, AutoCloseable {
                         one -> new Refusal(
                                 one.get("app").text(),
                                 one.get("configuredAt").text(),
-                                one.get("reason").text())));
+                                one.get("reason").text())),
+                report.list(
+                        "faults",
+                        one -> new Proxies.Fault(
+                                one.get("app").text(), one.get("reason").text())));
     }
 
     private static String name(JsonPart json) {

@@ -54,6 +54,8 @@ import io.slipway.packages.PackagesConfig;
 import io.slipway.packages.http.CosmosHandler;
 import io.slipway.probes.AgentImages;
 import io.slipway.probes.TaskCommands;
+import io.slipway.problems.ProblemSources;
+import io.slipway.problems.ProblemsApi;
 import io.slipway.replication.raft.LogTls;
 import io.slipway.routing.EndpointsApi;
 import io.slipway.routing.ServiceProxy;
@@ -119,6 +121,7 @@ public final class Components {
             Wiring.running(TrafficApi.COMPONENT, Components::traffic),
             Wiring.serving(OverviewApi.COMPONENT, Components::overview),
             Wiring.serving(CapacityApi.COMPONENT, Components::capacity),
+            Wiring.running(ProblemsApi.COMPONENT, Components::problems),
             Wiring.serving(UiPages.COMPONENT, context -> new UiPages()),
             Wiring.serving(IndexPage.COMPONENT, context -> new IndexPage()));
 
@@ -275,21 +278,37 @@ public final class Components {
                 base.process().clock());
     }
 
+    private static Started problems(Wiring.Context context) {
+        SharedComponents shared = context.shared();
+        Scheduler scheduler = shared.scheduler();
+        ProblemSources sources = new ProblemSources(
+                () -> scheduler.api().isLeading() ? Optional.of(scheduler.snapshot()) : Optional.empty(),
+                scheduler.proxies()::balancers,
+                shared.jobs()::read,
+                shared.jobs()::waitReason,
+                shared.master()::view,
+                clusterHealth(context)::ask);
+        return shared.problems().watch(sources, shared.usage());
+    }
+
     private static HttpHandler health(Wiring.Context context) {
+        return new HealthApi(clusterHealth(context), Distribution.VERSION);
+    }
+
+    private static ClusterHealth clusterHealth(Wiring.Context context) {
         Foundation base = context.base();
         MastersHealth masters = new MastersHealth(
                 base.config().membership().self(),
                 base.config().master().hostname(),
                 base.home().resolve(""),
                 base.raft(),
-                context.units());
-        return new HealthApi(
-                new ClusterHealth(
-                        masters::masters,
-                        context.shared().master(),
-                        context.agents()::find,
-                        base.process().clock()),
-                Distribution.VERSION);
+                context.units(),
+                base::toMaster);
+        return new ClusterHealth(
+                masters,
+                context.shared().master(),
+                context.agents()::find,
+                base.process().clock());
     }
 
     private static HttpHandler events(Wiring.Context context) {

@@ -186,6 +186,14 @@ public final class ControlPlane {
                 : door;
     }
 
+    /** To the front door of another master, as a node of the cluster. */
+    static HttpTransport toMaster(Config config, URI door) {
+        return asNode(
+                config,
+                new NetworkTransport(
+                        door, CONNECT_LIMIT, ANSWER_LIMIT, config.tls().map(Tls::masters)));
+    }
+
     /** Without TLS, nodes identify themselves by the join token. */
     private static HttpTransport asNode(Config config, HttpTransport transport) {
         return config.auth()

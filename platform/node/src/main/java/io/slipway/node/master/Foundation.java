@@ -1,6 +1,8 @@
 package io.slipway.node.master;
 
 import io.slipway.events.EventFile;
+import io.slipway.http.HttpTransport;
+import io.slipway.http.RecentTransports;
 import io.slipway.membership.LeaderLocation;
 import io.slipway.membership.Leadership;
 import io.slipway.membership.LogMembership;
@@ -14,6 +16,7 @@ import io.slipway.replication.ReplicatedLog;
 import io.slipway.replication.raft.RaftLog;
 import io.slipway.runtime.component.ComponentContext;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -33,8 +36,10 @@ record Foundation(
         ReplicatedLog log,
         Leadership leadership,
         ComponentContext shared,
-        EventFile events) {
+        EventFile events,
+        RecentTransports masters) {
     private static final Duration READY_LIMIT = Duration.ofSeconds(60);
+    private static final int MASTERS_MAX = 16;
 
     /** @param schedules whether the scheduler has taken over */
     static Foundation open(
@@ -52,12 +57,28 @@ record Foundation(
         Leadership.Self self = new Leadership.Self(config.membership().self(), config.frontDoor());
         Leadership leadership =
                 new Leadership(self, shared.loop(), log, raft::leader, schedules, raft::majorityContactMs, onFailure);
-        return new Foundation(process, config, home, raft, log, leadership, shared, process.openEventLog(home));
+        return new Foundation(
+                process,
+                config,
+                home,
+                raft,
+                log,
+                leadership,
+                shared,
+                process.openEventLog(home),
+                new RecentTransports(door -> ControlPlane.toMaster(config, door), MASTERS_MAX));
     }
 
     /** The context of a component with an event loop of its own. */
     ComponentContext component(String name) {
         return process.component(name, events);
+    }
+
+    /** Reaches the front door of a member of the log, as a node of the cluster; empty while its address is not known. */
+    Optional<HttpTransport> toMaster(String id) {
+        return Optional.ofNullable(raft.doors().get(id))
+                .or(() -> leadership.url(id))
+                .map(masters::to);
     }
 
     /** From now on the components get the state of the cluster. */

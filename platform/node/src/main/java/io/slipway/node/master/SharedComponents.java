@@ -24,6 +24,7 @@ import io.slipway.membership.MissingLeader;
 import io.slipway.node.process.Distribution;
 import io.slipway.node.process.Home;
 import io.slipway.node.process.ProcessContext;
+import io.slipway.problems.ClusterProblems;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.events.EventLog;
@@ -61,6 +62,7 @@ record SharedComponents(
         Enforcement enforcement,
         Started plans,
         UsageFeed usage,
+        ClusterProblems problems,
         ClusterNames names,
         NodeNetwork network) {
     /** @param leader the components of the leader, as a node of the cluster */
@@ -113,6 +115,7 @@ record SharedComponents(
                         new Inventories(master, scheduler, jobs, auth)),
                 plans,
                 new UsageFeed(),
+                new ClusterProblems(base.component("problems"), log),
                 names,
                 network(base, names, leader));
     }

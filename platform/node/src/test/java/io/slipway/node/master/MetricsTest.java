@@ -20,6 +20,7 @@ import io.slipway.master.Gauges;
 import io.slipway.membership.LogMetrics;
 import io.slipway.node.process.ProcessContext;
 import io.slipway.packages.http.CosmosHandler;
+import io.slipway.problems.ClusterMeters;
 import io.slipway.replication.MeasuredLog;
 import io.slipway.runtime.metrics.Meter;
 import io.slipway.runtime.metrics.Metrics;
@@ -51,6 +52,7 @@ class MetricsTest {
                     Gauges.METERS,
                     SchedulerMeters.ALL,
                     JobsMeters.ALL,
+                    ClusterMeters.ALL,
                     Autoscaler.METERS,
                     CosmosHandler.METERS,
                     AgentMeters.ALL,

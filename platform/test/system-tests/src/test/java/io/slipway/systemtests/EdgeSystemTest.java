@@ -79,6 +79,8 @@ class EdgeSystemTest {
                             .said())
                     .contains("issuer=CN", "Pebble");
 
+            assertThat(cluster.awaitProblem("route-refused:/another").toString())
+                    .contains("/web has it");
             cli("secret", "delete", CERTIFICATE);
             killTheProgram();
             assertThat(cli("edge", "list")).contains("/another does not get localhost");

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Metrics, health, events and the diagnostics archive of a running cluster. */
-@SystemTest(seconds = 60)
+@SystemTest(seconds = 75)
 class ObserveSystemTest {
     private static final Duration SOON = Duration.ofSeconds(30);
     private static final String SECRET = "planted-9f2c-password";
@@ -49,6 +49,62 @@ class ObserveSystemTest {
             decisionsAreKept(slipway);
             theArchiveHoldsNoSecret(slipway);
         }
+    }
+
+    @Test
+    void statusHealthAndMetricsShowOneListOfProblems() {
+        try (Slipway slipway = Slipway.up(folder.resolve("home"))) {
+            String web =
+                    "{'id':'/web','cmd':'sleep 3600','cpus':0.01,'mem':16,'portDefinitions':[{'labels':{'VIP_0':'web'}}]}";
+            post(slipway, "/v2/apps", web);
+            post(
+                    slipway,
+                    "/v2/pods",
+                    "{'id':'/crashing','containers':[{'name':'a','resources':{'cpus':0.1,'mem':32},"
+                            + "'exec':{'command':{'shell':'exit 3'}}}]}");
+            post(slipway, "/v1/jobs", "{'id':'report','run':{'cmd':'exit 1','cpus':0.1,'mem':32,'disk':0}}");
+            post(slipway, "/v1/jobs/report/runs", "");
+            Slipway.await(
+                    "the deployment",
+                    SOON,
+                    () -> slipway.get("/v2/deployments").body().contains("/web") ? null : true);
+            post(
+                    slipway,
+                    "/slipway/v1/releases",
+                    "{'strategy':'canary','steps':[{'weight':10,'approval':true}],'minRunningSeconds':0,'apps':["
+                            + web.replace("3600", "3601") + "]}");
+
+            assertThat(slipway.awaitProblem("app-failing:/crashing").toString()).contains("slipway pod ");
+            assertThat(slipway.awaitProblem("vip-refused:/web").path("path").asText())
+                    .isEqualTo("/web");
+            String log = slipway.awaitProblem("job-failed:report").path("next").asText();
+            String promote =
+                    slipway.awaitProblem("release-waiting:/web").path("next").asText();
+            Slipway.Outcome health = slipway.cli("health");
+            assertThat(health.exitCode()).isEqualTo(1);
+            assertThat(health.out()).contains("/crashing: app-failing", "/web: vip-refused", log, promote);
+            assertThat(slipway.cli("status").out()).contains("1, 0 runs active, 1 failed", log, promote);
+            assertThat(slipway.get("/metrics/prometheus").body())
+                    .contains(
+                            "app_instances_wanted{app=\"/crashing\"} 1.0",
+                            "job_failing{job_id=\"report\"} 1.0",
+                            "node_disk_free_bytes{");
+
+            assertThat(slipway.cli(promote.replace("slipway ", "").split(" ")).exitCode())
+                    .isZero();
+            slipway.send("DELETE", "/v2/pods/crashing?force=true", "");
+            Slipway.await(
+                    "the end of both problems and their series",
+                    SOON,
+                    () -> slipway.get("/metrics/prometheus").body().matches("(?s).*(/crashing|kind=.release-waiting).*")
+                            ? null
+                            : true);
+        }
+    }
+
+    private static void post(Slipway slipway, String path, String json) {
+        HttpResponse<String> response = slipway.send("POST", path, json.replace('\'', '"'));
+        assertThat(response.statusCode()).as(response.body()).isLessThan(300);
     }
 
     @Test

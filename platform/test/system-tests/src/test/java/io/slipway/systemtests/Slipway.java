@@ -264,6 +264,19 @@ final class Slipway implements AutoCloseable {
         }
     }
 
+    /** Waits for a problem whose id begins with this text. */
+    JsonNode awaitProblem(String id) {
+        return await(
+                "the problem " + id,
+                Duration.ofMinutes(3),
+                () -> json("/slipway/v1/problems")
+                        .path("problems")
+                        .valueStream()
+                        .filter(problem -> problem.path("id").asText().startsWith(id))
+                        .findFirst()
+                        .orElse(null));
+    }
+
     /** The running tasks of an app. */
     List<JsonNode> running(String app) {
         List<JsonNode> running = new ArrayList<>();

@@ -27,7 +27,7 @@ abstract class UiPagesAndLimits extends UiPart {
         send(
                 "POST",
                 "/v2/apps",
-                "{'id':'/shop/payments','cmd':'echo cannot reach the bank >&2; exit 3','cpus':0.1,'mem':32,'backoffSeconds':5,'backoffFactor':4}");
+                "{'id':'/shop/payments','cmd':'echo cannot reach the bank >&2; exit 3','cpus':0.1,'mem':32,'backoffSeconds':1,'backoffFactor':4}");
         send(
                 "POST",
                 "/v2/apps",

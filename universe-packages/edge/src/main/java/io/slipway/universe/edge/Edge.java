@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,6 +33,7 @@ final class Edge {
     private final Certificates certificates;
     private final RoutePlanner planner;
     private volatile Routes routes;
+    private volatile List<String> ownFaults = List.of();
     private boolean hasApps;
     private @Nullable String thumbprint;
     private List<String> ofAcme = List.of();
@@ -87,6 +89,13 @@ final class Edge {
         apply();
     }
 
+    /** All that it cannot do, each with the id of the app that it concerns; empty if it concerns none. */
+    Map<String, String> faults() {
+        Map<String, String> all = new TreeMap<>(routes.faults());
+        ownFaults.forEach(fault -> all.put(fault, ""));
+        return all;
+    }
+
     List<Routes.Refused> refused() {
         return routes.refused();
     }
@@ -117,6 +126,7 @@ final class Edge {
         problems.stream()
                 .filter(problem -> !state.problems().contains(problem))
                 .forEach(problem -> LOG.warn("{}", problem));
+        ownFaults = List.copyOf(problems.subList(routes.faults().size(), problems.size()));
         state = new State(serves, routes.all(), certificates.all(), problems);
     }
 }

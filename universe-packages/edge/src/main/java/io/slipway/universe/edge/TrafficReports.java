@@ -44,6 +44,13 @@ final class TrafficReports {
                                 .map(TrafficReports::json)
                                 .toList()))
                 .with(
+                        "faults",
+                        Json.array(edge.faults().entrySet().stream()
+                                .map(fault -> Json.object()
+                                        .with("app", fault.getValue())
+                                        .with("reason", fault.getKey()))
+                                .toList()))
+                .with(
                         "tasks",
                         Json.array(wanted.stream()
                                 .map(task -> json(task, known.getOrDefault(task, Traffic.NONE)))

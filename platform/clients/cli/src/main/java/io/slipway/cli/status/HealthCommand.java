@@ -3,27 +3,33 @@ package io.slipway.cli.status;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
+import io.slipway.cli.terminal.Format;
 import io.slipway.cli.terminal.State;
 import io.slipway.cli.terminal.Table;
 import io.slipway.client.Health;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Shows the health of all nodes and their components. */
+/** Shows the health of all nodes and the list of problems. */
 @Command(
         name = "health",
-        description = "Shows the health of the nodes, and what is wrong with unhealthy ones.",
+        description = "Shows the health of the nodes, and all problems with their cause and the next command.",
         footer = {
-            "%nExit codes: 0 all nodes are healthy, 1 at least one is not.",
+            "%nExit codes: 0 nothing is wrong, or there are only warnings; 1 a critical problem or an unhealthy node.",
             "%nExamples:",
             "  slipway health",
             "  slipway health --units    show every component of every node",
-            "  slipway health --json     print the report in the format of DC/OS"
+            "  slipway health --nodes    only the nodes count, whatever apps and jobs do",
+            "  slipway health --json     print the report in the format of DC/OS, and the problems"
         })
 public final class HealthCommand extends ApiCommand {
     @Option(names = "--units", description = "Show every component of every node.")
     private boolean units;
+
+    @Option(names = "--nodes", description = "Leave out the list of problems: only unhealthy nodes give exit code 1.")
+    private boolean nodesOnly;
 
     /** @param context the environment of the command */
     public HealthCommand(Context context) {
@@ -33,15 +39,23 @@ public final class HealthCommand extends ApiCommand {
     @Override
     protected void run() {
         Health health = client().health();
+        ProblemLines problems = nodesOnly ? new ProblemLines(Optional.empty()) : ProblemLines.of(client());
         if (json()) {
-            terminal().json(health.json());
+            terminal().json(problems.addTo(health.json()));
         } else {
             print(health);
+            if (!problems.all().isEmpty() || !problems.unchecked().isEmpty()) {
+                terminal().line("");
+                problems.print(terminal(), Integer.MAX_VALUE);
+            }
         }
         long unhealthy = health.nodes().stream().filter(node -> !node.healthy()).count();
         if (unhealthy > 0) {
             throw new CommandException(unhealthy + " of " + health.nodes().size() + " nodes "
                     + (unhealthy == 1 ? "is" : "are") + " unhealthy");
+        }
+        if (problems.critical() > 0) {
+            throw new CommandException("the cluster has " + Format.count(problems.critical(), "critical problem"));
         }
     }
 

@@ -1,11 +1,11 @@
 package io.slipway.cli.status;
 
-import io.slipway.cli.app.WaitReasons;
 import io.slipway.cli.connection.UiLinks;
 import io.slipway.cli.terminal.Format;
 import io.slipway.cli.terminal.Terminal;
 import io.slipway.client.App;
 import io.slipway.client.Deployment;
+import io.slipway.client.Job;
 import io.slipway.client.Node;
 import io.slipway.client.Pod;
 import io.slipway.client.QueueEntry;
@@ -23,6 +23,8 @@ import java.util.List;
  * @param pods its pods
  * @param deployments the running deployments
  * @param queue the launch queue
+ * @param jobs its jobs
+ * @param problems what needs a person
  */
 public record StatusPage(
         String url,
@@ -31,9 +33,11 @@ public record StatusPage(
         List<App> apps,
         List<Pod> pods,
         List<Deployment> deployments,
-        List<QueueEntry> queue) {
-    /** How many waiting apps are listed. */
-    private static final int WAITING_SHOWN = 10;
+        List<QueueEntry> queue,
+        List<Job> jobs,
+        ProblemLines problems) {
+    /** How many problems are listed. */
+    private static final int PROBLEMS_SHOWN = 10;
 
     /** Copies the lists. */
     public StatusPage {
@@ -42,6 +46,7 @@ public record StatusPage(
         pods = List.copyOf(pods);
         deployments = List.copyOf(deployments);
         queue = List.copyOf(queue);
+        jobs = List.copyOf(jobs);
     }
 
     /** Queries the cluster. */
@@ -53,13 +58,19 @@ public record StatusPage(
                 client.apps().list(),
                 client.pods().list(),
                 client.deployments().list(),
-                client.queue().list());
+                client.queue().list(),
+                jobs(client),
+                ProblemLines.of(client));
+    }
+
+    private static List<Job> jobs(SlipwayClient client) {
+        return ProblemLines.ifServed(client.jobs()::list).orElse(List.of());
     }
 
     /** Prints the page. */
     public void print(Terminal terminal, boolean json) {
         if (json) {
-            terminal.json(json());
+            terminal.json(problems.addTo(json()));
             return;
         }
         terminal.line("Slipway " + version + " at " + url);
@@ -73,20 +84,17 @@ public record StatusPage(
         if (!pods.isEmpty()) {
             terminal.line("Pods         " + pods.size() + ", " + Format.count(podsRunning(), "instance") + " running");
         }
+        terminal.line("Jobs         "
+                + (jobs.isEmpty()
+                        ? "none"
+                        : jobs.size() + ", " + Format.count(activeRuns(), "run") + " active, " + failedJobs()
+                                + " failed"));
         terminal.line("Deployments  " + (deployments.isEmpty() ? "none" : deployments.size() + " running"));
-        List<QueueEntry> waiting =
-                queue.stream().filter(entry -> entry.count() > 0).toList();
-        for (QueueEntry entry : waiting.subList(0, Math.min(WAITING_SHOWN, waiting.size()))) {
-            terminal.line("Waiting      " + entry.appId() + ", " + Format.count(entry.count(), "instance") + ": "
-                    + WaitReasons.of(entry).get(0));
+        long waiting = queue.stream().mapToLong(QueueEntry::count).sum();
+        if (waiting > 0) {
+            terminal.line("Waiting      " + Format.count(waiting, "instance") + "; 'slipway app list' says why");
         }
-        if (waiting.size() > WAITING_SHOWN) {
-            terminal.line("             and " + (waiting.size() - WAITING_SHOWN) + " more: 'slipway app list'");
-        }
-        apps.stream()
-                .filter(app -> app.unhealthy() > 0)
-                .forEach(app ->
-                        terminal.line("Unhealthy    " + app.id() + ": see 'slipway app status " + app.id() + "'"));
+        problems.print(terminal, PROBLEMS_SHOWN);
         terminal.line("More         " + UiLinks.dashboard(url));
     }
 
@@ -107,6 +115,9 @@ public record StatusPage(
                 .with("tasksRunning", running())
                 .with("pods", pods.size())
                 .with("podInstancesRunning", podsRunning())
+                .with("jobs", jobs.size())
+                .with("jobRunsActive", activeRuns())
+                .with("jobsFailed", failedJobs())
                 .with(
                         "deployments",
                         Json.array(deployments.stream().map(Deployment::json).toList()))
@@ -125,6 +136,16 @@ public record StatusPage(
 
     private double total(String resource) {
         return nodes.stream().mapToDouble(node -> node.total(resource)).sum();
+    }
+
+    private long activeRuns() {
+        return jobs.stream().mapToLong(job -> job.activeRuns().size()).sum();
+    }
+
+    private long failedJobs() {
+        return problems.all().stream()
+                .filter(problem -> problem.kind().equals("job-failed"))
+                .count();
     }
 
     private long podsRunning() {

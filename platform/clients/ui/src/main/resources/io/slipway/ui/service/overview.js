@@ -5,12 +5,18 @@ import { useData } from '../core/data.js';
 import { count, mebibytes, number, sentence } from '../core/format.js';
 import { links } from '../core/router.js';
 import { may } from '../core/session.js';
-import { cause } from '../pages/dashboard.js';
 import { Bar, Card, Facts, Folded, Note, Time, tone } from '../parts/basics.js';
 import { LastEvents } from '../parts/events.js';
 import { RunningDeployment } from './deployments.js';
 import { Addresses } from './endpoints.js';
 import { RetryNow } from './waiting.js';
+
+/** Where the cause of a service's status can be seen. */
+function cause({ id, status }) {
+  if (status === 'waiting') return { to: links.service(id, 'waiting'), text: 'Why it waits' };
+  if (status === 'failing' && may.readFiles(id)) return { to: links.service(id, 'logs'), text: 'Read the log' };
+  return { to: links.service(id, 'instances'), text: 'Instances' };
+}
 
 const LABELS_MAX = 12;
 

@@ -6,6 +6,7 @@ import { go, links } from '../core/router.js';
 import { may } from '../core/session.js';
 import { Action, Input } from '../parts/actions.js';
 import { Card, groupCrumbs, Heading, Loaded, Tabs } from '../parts/basics.js';
+import { ServiceProblems } from '../parts/problems.js';
 import { EventList } from '../parts/events.js';
 import { Configuration } from './configuration.js';
 import { Deployments } from './deployments.js';
@@ -82,6 +83,7 @@ export function Page({ parts, query }) {
     <//>
     <${Loaded} state=${state}>${() => html`
       <${Tabs} of=${tabs} current=${shown.id} />
+      ${shown === tabs[0] && html`<${ServiceProblems} id=${id} />`}
       ${spec && html`<${shown.View} service=${service} spec=${spec} query=${query} />`}`}
     <//>`;
 }

@@ -183,6 +183,6 @@ public final class Operations {
         if (run == null) {
             throw new ApiError(404, "Job Run not found: job '" + job + "' has no active run '" + id + "'");
         }
-        return Runs.stop(changes, run, "it was stopped on request");
+        return Runs.stop(changes, run, Run.STOPPED_ON_REQUEST);
     }
 }

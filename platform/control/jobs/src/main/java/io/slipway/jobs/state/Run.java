@@ -57,6 +57,9 @@ public record Run(
         SKIPPED
     }
 
+    /** The reason of a run that a user has ended. */
+    public static final String STOPPED_ON_REQUEST = "it was stopped on request";
+
     /** The number of tasks that are kept. A run that always fails has more. */
     static final int ATTEMPTS_MAX = 20;
 

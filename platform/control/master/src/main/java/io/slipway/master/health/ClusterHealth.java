@@ -11,6 +11,7 @@ import io.slipway.master.view.AgentView;
 import io.slipway.master.view.MasterView;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.agent.AgentInfo;
+import io.slipway.runtime.health.Problem;
 import io.slipway.runtime.health.UnitHealth;
 import io.slipway.runtime.time.Clock;
 import java.time.Duration;
@@ -23,15 +24,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the health of every node of the cluster: this master, the other masters as far as their state is known here,
- * and the agents over their API, with the reason for each agent that does not respond. A report is cached for some
- * seconds, so that many clients do not cause many requests to agents. Thread-safe.
+ * Asks every node of the cluster for its health, and gives the reason for each one that does not respond. A report is
+ * cached for some seconds, so that many clients do not cause many requests to nodes. Thread-safe.
  */
 public final class ClusterHealth {
+    /** Begins the reason why an agent whose address has changed gets no tasks. */
+    public static final String WRONG_ADDRESS = "does not answer at its address ";
+
     static final UnitHealth.Unit AGENT = new UnitHealth.Unit(
             "slipway-agent", "Slipway Agent", "Runs the tasks of the node and tells the master of them");
 
@@ -40,15 +43,28 @@ public final class ClusterHealth {
     /** Asking many agents takes longer, so it is done less often. */
     private static final Duration CACHE_TIME_PER_AGENT = Duration.ofMillis(5);
 
-    private static final long ANSWER_SECONDS = 5;
+    static final long ANSWER_SECONDS = 5;
     private static final int ASKED_AT_ONCE = 32;
     private static final String PUBLIC_ROLE = "slave_public";
-    private final Supplier<List<NodeHealth>> masters;
+    private static final String LOOK = "ssh " + Problem.THIS_NODE + " systemctl status slipway-agent";
+    private final Masters masters;
     private final MasterAccess master;
     private final Agents agents;
     private final Clock clock;
     private @Nullable Gathered last;
     private volatile Duration cacheTime = CACHE_TIME;
+
+    /** The health of the masters, this one first. */
+    @FunctionalInterface
+    public interface Masters {
+        /** As far as this master knows it. */
+        List<NodeHealth> known();
+
+        /** With the units that the others report. */
+        default CompletableFuture<List<NodeHealth>> ask() {
+            return CompletableFuture.completedFuture(known());
+        }
+    }
 
     /** Finds the handler that forwards requests to an agent. */
     @FunctionalInterface
@@ -75,7 +91,7 @@ public final class ClusterHealth {
      * @param masters this master first, then the others
      * @param agents forwards requests to agents
      */
-    public ClusterHealth(Supplier<List<NodeHealth>> masters, MasterAccess master, Agents agents, Clock clock) {
+    public ClusterHealth(Masters masters, MasterAccess master, Agents agents, Clock clock) {
         this.masters = masters;
         this.master = master;
         this.agents = agents;
@@ -84,7 +100,7 @@ public final class ClusterHealth {
 
     /** This node. */
     NodeHealth own() {
-        return masters.get().get(0);
+        return masters.known().get(0);
     }
 
     /** All nodes. */
@@ -100,15 +116,19 @@ public final class ClusterHealth {
 
     private CompletableFuture<Report> gather() {
         Instant at = clock.now();
-        List<NodeHealth> own = masters.get();
         return master.view()
-                .thenCompose(this::agents)
-                .exceptionally(notLeading -> List.of()) // a unit of this master reports that
-                .thenApply(asked -> {
-                    List<NodeHealth> all = new ArrayList<>(own);
-                    all.addAll(asked);
-                    return new Report(NodeHealth.merged(all), at);
-                });
+                .thenComposeAsync(this::ask)
+                .exceptionally(notLeading -> masters.known()) // a unit of this master reports that
+                .thenApply(all -> new Report(NodeHealth.merged(all), at));
+    }
+
+    /** Asks all masters and the agents of this view now. A master and an agent on one machine stay two entries. */
+    public CompletableFuture<List<NodeHealth>> ask(MasterView view) {
+        return masters.ask()
+                .thenCombine(
+                        agents(view),
+                        (first, rest) ->
+                                Stream.concat(first.stream(), rest.stream()).toList());
     }
 
     private CompletableFuture<List<NodeHealth>> agents(MasterView view) {
@@ -129,11 +149,13 @@ public final class ClusterHealth {
                             "has not registered with the new master yet; check that its machine and its network are"
                                     + " up")));
             view.unreachable()
-                    .forEach(agent -> all.add(absent(
-                            agent.info().id(),
-                            agent.info(),
-                            "has not responded since " + agent.since()
-                                    + "; check that its machine and its network are up")));
+                    .forEach(
+                            agent -> all.add(
+                                    absent(
+                                            agent.info().id(),
+                                            agent.info(),
+                                            "has not responded since " + agent.since()
+                                                    + "; check that its machine and its network are up, or give it up with 'slipway node remove'")));
             return all;
         });
     }
@@ -173,22 +195,14 @@ public final class ClusterHealth {
             return unwell(agent, "the agent answered with status " + answer.status());
         }
         try {
-            List<UnitHealth> units = new ArrayList<>();
+
             JsonNode page = Json.parse(full.body());
             if (isOfAnother(page, agent.info())) {
                 return unwell(agent, "another agent answers at its address");
             }
-            for (JsonNode unit : page.path("units")) {
-                units.add(new UnitHealth(
-                        unit.path("id").asText(),
-                        unit.path("name").asText(),
-                        unit.path("description").asText(),
-                        unit.path("health").asInt(1) == 0,
-                        unit.path("output").asText()));
-            }
-            return node(agent.id(), agent.info(), units);
+            return node(agent.id(), agent.info(), ReportedUnits.read(page), true);
         } catch (JsonException e) {
-            return unwell(agent, "the agent's response is not JSON: " + e.getMessage());
+            return unwell(agent, "the agent's response cannot be read: " + e.getMessage());
         }
     }
 
@@ -200,15 +214,17 @@ public final class ClusterHealth {
 
     private static NodeHealth unwell(AgentView agent, String why) {
         String idle = agent.active() && agent.notOffered() != null ? ". It gets no tasks: " + agent.notOffered() : "";
-        return node(agent.id(), agent.info(), List.of(AGENT.unwell(why + idle)));
+        String next = idle.contains(WRONG_ADDRESS) ? "slipway install deploy" : LOOK;
+        return node(agent.id(), agent.info(), List.of(NodeHealth.down(AGENT, why + idle, next)), false);
     }
 
     private static NodeHealth absent(@Nullable AgentId id, AgentInfo info, String why) {
-        return node(id, info, List.of(AGENT.unwell("agent " + info.hostname() + " " + why)));
+        return node(id, info, List.of(NodeHealth.down(AGENT, "agent " + info.hostname() + " " + why, LOOK)), false);
     }
 
-    private static NodeHealth node(@Nullable AgentId id, AgentInfo info, List<UnitHealth> units) {
+    private static NodeHealth node(@Nullable AgentId id, AgentInfo info, List<UnitHealth> units, boolean answered) {
         String role = info.resources().roles().contains(PUBLIC_ROLE) ? "agent_public" : "agent";
-        return new NodeHealth(false, role, info.hostname(), info.hostname(), id == null ? "" : id.value(), units);
+        return new NodeHealth(
+                false, role, info.hostname(), info.hostname(), id == null ? "" : id.value(), units, answered);
     }
 }

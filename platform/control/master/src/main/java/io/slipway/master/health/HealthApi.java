@@ -12,6 +12,7 @@ import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.Need;
 import io.slipway.http.paths.Shows;
+import io.slipway.http.paths.Sight;
 import io.slipway.json.Json;
 import io.slipway.runtime.health.UnitHealth;
 import java.util.List;
@@ -49,7 +50,7 @@ public final class HealthApi implements HttpHandler {
     public HealthApi(ClusterHealth cluster, String version) {
         this.cluster = cluster;
         this.version = version;
-        router.on("GET", "/", (request, path) -> CompletableFuture.completedStage(own()))
+        router.on("GET", "/", (request, path) -> CompletableFuture.completedStage(own(Sight.of(request))))
                 .on("GET", "/units", (request, path) -> answer(report -> json(unitList(units(report.nodes())))))
                 .on("GET", "/units/{unit}", (request, path) -> answer(report -> unit(report, path.get("unit"))))
                 .on(
@@ -87,9 +88,12 @@ public final class HealthApi implements HttpHandler {
         return router.handle(request);
     }
 
-    private HttpResponse own() {
+    private HttpResponse own(Sight sight) {
         NodeHealth own = cluster.own();
-        return new HealthPage(own.host(), own.ip(), version, own.role(), own.mesosId()).answer(own.units());
+        return new HealthPage(own.host(), own.ip(), version, own.role(), own.mesosId())
+                .answer(own.units().stream()
+                        .map(unit -> sight.isLimited() ? unit.withProblems(List.of()) : unit)
+                        .toList());
     }
 
     private CompletionStage<HttpResponse> answer(Function<ClusterHealth.Report, HttpResponse> page) {

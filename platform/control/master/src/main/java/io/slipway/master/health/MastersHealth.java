@@ -1,21 +1,30 @@
 package io.slipway.master.health;
 
+import io.slipway.http.HttpRequest;
+import io.slipway.http.HttpTransport;
+import io.slipway.json.Json;
 import io.slipway.replication.LogException;
 import io.slipway.replication.raft.MemberStatus;
 import io.slipway.replication.raft.RaftLog;
+import io.slipway.runtime.health.Problem;
+import io.slipway.runtime.health.Space;
 import io.slipway.runtime.health.UnitHealth;
+import io.slipway.runtime.loop.Failures;
 import java.io.IOException;
-import java.nio.file.FileStore;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-/** The health of this master, and of the others as far as its log knows it. Thread-safe. */
-public final class MastersHealth {
+/** The health of this master, and of the others as they and the log report it. Thread-safe. */
+public final class MastersHealth implements ClusterHealth.Masters {
     private static final long SILENT_MS = 10_000;
-    private static final long DISK_RESERVE_MAX = 2L << 30;
+    private static final String LOOK = "ssh " + Problem.THIS_NODE + " systemctl status slipway-master";
     private static final long MIB = 1 << 20;
     private static final UnitHealth.Unit LOG = new UnitHealth.Unit(
             "slipway-log", "Slipway Log", "Stores the state of the cluster on the disks of a majority of the masters");
@@ -27,14 +36,22 @@ public final class MastersHealth {
     private final Path folder;
     private final RaftLog log;
     private final Supplier<List<UnitHealth>> components;
+    private final Function<String, Optional<HttpTransport>> doors;
 
     /**
      * @param self its id among the members of the log
      * @param folder on the disk of the log
      * @param components the health of the other components of this master
+     * @param doors reaches the front door of another member; empty while its address is not known
      */
     public MastersHealth(
-            String self, String hostname, Path folder, RaftLog log, Supplier<List<UnitHealth>> components) {
+            String self,
+            String hostname,
+            Path folder,
+            RaftLog log,
+            Supplier<List<UnitHealth>> components,
+            Function<String, Optional<HttpTransport>> doors) {
+        this.doors = doors;
         this.self = self;
         this.hostname = hostname;
         this.folder = folder;
@@ -42,22 +59,63 @@ public final class MastersHealth {
         this.components = components;
     }
 
-    /** All masters, this one first. */
-    public List<NodeHealth> masters() {
+    @Override
+    public List<NodeHealth> known() {
         List<MemberStatus> members = members();
+        return Stream.concat(
+                        Stream.of(own(members)),
+                        others(members).map(member -> node(member, List.of(other(member)), false)))
+                .toList();
+    }
+
+    @Override
+    public CompletableFuture<List<NodeHealth>> ask() {
+        List<MemberStatus> members = members();
+        List<CompletableFuture<NodeHealth>> asked =
+                others(members).map(this::ask).toList();
+        return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new))
+                .thenApply(done -> Stream.concat(
+                                Stream.of(own(members)), asked.stream().map(CompletableFuture::join))
+                        .toList());
+    }
+
+    private CompletableFuture<NodeHealth> ask(MemberStatus member) {
+        UnitHealth seen = other(member);
+        Optional<HttpTransport> door = doors.apply(member.member().id());
+        if (!seen.healthy() || door.isEmpty()) {
+            return CompletableFuture.completedFuture(node(member, List.of(seen), false));
+        }
+        return door.get()
+                .send(HttpRequest.get("/system/health/v1"))
+                .thenApply(page -> page.status() == 200
+                        ? node(member, ReportedUnits.read(Json.parse(page.body())), true)
+                        : silent(member, "status " + page.status()))
+                .exceptionally(failure -> silent(member, Failures.cause(failure).toString()))
+                .completeOnTimeout(
+                        silent(member, "no response in time"), ClusterHealth.ANSWER_SECONDS, TimeUnit.SECONDS);
+    }
+
+    private static NodeHealth silent(MemberStatus member, String why) {
+        String cause = "master '" + member.member().id() + "' does not report its health at its front door: " + why;
+        return node(member, List.of(NodeHealth.down(LOG, cause, LOOK)), false);
+    }
+
+    private static NodeHealth node(MemberStatus member, List<UnitHealth> units, boolean answered) {
+        String host = member.member().host();
+        return new NodeHealth(isLeader(member), "master", host, host, "", units, answered);
+    }
+
+    private Stream<MemberStatus> others(List<MemberStatus> members) {
+        return members.stream().filter(member -> !isOwn(member));
+    }
+
+    private NodeHealth own(List<MemberStatus> members) {
         List<UnitHealth> units = new ArrayList<>(components.get());
         units.add(log(members));
         units.add(disk());
-        List<NodeHealth> masters = new ArrayList<>();
+
         boolean leads = members.stream().anyMatch(member -> isOwn(member) && isLeader(member));
-        masters.add(new NodeHealth(leads, "master", hostname, hostname, "", units));
-        for (MemberStatus member : members) {
-            if (!isOwn(member)) {
-                String host = member.member().host();
-                masters.add(new NodeHealth(isLeader(member), "master", host, host, "", List.of(other(member))));
-            }
-        }
-        return masters;
+        return new NodeHealth(leads, "master", hostname, hostname, "", units);
     }
 
     private List<MemberStatus> members() {
@@ -92,8 +150,11 @@ public final class MastersHealth {
     private static UnitHealth other(MemberStatus member) {
         String source = "as seen by the master that answers this request: ";
         if (member.silentMs() > SILENT_MS) {
-            return LOG.unwell(source + "has not responded for " + member.silentMs() / 1000
-                    + " s; check that it and the network are up");
+            return NodeHealth.down(
+                    LOG,
+                    "master '" + member.member().id() + "' has not responded for " + member.silentMs() / 1000
+                            + " s; check that it and the network are up",
+                    LOOK);
         }
         return LOG.well(source
                 + (isLeader(member) ? "leader" : "follower")
@@ -102,13 +163,13 @@ public final class MastersHealth {
 
     private UnitHealth disk() {
         try {
-            FileStore store = Files.getFileStore(folder);
-            long left = store.getUsableSpace();
-            long wanted = Math.min(store.getTotalSpace() / 20, DISK_RESERVE_MAX);
-            String state = left / MIB + " MiB of " + store.getTotalSpace() / MIB + " MiB are free";
-            return left < wanted
+            Space disk = Space.ofDisk(folder);
+            long wanted = disk.reserveBytes();
+            String state = disk.freeBytes() / MIB + " MiB of " + disk.sizeBytes() / MIB + " MiB are free";
+            UnitHealth health = disk.freeBytes() < wanted
                     ? DISK.unwell(state + ", expected at least " + wanted / MIB + " MiB; the log fails on a full disk")
                     : DISK.well(state);
+            return health.withSpaces(List.of(disk));
         } catch (IOException e) {
             return DISK.unwell("the disk of " + folder + " cannot be read: " + e);
         }

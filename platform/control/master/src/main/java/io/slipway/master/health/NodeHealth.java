@@ -1,5 +1,6 @@
 package io.slipway.master.health;
 
+import io.slipway.runtime.health.Problem;
 import io.slipway.runtime.health.UnitHealth;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -14,11 +15,26 @@ import java.util.Map;
  * @param ip its address, or the name by which others reach it; identifies the node
  * @param host its name
  * @param mesosId its agent id; empty if there is none
+ * @param answered whether the node itself has reported the units
  */
-public record NodeHealth(boolean leader, String role, String ip, String host, String mesosId, List<UnitHealth> units) {
+public record NodeHealth(
+        boolean leader, String role, String ip, String host, String mesosId, List<UnitHealth> units, boolean answered) {
+    /** The kind of problem of a node that does not answer. */
+    public static final String DOWN = "node-down";
+
     /** Copies the list. */
     public NodeHealth {
         units = List.copyOf(units);
+    }
+
+    /** As the node itself reports it. */
+    public NodeHealth(boolean leader, String role, String ip, String host, String mesosId, List<UnitHealth> units) {
+        this(leader, role, ip, host, mesosId, units, true);
+    }
+
+    /** The unit of a node that does not answer. */
+    static UnitHealth down(UnitHealth.Unit unit, String why, String next) {
+        return unit.reporting(List.of(Problem.critical(DOWN, Problem.THIS_NODE, why, next)), "");
     }
 
     /** Whether all its units are healthy. */
@@ -46,6 +62,7 @@ public record NodeHealth(boolean leader, String role, String ip, String host, St
                 both.set(same, unit);
             }
         }
-        return new NodeHealth(leader, role, ip, host, mesosId.isEmpty() ? other.mesosId : mesosId, both);
+        return new NodeHealth(
+                leader, role, ip, host, mesosId.isEmpty() ? other.mesosId : mesosId, both, answered && other.answered);
     }
 }

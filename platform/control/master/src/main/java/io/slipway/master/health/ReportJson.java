@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.runtime.health.UnitHealth;
 import java.time.Instant;
+import java.util.Comparator;
 
 /** The report with all units and nodes as JSON, with the field names of DC/OS. */
 final class ReportJson {
@@ -46,6 +47,7 @@ final class ReportJson {
         ObjectNode output = json.putObject("Output");
         node.units().stream()
                 .filter(one -> unit.isEmpty() || one.id().equals(unit))
+                .sorted(Comparator.comparing(UnitHealth::healthy).reversed()) // of two on one machine, the worse
                 .forEach(one -> output.put(one.id(), one.output()));
         return json.put("MesosID", node.mesosId());
     }

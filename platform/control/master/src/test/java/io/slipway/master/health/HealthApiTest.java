@@ -31,6 +31,8 @@ import io.slipway.mesosapi.agent.AgentInfo;
 import io.slipway.replication.NotLeadingException;
 import io.slipway.resources.Attributes;
 import io.slipway.resources.Resources;
+import io.slipway.runtime.health.Problem;
+import io.slipway.runtime.health.Space;
 import io.slipway.runtime.health.UnitHealth;
 import io.slipway.runtime.testing.SimulatedTime;
 import java.io.IOException;
@@ -156,6 +158,25 @@ class HealthApiTest {
                         .path("output")
                         .asText())
                 .contains("broken");
+    }
+
+    @Test
+    void problemsAndSpacesOfAnAgentReachTheLeader() {
+        UnitHealth unit = AGENT.reporting(
+                        List.of(Problem.warning("certificate", Problem.THIS_NODE, "ends \"soon\"", "renew")), "")
+                .withSpaces(List.of(new Space("/", "", 5L << 32, 6L << 32)));
+        registered.add(agent("S1", "10.0.0.2", "cpus:1"));
+        unreachable.add(new Registry.Unreachable(info("S9", "10.0.0.9", "cpus:1"), Instant.EPOCH));
+        agents = request ->
+                CompletableFuture.completedFuture(new HealthPage("n", "n", "1", "agent", "S1").answer(List.of(unit)));
+
+        List<NodeHealth> nodes = new Master().view().thenCompose(cluster::ask).join();
+
+        assertThat(nodes).extracting(NodeHealth::answered).containsExactly(true, true, false);
+        assertThat(nodes.get(1).units()).containsExactly(unit);
+        assertThat(nodes.get(2).units().get(0).problems())
+                .extracting(Problem::kind)
+                .containsExactly("node-down");
     }
 
     @Test

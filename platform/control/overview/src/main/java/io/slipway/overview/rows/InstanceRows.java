@@ -20,7 +20,7 @@ public final class InstanceRows {
     private InstanceRows() {}
 
     /** The state of an instance in one word, worst first. */
-    enum State {
+    public enum State {
         UNREACHABLE,
         UNHEALTHY,
         WAITING,
@@ -29,7 +29,8 @@ public final class InstanceRows {
         PAUSED,
         READY;
 
-        static State of(RunSpec spec, Instance instance) {
+        /** That of an instance of this app or pod. */
+        public static State of(RunSpec spec, Instance instance) {
             Run run = instance.run();
             if (instance.condition().isUnreachable()) {
                 return UNREACHABLE;

@@ -3,14 +3,12 @@ package io.slipway.overview.rows;
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.resources.Resources;
-import io.slipway.scheduler.instance.Condition;
 import io.slipway.scheduler.instance.Failure;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.snapshot.SchedulerSnapshot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,9 +23,6 @@ record Service(RunSpec spec, ServiceStatus status, int wanted, int ready, int wa
     private static final Duration RECENT = Duration.ofMinutes(2);
     /** It has recovered when all its instances have been ready for this time. */
     private static final Duration STABLE = Duration.ofSeconds(10);
-
-    /** Tasks that end in these ways were lost with their agent, and say nothing about the service. */
-    private static final Set<Condition> OF_AGENTS = Set.of(Condition.GONE, Condition.DROPPED, Condition.UNREACHABLE);
 
     /** @param change what is under way: {@code RELEASING}, {@code DEPLOYING}, or null */
     static Service of(SchedulerSnapshot snapshot, RunSpec spec, @Nullable ServiceStatus change, Instant now) {
@@ -78,13 +73,10 @@ record Service(RunSpec spec, ServiceStatus status, int wanted, int ready, int wa
         return !stable ? 1 : change != null ? 2 : Integer.MAX_VALUE;
     }
 
-    /** Failures of earlier configurations do not count: the change may have been the fix. */
     private static int recentFailures(SchedulerSnapshot snapshot, RunSpec spec, Instant now) {
         int recent = 0;
         for (Failure failure : snapshot.failures().getOrDefault(spec.id(), List.of())) {
-            boolean current = !failure.version().isBefore(spec.versionInfo().lastConfigChangeAt());
-            boolean own = !failure.isPreemption() && !OF_AGENTS.contains(Condition.of(failure.state()));
-            recent += own && current && failure.timestamp().isAfter(now.minus(RECENT)) ? 1 : 0;
+            recent += failure.countsAgainst(spec) && failure.timestamp().isAfter(now.minus(RECENT)) ? 1 : 0;
         }
         return recent;
     }

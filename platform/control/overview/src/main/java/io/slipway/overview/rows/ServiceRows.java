@@ -61,7 +61,7 @@ public final class ServiceRows {
     }
 
     /** Visits all apps and pods in a group and below it. */
-    static void visit(Group group, Consumer<RunSpec> visitor) {
+    public static void visit(Group group, Consumer<RunSpec> visitor) {
         group.apps().values().forEach(visitor);
         group.pods().values().forEach(visitor);
         group.groups().values().forEach(child -> visit(child, visitor));

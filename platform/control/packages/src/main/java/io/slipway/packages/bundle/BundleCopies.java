@@ -12,6 +12,7 @@ import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.HttpTransport;
 import io.slipway.json.Json;
+import io.slipway.runtime.health.Problem;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -131,14 +132,18 @@ public final class BundleCopies {
     }
 
     /** What is wrong with the copies of this master. A copy that makes progress is no problem. */
-    public List<String> problems() {
-        List<String> problems = new ArrayList<>();
+    public List<Problem> problems() {
+        List<Problem> problems = new ArrayList<>();
         for (Repository repository : repositories.get()) {
             BundleUri.id(repository)
                     .map(own::get)
                     .filter(state -> !state.equals(COMPLETE) && !state.startsWith(COPYING))
-                    .ifPresent(state -> problems.add(
-                            "the bundle " + repository.name() + " is incomplete on this master: " + state));
+                    .ifPresent(state -> problems.add(Problem.critical(
+                                    "bundle-incomplete",
+                                    Problem.THIS_NODE,
+                                    "the bundle " + repository.name() + " is incomplete on this master: " + state,
+                                    "slipway bundle list")
+                            .withPart(repository.name())));
         }
         return problems;
     }

@@ -1,6 +1,7 @@
 package io.slipway.packages.bundle;
 
 import io.slipway.http.HttpTransport;
+import io.slipway.runtime.health.Problem;
 import io.slipway.runtime.loop.Daemons;
 import io.slipway.runtime.loop.EventLoop;
 import java.time.Duration;
@@ -40,7 +41,7 @@ public final class CopyLoop implements AutoCloseable {
     }
 
     /** What is wrong with the copies of this master. */
-    public List<String> problems() {
+    public List<Problem> problems() {
         return copies.problems();
     }
 

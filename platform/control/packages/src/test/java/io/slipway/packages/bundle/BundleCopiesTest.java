@@ -102,7 +102,10 @@ class BundleCopiesTest {
         leaderStore.add(Sha256.of(file), 0, file.length, new byte[] {'x'});
         for (String lack : List.of("its manifest is missing", "1 files are missing")) {
             leader.run(true, toLeader);
-            assertThat(leader.problems()).singleElement().asString().contains("bundle b is incomplete", lack);
+            assertThat(leader.problems())
+                    .singleElement()
+                    .asString()
+                    .contains("bundle-incomplete:<node>:b", "bundle b is incomplete", lack);
             follower.run(false, toLeader);
         }
         leader.run(true, toLeader);

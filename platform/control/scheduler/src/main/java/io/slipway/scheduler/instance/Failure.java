@@ -2,12 +2,14 @@ package io.slipway.scheduler.instance;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.RunSpec;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.PreemptionNotice;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.TaskStatus;
 import java.time.Instant;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,10 +40,21 @@ public record Failure(
         Instant version,
         Instant timestamp) {
     private static final int SIGNAL_BASE = 128;
+    private static final Set<Condition> OF_AGENTS = Set.of(Condition.GONE, Condition.DROPPED, Condition.UNREACHABLE);
 
     /** Whether the task was preempted or evicted, which says nothing against its app. */
     public boolean isPreemption() {
         return reason == TaskStatus.Reason.REASON_CONTAINER_PREEMPTED;
+    }
+
+    /**
+     * Whether it says something about this definition. A task that was lost with its agent does not, and neither does
+     * one of an earlier configuration: the change may have been the fix.
+     */
+    public boolean countsAgainst(RunSpec spec) {
+        return !isPreemption()
+                && !OF_AGENTS.contains(Condition.of(state))
+                && !version.isBefore(spec.versionInfo().lastConfigChangeAt());
     }
 
     /**

@@ -303,10 +303,10 @@ public final class PlanEngine {
         sessions.keySet()
                 .removeIf(id -> active.stream().noneMatch(run -> run.id().equals(id)));
         active.forEach(run -> read(run, session(run)));
-        health = UNIT.unlessAny(
+        health = UNIT.reporting(
                 active.stream()
                         .map(this::view)
-                        .flatMap(view -> view.trouble().stream())
+                        .flatMap(view -> view.needsPerson().stream())
                         .toList(),
                 "active plans: " + active.size());
         findUpdates();

@@ -1,6 +1,8 @@
 package io.slipway.services.run;
 
+import io.slipway.runtime.health.Problem;
 import io.slipway.services.plan.Note;
+import io.slipway.services.plan.PhaseRun;
 import io.slipway.services.plan.PlanRun;
 import io.slipway.services.plan.StepRun;
 import java.util.Map;
@@ -19,8 +21,30 @@ public record PlanView(PlanRun run, Map<String, Note> notes, String problem) {
         notes = Map.copyOf(notes);
     }
 
+    /** What the run needs a person for; empty if it continues by itself. */
+    Optional<Problem> needsPerson() {
+        String plan = "slipway service " + run.app().substring(1) + " plan ";
+        return trouble()
+                .map(why -> Problem.critical("plan-failed", run.app(), why, plan + "show " + run.plan()))
+                .or(() -> held().map(phase -> Problem.warning(
+                        "plan-waiting",
+                        run.app(),
+                        "plan '" + run.plan() + "' " + (phase.interrupted() ? "is paused" : "waits for approval")
+                                + " in phase " + phase.name(),
+                        plan + "resume " + run.plan())))
+                .map(found -> found.withPart(run.plan()).withPath(run.app()));
+    }
+
+    private Optional<PhaseRun> held() {
+        return run.phases().stream()
+                .filter(phase -> !phase.isComplete())
+                .findFirst()
+                .filter(phase -> phase.isHeld()
+                        && phase.steps().stream().noneMatch(step -> step.state() == StepRun.State.STARTED));
+    }
+
     /** Why the run cannot continue by itself; empty if it can. */
-    Optional<String> trouble() {
+    private Optional<String> trouble() {
         return run.steps()
                 .filter(step -> step.state() == StepRun.State.ERROR)
                 .findFirst()

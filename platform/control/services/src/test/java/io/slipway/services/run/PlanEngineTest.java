@@ -359,6 +359,11 @@ class PlanEngineTest {
         restartLeader();
         time.advance(Duration.ofMinutes(10));
         assertThat(service.killed).as("still paused on the next leader").hasSize(1);
+        assertThat(engine.health().healthy()).isTrue();
+        assertThat(engine.health().problems())
+                .singleElement()
+                .asString()
+                .contains("plan-waiting:/db:restart", "slipway service db plan resume restart");
         get(engine.change("/db", "restart", PlanChange.CONTINUE, Optional.empty(), Optional.empty()));
         await("restart", PlanEngineTest::isComplete);
         assertThat(service.killed).hasSize(3);
@@ -408,6 +413,7 @@ class PlanEngineTest {
         time.advance(Duration.ofMinutes(5));
         assertThat(engine.health().healthy()).isFalse();
         assertThat(engine.health().output()).contains("plan 'work' of /db", "failed");
+        assertThat(engine.health().problems()).singleElement().asString().contains("plan-failed:/db:work");
         assertThat(service.operations).hasSize(1);
         service.failing = false;
         StepRun step = failed.run().steps().findFirst().orElseThrow();

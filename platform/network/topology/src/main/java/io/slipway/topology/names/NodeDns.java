@@ -4,16 +4,20 @@ import io.slipway.dns.http.MesosDnsApi;
 import io.slipway.dns.http.ResolveApi;
 import io.slipway.dns.server.DnsConfig;
 import io.slipway.dns.server.DnsServer;
+import io.slipway.dns.server.HostResolver;
 import io.slipway.dns.source.Names;
 import io.slipway.dns.source.VipNames;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpResponse;
 import io.slipway.json.Json;
+import io.slipway.runtime.health.Problem;
 import io.slipway.runtime.health.Trouble;
 import io.slipway.runtime.health.UnitHealth;
 import io.slipway.runtime.time.Clock;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -30,6 +34,7 @@ public final class NodeDns implements AutoCloseable {
     private final Clock clock;
     private final Optional<DnsServer> server;
     private final UnitHealth atStart;
+    private final List<String> addresses;
 
     /**
      * Starts the server.
@@ -52,6 +57,7 @@ public final class NodeDns implements AutoCloseable {
         }
         this.server = started;
         this.atStart = state;
+        this.addresses = config.map(DnsConfig::addresses).orElse(List.of());
     }
 
     private Names watched(Names names) {
@@ -74,7 +80,13 @@ public final class NodeDns implements AutoCloseable {
     /** A server at another port than the configured one is healthy: that is normal without root. */
     public UnitHealth health() {
         String failure = lookups.lasting(clock.nanoTime());
-        return failure.isEmpty() ? atStart : UNIT.unwell(failure);
+        if (!failure.isEmpty()) {
+            return UNIT.unwell(failure);
+        }
+        return server.flatMap(running -> new HostResolver(Path.of("/etc")).fault(addresses))
+                .map(why -> Problem.critical("resolver-replaced", Problem.THIS_NODE, why, "slipway install deploy"))
+                .map(problem -> UNIT.reporting(List.of(problem), ""))
+                .orElse(atStart);
     }
 
     /** An agent's API with the pages that say where its server listens, and what it answers. */

@@ -9,9 +9,12 @@ import io.slipway.endpoints.Proxies;
 import io.slipway.endpoints.ProxyKind;
 import io.slipway.http.paths.Started;
 import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.VipLabel;
 import io.slipway.runtime.collections.PersistentMap;
 import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.events.EventLog;
+import io.slipway.runtime.health.Problem;
+import io.slipway.runtime.health.UnitHealth;
 import io.slipway.runtime.loop.EventLoop;
 import io.slipway.scheduler.Scheduler;
 import io.slipway.topology.names.ClusterNames;
@@ -69,11 +72,24 @@ public final class ClusterVips {
         VipPlanner planner = new VipPlanner(networks, Labels::framework);
         EventLoop.Timer timer = context.loop().every(TICK, () -> vips.tick(planner, own));
         return Started.serving(new VipsApi(vips.changes, () -> Optional.of(own)))
-                .withHealth(own::health)
+                .withHealth(() -> vips.withRefusals(own.health()))
                 .withClose(() -> {
                     timer.cancel();
                     vips.changes.withdraw();
                 });
+    }
+
+    /** Refused labels are problems of their apps, and leave the node healthy. */
+    private UnitHealth withRefusals(UnitHealth own) {
+        return own.withProblems(changes.table().orElse(VipTable.EMPTY).problems().stream()
+                .map(one -> Problem.warning(
+                                "vip-refused",
+                                one.owner(),
+                                "its virtual IP '" + one.label() + "' has no effect: " + one.reason(),
+                                "slipway vip list")
+                        .withPart(one.label())
+                        .withPath(VipLabel.path(one.owner())))
+                .toList());
     }
 
     @SuppressWarnings("ReferenceEquality") // both are replaced when they change

@@ -12,9 +12,9 @@ final class Claims {
     private final Map<String, String> owners = new TreeMap<>();
     private final Map<String, String> contested = new TreeMap<>();
     private final Set<List<String>> taken = new HashSet<>();
-    private final Set<String> problems;
+    private final Map<String, String> problems;
 
-    Claims(Map<String, String> before, List<Route> routes, Set<String> problems) {
+    Claims(Map<String, String> before, List<Route> routes, Map<String, String> problems) {
         this.problems = problems;
         for (Route route : routes) {
             Stream.concat(Stream.of(port(route)), route.rules().stream().map(Route.Rule::toString))
@@ -28,14 +28,15 @@ final class Claims {
     }
 
     /** Versions of a service share a claim, but two ports of one version do not. */
-    boolean take(String claim, Route route, String version) {
+    boolean take(String claim, Route route, App version) {
         String owner = owners.computeIfAbsent(claim, any -> route.service());
-        if (owner.equals(route.service()) && taken.add(List.of(claim, version))) {
+        if (owner.equals(route.service()) && taken.add(List.of(claim, version.configuredAt()))) {
             return true;
         }
         contested.put(claim, owner);
-        problems.add(route.service() + " does not get " + claim + ": " + owner
-                + " has it; change the labels of one of them");
+        problems.put(
+                route.service() + " does not get " + claim + ": " + owner + " has it; change the labels of one of them",
+                version.id());
         return false;
     }
 

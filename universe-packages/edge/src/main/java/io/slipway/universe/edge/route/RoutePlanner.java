@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -28,7 +27,7 @@ public record RoutePlanner(String group, Function<String, Optional<String>> reso
 
     /** @param apps in the order of their ids */
     public Routes plan(Routes before, List<App> apps) {
-        Set<String> problems = new TreeSet<>();
+        Map<String, String> problems = new HashMap<>();
         List<Routes.Refused> refused = new ArrayList<>();
         Map<String, List<Wish>> wishes = new LinkedHashMap<>();
         Map<String, Wish> firstOfPort = new HashMap<>();
@@ -44,8 +43,10 @@ public record RoutePlanner(String group, Function<String, Optional<String>> reso
             } catch (IllegalArgumentException e) {
                 boolean several =
                         apps.stream().filter(one -> one.id().equals(app.id())).count() > 1;
-                problems.add((several ? "the version " + app.configuredAt() + " of " : "") + app.id() + " is left out: "
-                        + e.getMessage());
+                problems.put(
+                        (several ? "the version " + app.configuredAt() + " of " : "") + app.id() + " is left out: "
+                                + e.getMessage(),
+                        app.id());
                 refused.add(new Routes.Refused(app.id(), app.configuredAt(), String.valueOf(e.getMessage())));
             }
         }
@@ -57,7 +58,7 @@ public record RoutePlanner(String group, Function<String, Optional<String>> reso
         Map<String, List<Planned>> services = new LinkedHashMap<>();
         for (List<Wish> same : wishes.values()) {
             Route wanted = same.get(0).route();
-            String version = same.get(0).labels().app().configuredAt();
+            App version = same.get(0).labels().app();
             Route route = new Route(
                     wanted.name(),
                     wanted.service(),
@@ -76,7 +77,7 @@ public record RoutePlanner(String group, Function<String, Optional<String>> reso
         }
         List<Route> routes =
                 services.values().stream().flatMap(RoutePlanner::inUse).toList();
-        return new Routes(routes, List.copyOf(problems), claims.owners(), claims.contested(), served, refused);
+        return new Routes(routes, Map.copyOf(problems), claims.owners(), claims.contested(), served, refused);
     }
 
     private record Planned(Route route, boolean serves) {}
@@ -106,12 +107,14 @@ public record RoutePlanner(String group, Function<String, Optional<String>> reso
                 .toList();
     }
 
-    private int port(Route route, String version, Claims claims, Set<String> problems) {
+    private int port(Route route, App version, Claims claims, Map<String, String> problems) {
         if (route.port() == 0 || !claims.take(Claims.port(route), route, version)) {
             return 0;
         } else if (!free.test(route.port())) {
-            problems.add(route.service() + " does not get the port " + route.port()
-                    + ": it is in use or not permitted on this machine; choose another");
+            problems.put(
+                    route.service() + " does not get the port " + route.port()
+                            + ": it is in use or not permitted on this machine; choose another",
+                    version.id());
             return 0;
         }
         return route.port();
@@ -119,7 +122,7 @@ public record RoutePlanner(String group, Function<String, Optional<String>> reso
 
     /** A new leader has no results of checks at first. Tasks that are about to stop are better than none. */
     private List<Route.Server> servers(
-            List<Wish> same, Set<String> servedBefore, Set<String> served, Set<String> problems) {
+            List<Wish> same, Set<String> servedBefore, Set<String> served, Map<String, String> problems) {
         List<Route.Server> ready = new ArrayList<>();
         List<Route.Server> stopping = new ArrayList<>();
         for (Wish wish : same) {
@@ -135,16 +138,18 @@ public record RoutePlanner(String group, Function<String, Optional<String>> reso
         return ready.isEmpty() ? stopping : ready;
     }
 
-    private Optional<Route.Server> server(PortLabels labels, App.Task task, Set<String> problems) {
+    private Optional<Route.Server> server(PortLabels labels, App.Task task, Map<String, String> problems) {
         int port = labels.index() < task.ports().size() ? task.ports().get(labels.index()) : -1;
         if (port < 1) {
-            problems.add(labels.app().id() + " has tasks without a host port for its port " + labels.index()
-                    + "; give it a hostPort, such as 0");
+            problems.put(
+                    labels.app().id() + " has tasks without a host port for its port " + labels.index()
+                            + "; give it a hostPort, such as 0",
+                    labels.app().id());
             return Optional.empty();
         }
         Optional<String> ip = resolver.apply(task.host());
         if (ip.isEmpty()) {
-            problems.add("the tasks on " + task.host() + " are left out: this machine cannot resolve that name");
+            problems.put("the tasks on " + task.host() + " are left out: this machine cannot resolve that name", "");
         }
         return ip.map(address -> new Route.Server(
                 task.id(), address, port, task.weight(), labels.app().responseTime()));

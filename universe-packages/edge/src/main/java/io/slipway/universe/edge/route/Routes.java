@@ -7,7 +7,7 @@ import java.util.Set;
 /**
  * All routes of a load balancer at one time.
  *
- * @param problems one sentence for each thing that is left out
+ * @param faults a sentence for each thing that is left out, with the id of its app; empty if it is of none
  * @param owners the service of each port, and of each host with its path
  * @param contested those of {@code owners} that another service wants too
  * @param served the tasks that have been ready
@@ -15,7 +15,7 @@ import java.util.Set;
  */
 public record Routes(
         List<Route> all,
-        List<String> problems,
+        Map<String, String> faults,
         Map<String, String> owners,
         Map<String, String> contested,
         Set<String> served,
@@ -23,8 +23,13 @@ public record Routes(
     /** A version of an app, and what is wrong with its labels. */
     public record Refused(String app, String configuredAt, String reason) {}
 
+    /** The sentences of the faults. */
+    public List<String> problems() {
+        return faults.keySet().stream().sorted().toList();
+    }
+
     /** Before the first apps are known. */
     public static Routes first(Map<String, String> owners) {
-        return new Routes(List.of(), List.of(), owners, owners, Set.of(), List.of());
+        return new Routes(List.of(), Map.of(), owners, owners, Set.of(), List.of());
     }
 }

@@ -1,0 +1,118 @@
+package io.slipway.agent.pressure;
+
+import io.slipway.agent.checkpoint.TaskRecord;
+import io.slipway.agent.machine.FolderSizes;
+import io.slipway.agent.volume.Volumes;
+import io.slipway.mesosapi.PersistentVolume;
+import io.slipway.runtime.health.Space;
+import io.slipway.runtime.time.Clock;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Measures the disks and persistent volumes of an agent, for its health. A volume is watched from its first task until
+ * it is deleted, because the tasks of a full one may keep failing. Owner: the agent's loop.
+ */
+public final class SpaceWatch {
+    private static final Logger LOG = LoggerFactory.getLogger(SpaceWatch.class);
+    /** Measuring volumes with many files is slow, so the pause after it is so many times as long. */
+    private static final int RESTRAINT = 50;
+
+    private final Volumes volumes;
+    private final FolderSizes sizes;
+    private final Executor blocking;
+    private final Clock clock;
+    /** With the task and the size of their last use. */
+    private final Map<Path, Space> watched = new ConcurrentHashMap<>();
+
+    private final Map<Path, Space> measured = new ConcurrentHashMap<>();
+    private volatile List<Space> disks = List.of();
+    private volatile long dueNanos;
+    private CompletableFuture<?> ofDisks = CompletableFuture.completedFuture(null);
+    private CompletableFuture<?> ofVolumes = CompletableFuture.completedFuture(null);
+
+    /** @param blocking for the file system */
+    public SpaceWatch(Volumes volumes, Executor blocking, Clock clock) {
+        this.volumes = volumes;
+        this.sizes = new FolderSizes(clock);
+        this.blocking = blocking;
+        this.clock = clock;
+        this.dueNanos = clock.nanoTime();
+    }
+
+    /** Watches the volumes of a task from now on. */
+    public void watch(TaskRecord record) {
+        for (PersistentVolume volume : record.task().volumes()) {
+            watch(
+                    volumes.folder(Volumes.Place.of(
+                            record.frameworkId(), volume, record.task().resources())),
+                    volume,
+                    record.task().taskId().value());
+        }
+    }
+
+    void watch(Path folder, PersistentVolume volume, String task) {
+        watched.put(folder, new Space(volume.persistenceId(), task, 0, volume.sizeMb() << 20));
+    }
+
+    /** Starts the measurements that are due, one volume after the other. Completes when they have ended. */
+    public CompletableFuture<Void> renew() {
+        if (ofDisks.isDone()) {
+            ofDisks = CompletableFuture.completedFuture(null).thenRunAsync(this::measureDisks, blocking);
+        }
+        long start = clock.nanoTime();
+        if (ofVolumes.isDone() && start - dueNanos >= 0) {
+            CompletableFuture<Void> all = CompletableFuture.completedFuture(null);
+            for (Map.Entry<Path, Space> one : Map.copyOf(watched).entrySet()) {
+                all = all.thenComposeAsync(done -> measure(one.getKey(), one.getValue()), blocking);
+            }
+            ofVolumes = all.thenRun(() -> dueNanos = start + RESTRAINT * (clock.nanoTime() - start));
+        }
+        return CompletableFuture.allOf(ofDisks, ofVolumes);
+    }
+
+    /** The latest results, the disk of the work folder first. */
+    public List<Space> spaces() {
+        return Stream.concat(disks.stream(), measured.values().stream()).toList();
+    }
+
+    private void measureDisks() {
+        Map<String, Space> byMount = new LinkedHashMap<>();
+        for (Path folder : Stream.concat(
+                        Stream.of(volumes.work()), volumes.disks().stream().map(Path::of))
+                .toList()) {
+            try {
+                Space disk = Space.ofDisk(folder);
+                byMount.putIfAbsent(disk.name(), disk);
+            } catch (IOException e) {
+                LOG.debug("cannot measure the disk of {}; tasks that need it say why", folder, e);
+            }
+        }
+        disks = List.copyOf(byMount.values());
+    }
+
+    private CompletableFuture<Void> measure(Path folder, Space volume) {
+        if (!Files.isDirectory(folder)) {
+            watched.remove(folder);
+            measured.remove(folder);
+            return CompletableFuture.completedFuture(null);
+        }
+        return sizes.measure(folder)
+                .thenAccept(size ->
+                        measured.put(folder, new Space(volume.name(), volume.task(), size.bytes(), volume.sizeBytes())))
+                .exceptionally(failure -> {
+                    LOG.debug("cannot measure the volume {}", folder, failure);
+                    return null;
+                });
+    }
+}

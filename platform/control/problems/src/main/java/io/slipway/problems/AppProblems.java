@@ -1,0 +1,142 @@
+package io.slipway.problems;
+
+import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.PodDefinition;
+import io.slipway.mesosapi.HealthReport;
+import io.slipway.overview.rows.InstanceRows.State;
+import io.slipway.runtime.health.Problem;
+import io.slipway.scheduler.instance.Instance;
+import io.slipway.scheduler.snapshot.SchedulerSnapshot;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Finds failing apps and pods. Each has one problem, whose cause follows it from crashing to waiting to starting.
+ *
+ * @param changing those that a deployment changes
+ * @param waitReason why instances of one are not launched
+ * @param open whether a problem is listed already
+ */
+record AppProblems(Set<PathId> changing, Function<PathId, String> waitReason, Predicate<Problem> open, Instant now) {
+    static final String SOURCE = "apps";
+
+    private static final Duration WAITING = Duration.ofSeconds(20);
+    private static final Duration UNHEALTHY = Duration.ofSeconds(10);
+    /** Longer than a restart, and than a new leader needs to learn the results of health checks. */
+    private static final Duration NOT_READY = Duration.ofSeconds(30);
+
+    private static final Duration STARTING = Duration.ofMinutes(10);
+    private static final Duration STABLE = Duration.ofSeconds(10);
+
+    static AppProblems of(SchedulerSnapshot snapshot, Predicate<Problem> open, Instant now) {
+        return new AppProblems(
+                snapshot.deploymentsByApp().keySet(),
+                id -> snapshot.queued(id)
+                        .flatMap(item -> item.reasonsInWords().stream().findFirst())
+                        .orElse("no node has offered room"),
+                open,
+                now);
+    }
+
+    Optional<Finding> find(AppState app) {
+        return app.expected() <= 0
+                ? Optional.empty()
+                : crashing(app)
+                        .or(() -> waiting(app))
+                        .or(() -> broken(app))
+                        .or(() -> notReady(app))
+                        .or(() -> recovering(app));
+    }
+
+    private Optional<Finding> crashing(AppState app) {
+        return CrashLoop.of(app.failures(), app.wanted(), now).map(loop -> {
+            boolean serves = app.in(State.READY).stream().anyMatch(one -> loop.spares(one.since(), now));
+            return after(
+                    Duration.ZERO,
+                    problem(app, loop.describe(), "log").criticalIf(!serves).withSince(loop.since()));
+        });
+    }
+
+    private Optional<Finding> waiting(AppState app) {
+        return app.since(State.WAITING, now.minus(WAITING)).map(since -> {
+            String why = app.count(State.WAITING) + " cannot start: "
+                    + waitReason.apply(app.spec().id());
+            return after(Duration.ZERO, problem(app, why, "show").withSince(since));
+        });
+    }
+
+    /** An unreachable instance that was replaced is only a problem of its node. */
+    private static Optional<Finding> broken(AppState app) {
+        return Stream.concat(
+                        app.in(State.UNHEALTHY).stream().map(AppProblems::failedCheck),
+                        app.in(State.UNREACHABLE).stream()
+                                .filter(one -> app.count(State.READY) < app.expected())
+                                .map(one -> "node " + one.placed().hostname() + " is unreachable"))
+                .findFirst()
+                .map(why -> after(UNHEALTHY, problem(app, why, "show")));
+    }
+
+    private static String failedCheck(Instance instance) {
+        HealthReport health = instance.placed().health();
+        return "the health check fails on " + instance.placed().hostname()
+                + (health == null || health.lastFailureCause() == null ? "" : ": " + health.lastFailureCause());
+    }
+
+    private Optional<Finding> notReady(AppState app) {
+        if (app.since(State.STARTING, now.minus(STARTING)).isPresent()) {
+            return Optional.of(after(
+                    NOT_READY,
+                    problem(
+                            app,
+                            "an instance is not ready " + STARTING.toMinutes() + " minutes after its start",
+                            "show")));
+        }
+        return app.count(State.READY) == 0 && !changing.contains(app.spec().id())
+                ? Optional.of(after(NOT_READY, problem(app, "it is down" + lastFailure(app), "show")))
+                : Optional.empty();
+    }
+
+    /** A listed problem lasts until all instances are ready, and have run for a while. */
+    private Optional<Finding> recovering(AppState app) {
+        Instant limit = now.minus(STABLE);
+        long stable = app.in(State.READY).stream()
+                .filter(one -> one.since().isBefore(limit))
+                .count();
+        return stable >= app.expected() && app.count(State.WAITING) + app.count(State.STARTING) == 0
+                ? Optional.empty()
+                : Optional.of(problem(app, "it has not recovered yet" + lastFailure(app), "show"))
+                        .filter(open)
+                        .map(problem -> after(Duration.ZERO, problem));
+    }
+
+    private String lastFailure(AppState app) {
+        return app.failures().stream()
+                .findFirst()
+                .filter(last -> last.timestamp().isAfter(now.minus(STARTING)))
+                .map(last -> "; the last task ended: " + last.message())
+                .orElse("");
+    }
+
+    /** @param podVerb the command for a pod; that for an app shows both its state and its last errors */
+    private static Problem problem(AppState app, String why, String podVerb) {
+        String id = app.spec().id().toString();
+        int ready = app.count(State.READY);
+        String command = app.spec() instanceof PodDefinition ? "pod " + podVerb : "app status";
+        return Problem.warning(
+                        "app-failing",
+                        id,
+                        ready + " of " + app.wanted() + " ready; " + why,
+                        "slipway " + command + " " + id)
+                .criticalIf(ready == 0)
+                .withPath(id);
+    }
+
+    private static Finding after(Duration delay, Problem problem) {
+        return new Finding(problem, SOURCE, delay);
+    }
+}

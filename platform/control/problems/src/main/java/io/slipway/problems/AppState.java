@@ -1,0 +1,63 @@
+package io.slipway.problems;
+
+import io.slipway.marathonapi.RunSpec;
+import io.slipway.overview.rows.InstanceRows.State;
+import io.slipway.overview.rows.ServiceRows;
+import io.slipway.scheduler.instance.Failure;
+import io.slipway.scheduler.instance.Instance;
+import io.slipway.scheduler.snapshot.SchedulerSnapshot;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * An app or pod with its instances by state.
+ *
+ * @param failures those that count against its present definition, newest first
+ */
+record AppState(RunSpec spec, int wanted, Map<State, List<Instance>> instances, List<Failure> failures) {
+    static List<AppState> all(SchedulerSnapshot snapshot) {
+        List<AppState> all = new ArrayList<>();
+        ServiceRows.visit(
+                snapshot.root(),
+                spec -> all.add(of(
+                        spec,
+                        snapshot.wanted(spec),
+                        snapshot.instances().getOrDefault(spec.id(), List.of()),
+                        snapshot.failures().getOrDefault(spec.id(), List.of()))));
+        return all;
+    }
+
+    static AppState of(RunSpec spec, int wanted, List<Instance> instances, List<Failure> failures) {
+        Map<State, List<Instance>> byState = new EnumMap<>(State.class);
+        instances.forEach(one -> byState.computeIfAbsent(State.of(spec, one), state -> new ArrayList<>())
+                .add(one));
+        return new AppState(
+                spec,
+                wanted,
+                byState,
+                failures.stream().filter(one -> one.countsAgainst(spec)).toList());
+    }
+
+    List<Instance> in(State state) {
+        return instances.getOrDefault(state, List.of());
+    }
+
+    int count(State state) {
+        return in(state).size();
+    }
+
+    /** How many instances should serve: a paused one is out of service on purpose. */
+    int expected() {
+        return wanted - count(State.PAUSED);
+    }
+
+    /** Since when the first of its instances in this state has been in it, if that is before {@code limit}. */
+    Optional<Instant> since(State state, Instant limit) {
+        return in(state).stream().map(Instance::since).filter(limit::isAfter).min(Comparator.naturalOrder());
+    }
+}

@@ -1,0 +1,21 @@
+package io.slipway.problems;
+
+import io.slipway.runtime.health.Problem;
+import java.time.Duration;
+
+/**
+ * A problem as one check finds it.
+ *
+ * @param source what was checked, such as {@code jobs} or {@code agent 10.0.0.5}
+ * @param delay for how long all checks must find it before it is listed
+ */
+record Finding(Problem problem, String source, Duration delay) {
+    private static final int CAUSE_MAX = 1000;
+
+    /** Causes quote the messages of tasks, which can be long and have several lines. */
+    Finding {
+        String cause = problem.cause();
+        String start = cause.length() > CAUSE_MAX ? cause.substring(0, CAUSE_MAX) + "..." : cause;
+        problem = problem.withCause(start.replace('\n', ' ').replace('\r', ' ').strip());
+    }
+}

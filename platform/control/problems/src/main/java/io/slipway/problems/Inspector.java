@@ -1,0 +1,123 @@
+package io.slipway.problems;
+
+import io.slipway.jobs.state.JobEntry;
+import io.slipway.jobs.state.JobsState;
+import io.slipway.master.view.MasterView;
+import io.slipway.runtime.component.ComponentContext;
+import io.slipway.runtime.health.Problem;
+import io.slipway.runtime.health.ProblemList;
+import io.slipway.scheduler.snapshot.SchedulerSnapshot;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+
+/** Checks all sources, for one leadership. Owner: the loop. */
+final class Inspector {
+    private static final Comparator<Problem> ORDER = Comparator.comparing(Problem::severity)
+            .thenComparing(Problem::since, Comparator.reverseOrder())
+            .thenComparing(Problem::id);
+
+    private final ComponentContext context;
+    private final ProblemSources sources;
+    private final ProblemTracker tracker;
+    private final Poll<JobsState> jobs;
+    private final Poll<Inspection.Nodes> nodes;
+
+    Inspector(ComponentContext context, ProblemSources sources, List<OpenProblems.Open> inherited) {
+        this.context = context;
+        this.sources = sources;
+        this.tracker = new ProblemTracker(inherited, context.clock().nanoTime());
+        this.jobs = new Poll<>(context.loop(), sources.jobs(), any -> Duration.ZERO);
+        this.nodes = new Poll<>(
+                context.loop(),
+                () -> sources.master().get().thenComposeAsync(this::askNodes, context.loop()),
+                Inspection.Nodes::pause);
+    }
+
+    private CompletableFuture<Inspection.Nodes> askNodes(MasterView view) {
+        long tasks = view.frameworks().stream()
+                .mapToLong(framework -> framework.tasks().size())
+                .sum();
+        return sources.health().apply(view).thenApply(health -> new Inspection.Nodes(health, view.agents(), tasks));
+    }
+
+    /** Completes when the sources that are due have answered or failed. */
+    CompletableFuture<Void> ask() {
+        return CompletableFuture.allOf(jobs.renew(), nodes.renew());
+    }
+
+    List<OpenProblems.Open> open() {
+        return tracker.all();
+    }
+
+    static List<Problem> sorted(List<OpenProblems.Open> open) {
+        return open.stream().map(OpenProblems.Open::problem).sorted(ORDER).toList();
+    }
+
+    /** Updates the list from the latest answers. */
+    Inspection inspect() {
+        Instant now = context.clock().now();
+        List<Finding> found = new ArrayList<>();
+        Set<String> unchecked = new TreeSet<>();
+        List<AppState> apps = known(sources.scheduler().get(), AppProblems.SOURCE, unchecked)
+                .map(snapshot -> checkApps(snapshot, now, found))
+                .orElse(List.of());
+
+        Collection<JobEntry> allJobs = known(jobs.latest(), JobProblems.SOURCE, unchecked)
+                .orElse(JobsState.EMPTY)
+                .jobs()
+                .values();
+        allJobs.stream().flatMap(new JobProblems(sources.jobWaits(), now)::find).forEach(found::add);
+
+        Inspection.Nodes allNodes =
+                known(nodes.latest(), NodeProblems.SOURCE, unchecked).orElse(Inspection.Nodes.NONE);
+        allNodes.health().stream()
+                .flatMap(new NodeProblems(tracker::isOpen)::find)
+                .forEach(found::add);
+        allNodes.agents().forEach(agent -> NodeProblems.drain(agent).ifPresent(found::add));
+        allNodes.health().stream()
+                .filter(node -> !node.answered())
+                .map(NodeProblems::source)
+                .forEach(unchecked::add);
+
+        ProblemTracker.Changes changes = tracker.update(
+                found,
+                source -> isAmong(source, unchecked),
+                now,
+                context.clock().nanoTime());
+        changes.started()
+                .forEach(one -> context.events()
+                        .log("problem-started", "problem", one.id(), "path", one.path(), "reason", one.cause()));
+        changes.ended().forEach(one -> context.events().log("problem-ended", "problem", one.id(), "path", one.path()));
+        return new Inspection(new ProblemList(sorted(open()), List.copyOf(unchecked), now), apps, allJobs, allNodes);
+    }
+
+    private List<AppState> checkApps(SchedulerSnapshot snapshot, Instant now, List<Finding> found) {
+        List<AppState> apps = AppState.all(snapshot);
+        AppProblems check = AppProblems.of(snapshot, tracker::isOpen, now);
+        apps.forEach(app -> check.find(app).ifPresent(found::add));
+        snapshot.releases().forEach(release -> ReleaseProblems.find(release).ifPresent(found::add));
+        sources.balancers().get().stream().flatMap(RouteProblems::find).forEach(found::add);
+        return apps;
+    }
+
+    private static <T> Optional<T> known(Optional<T> answer, String source, Set<String> unchecked) {
+        if (answer.isEmpty()) {
+            unchecked.add(source);
+        }
+        return answer;
+    }
+
+    /** Without the list of nodes, no single node is checked either. */
+    private static boolean isAmong(String source, Set<String> unchecked) {
+        boolean ofNode = !source.equals(AppProblems.SOURCE) && !source.equals(JobProblems.SOURCE);
+        return unchecked.contains(source) || (ofNode && unchecked.contains(NodeProblems.SOURCE));
+    }
+}

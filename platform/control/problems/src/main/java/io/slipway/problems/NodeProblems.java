@@ -1,0 +1,141 @@
+package io.slipway.problems;
+
+import io.slipway.master.health.NodeHealth;
+import io.slipway.master.view.AgentView;
+import io.slipway.runtime.health.Problem;
+import io.slipway.runtime.health.Space;
+import io.slipway.runtime.health.UnitHealth;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Finds the problems in the health of a node: those that its units report, unhealthy units, full disks and volumes.
+ *
+ * @param open whether a problem is listed already; a listed disk or volume needs a fifth more room to end it
+ */
+record NodeProblems(Predicate<Problem> open) {
+    /** What the leader knows without an answer of the node, and what any leader would report. */
+    static final String SOURCE = "nodes";
+
+    private static final String UNHEALTHY = "unit-unhealthy";
+    /** These pass by themselves during a restart or a failover. */
+    private static final Map<String, Duration> DELAYS = Map.of(
+            NodeHealth.DOWN,
+            Duration.ofSeconds(20),
+            UNHEALTHY,
+            Duration.ofSeconds(10),
+            "vip-refused",
+            Duration.ofSeconds(10),
+            "bundle-incomplete",
+            Duration.ofSeconds(10));
+
+    private static final Duration DRAINING = Duration.ofMinutes(5);
+    private static final double FREE_SHARE = 0.15;
+    private static final double FREE_TO_END = 1.2;
+    private static final long GIB = 1L << 30;
+    private static final long DISK_FREE_MAX = 20 * GIB;
+
+    static String source(NodeHealth node) {
+        return (isMaster(node) ? "master " : "agent ") + node.ip();
+    }
+
+    private static boolean isMaster(NodeHealth node) {
+        return node.role().equals("master");
+    }
+
+    Stream<Finding> find(NodeHealth node) {
+        return node.units().stream()
+                .flatMap(unit -> problems(node, unit).stream())
+                .map(problem -> {
+                    boolean own =
+                            node.answered() && (!isMaster(node) || problem.id().contains(Problem.THIS_NODE));
+                    return new Finding(
+                            problem.onNode(node.ip()),
+                            own ? source(node) : SOURCE,
+                            DELAYS.getOrDefault(problem.kind(), Duration.ZERO));
+                });
+    }
+
+    /** A drain that has long been waiting for something. */
+    static Optional<Finding> drain(AgentView agent) {
+        return agent.drainWaits().stream()
+                .findFirst()
+                .map(why -> new Finding(
+                        Problem.warning(
+                                "drain-waiting",
+                                agent.info().hostname(),
+                                "its drain does not end: " + why,
+                                "slipway node list"),
+                        SOURCE,
+                        DRAINING));
+    }
+
+    private List<Problem> problems(NodeHealth node, UnitHealth unit) {
+        List<Problem> found = new ArrayList<>(unit.problems());
+        for (Space space : unit.spaces()) {
+            Problem full = space.isDisk()
+                    ? disk(
+                            node,
+                            space,
+                            !unit.healthy() && space.equals(unit.spaces().get(0)))
+                    : volume(node, space);
+            double wanted = Math.min(space.sizeBytes() * FREE_SHARE, space.isDisk() ? DISK_FREE_MAX : Double.MAX_VALUE);
+            if (space.freeBytes() < wanted * (open.test(full.onNode(node.ip())) ? FREE_TO_END : 1)) {
+                found.add(full);
+            }
+        }
+        if (!unit.healthy() && found.stream().noneMatch(problem -> explains(problem, unit))) {
+            found.add(Problem.critical(
+                            UNHEALTHY,
+                            Problem.THIS_NODE,
+                            unit.id() + ": " + unit.output(),
+                            "slipway node log " + node.ip())
+                    .withPart(unit.id()));
+        }
+        return found;
+    }
+
+    private static boolean explains(Problem problem, UnitHealth unit) {
+        return problem.isCritical() || unit.output().startsWith(problem.cause());
+    }
+
+    /** @param pressed whether the node itself finds the disk too full */
+    private static Problem disk(NodeHealth node, Space disk, boolean pressed) {
+        String effect =
+                isMaster(node) ? "; a master stops on a full disk" : pressed ? "; the node gets no new tasks" : "";
+        String cause = "the disk " + disk.name() + " has " + size(disk.freeBytes()) + " of " + size(disk.sizeBytes())
+                + " free" + effect;
+        return Problem.warning(
+                        "disk-full",
+                        Problem.THIS_NODE,
+                        cause,
+                        "ssh " + node.ip() + " sudo du -xh -d 4 -t " + Math.max(1, (disk.sizeBytes() >> 20) / 50) + "M "
+                                + disk.name())
+                .withPart(disk.name())
+                .criticalIf(pressed || disk.freeBytes() < disk.reserveBytes());
+    }
+
+    /** Never critical: nothing stops a task at the size of its volume. */
+    private static Problem volume(NodeHealth node, Space volume) {
+        Optional<String> app = TaskOwners.app(volume.task());
+        String cause = "a volume on " + node.ip() + " holds " + size(volume.usedBytes()) + " of "
+                + size(volume.sizeBytes()) + "; delete data or raise its size (" + volume.name() + ")";
+        String noun = volume.task().contains("._app") ? "app" : "pod";
+        return Problem.warning(
+                        "volume-full",
+                        app.orElse(node.ip()),
+                        cause,
+                        app.map(id -> "slipway " + noun + " show " + id).orElse("slipway top"))
+                .withPart(volume.name())
+                .withPath(app.orElse(""));
+    }
+
+    private static String size(long bytes) {
+        return bytes < 10 * GIB ? (bytes >> 20) + " MiB" : bytes / GIB + " GiB";
+    }
+}

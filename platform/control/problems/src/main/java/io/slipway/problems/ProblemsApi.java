@@ -1,0 +1,66 @@
+package io.slipway.problems;
+
+import io.slipway.http.HttpHandler;
+import io.slipway.http.HttpRequest;
+import io.slipway.http.HttpResponse;
+import io.slipway.http.Router;
+import io.slipway.http.paths.Component;
+import io.slipway.http.paths.Follower;
+import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Shows;
+import io.slipway.http.paths.Sight;
+import io.slipway.json.JsonCodec;
+import io.slipway.json.JsonForms;
+import io.slipway.runtime.health.Problem;
+import io.slipway.runtime.health.ProblemList;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/** {@code GET /slipway/v1/problems}: the problems of the cluster and of the caller's workloads. Thread-safe. */
+public final class ProblemsApi implements HttpHandler {
+    private static final String PATH = "/slipway/v1/problems";
+
+    /** What it serves. */
+    public static final Component COMPONENT = Component.of("problems", PATH)
+            .serves("GET", PATH, Need.VIEW, "what needs a person")
+            .followers("GET HEAD", PATH, Follower.READ)
+            .shows(PATH, Shows.OWN);
+
+    private final Router router = new Router();
+
+    /** @param total how many problems match, whatever the limit */
+    private record Page(List<Problem> problems, int total, List<String> unchecked, Instant at) {
+        static final JsonCodec CODEC = new JsonCodec(
+                JsonForms.as(Problem.Severity.class, String.class, Problem.Severity::text, Problem.Severity::of));
+    }
+
+    ProblemsApi(Supplier<CompletableFuture<ProblemList>> list) {
+        router.on("GET", PATH, (request, path) -> list.get().thenApply(all -> answer(request, all)));
+    }
+
+    @Override
+    public CompletionStage<? extends HttpResponse> handle(HttpRequest request) {
+        return router.handle(request);
+    }
+
+    private static HttpResponse answer(HttpRequest request, ProblemList list) {
+        Optional<String> limit = request.query().first("limit");
+        if (limit.isPresent() && !limit.get().matches("[0-9]{1,9}")) {
+            return HttpResponse.message(400, "limit '" + limit.get() + "': expected a number, such as 20");
+        }
+        Sight sight = Sight.of(request);
+        Optional<String> subject = request.query().first("subject");
+        List<Problem> seen = list.problems().stream()
+                .filter(problem -> problem.path().isEmpty() || sight.sees(problem.path()))
+                .filter(problem -> subject.map(problem.subject()::equals).orElse(true))
+                .toList();
+        List<Problem> shown = seen.stream()
+                .limit(limit.map(Integer::parseInt).orElse(seen.size()))
+                .toList();
+        return HttpResponse.json(200, Page.CODEC.bytes(new Page(shown, seen.size(), list.unchecked(), list.at())));
+    }
+}
