@@ -29,6 +29,7 @@ final class FinalizeCommand extends HostsCommand {
             }
             Finalization.run(
                     session.cluster().answering(session.inventory().masters()).masters(), terminal(), json());
+            session.updateBackups();
         } catch (ClientException e) {
             throw new CommandException(String.valueOf(e.getMessage()));
         }

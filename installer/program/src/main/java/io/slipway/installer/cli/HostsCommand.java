@@ -125,6 +125,7 @@ abstract class HostsCommand extends PhaseCommand {
         Summaries.print(terminal(), json(), session, release, summary, time);
         if (summary.failures().isEmpty()) {
             session.completeDeployment();
+            session.updateBackups();
         } else {
             session.releases().mastersUpgraded();
             throw new CommandException(Format.count(summary.failures().size(), "host")

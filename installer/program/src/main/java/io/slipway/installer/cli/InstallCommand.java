@@ -26,6 +26,7 @@ import picocli.CommandLine.Option;
             UpgradeCommand.class,
             RollbackCommand.class,
             FinalizeCommand.class,
+            BackupCommand.class,
             UninstallCommand.class
         },
         description = {

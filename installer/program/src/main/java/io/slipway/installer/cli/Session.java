@@ -24,12 +24,16 @@ import io.slipway.installer.rollout.Members;
 import io.slipway.installer.rollout.Rollout;
 import io.slipway.installer.rollout.RolloutException;
 import io.slipway.installer.rollout.TunnelledCluster;
+import io.slipway.installer.state.BackedUpFiles;
+import io.slipway.installer.state.StateException;
 import io.slipway.installer.state.StateFolder;
 import io.slipway.runtime.id.Ids;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -298,9 +302,37 @@ final class Session implements AutoCloseable {
         context.terminal().note(text);
     }
 
+    /** The installer's part of the backups. */
+    BackedUpFiles backedUpFiles() {
+        Map<String, Path> named = new TreeMap<>();
+        inventory.ipDetectFile().ifPresent(name -> named.put("ip-detect-file", file.file(name, context.home())));
+        inventory.certificate().ifPresent(certificate -> {
+            named.put("tls-certificate", file.file(certificate.chain(), context.home()));
+            named.put("tls-key", file.file(certificate.key(), context.home()));
+        });
+        return new BackedUpFiles(state, file.path(), named);
+    }
+
+    /** Sends the installer's files to the masters. A failure matters only if backups are in use. */
+    void updateBackups() {
+        try {
+            backedUpFiles().send(cluster.answering(inventory.masters()).backups());
+        } catch (HostException | ClientException | CredentialsException | RolloutException | StateException e) {
+            if (backedUpFiles().key().isPresent()) {
+                note("warning: backups lack the latest files of the installer: " + e.getMessage()
+                        + ". Run 'slipway install backup'.");
+            }
+        }
+    }
+
     @Override
     public void close() {
-        fleet.close();
-        state.close();
+        try (state;
+                fleet) {
+            // Commands that only look, such as a plan for an edited cluster.yaml, send nothing.
+            if (state.wasWritten() && backedUpFiles().haveChanged()) {
+                updateBackups();
+            }
+        }
     }
 }

@@ -23,6 +23,7 @@ final class Units {
             AmbientCapabilities=%1$s
             ProtectSystem=strict
             ReadWritePaths=/var/lib/slipway/master -/etc/slipway/tls/master
+            ReadWritePaths=-/var/backups
             ProtectHome=yes
             PrivateTmp=yes
             PrivateDevices=yes

@@ -28,6 +28,7 @@ public final class StateFolder implements AutoCloseable {
     private final Path folder;
     private final Clock clock;
     private @Nullable FileLock lock;
+    private volatile boolean written;
 
     private StateFolder(Path folder, Clock clock) {
         this.folder = folder;
@@ -118,9 +119,15 @@ public final class StateFolder implements AutoCloseable {
     public void write(String name, String content) {
         try {
             WholeFile.replacePrivate(folder.resolve(name), content);
+            written = true;
         } catch (IOException e) {
             throw failure(e);
         }
+    }
+
+    /** Whether this run of the installer has called {@link #write}. */
+    public boolean wasWritten() {
+        return written;
     }
 
     /** The content of a file with a secret; generated if it does not exist. */

@@ -2,6 +2,7 @@ package io.slipway.cli;
 
 import io.slipway.cli.app.AppCommand;
 import io.slipway.cli.auth.AuthCommand;
+import io.slipway.cli.backup.BackupCommand;
 import io.slipway.cli.bundle.BundleCommand;
 import io.slipway.cli.ci.CiCommand;
 import io.slipway.cli.clusters.ClusterCommand;
@@ -21,7 +22,6 @@ import io.slipway.cli.edge.EdgeCommand;
 import io.slipway.cli.group.GroupCommand;
 import io.slipway.cli.image.ImageCommand;
 import io.slipway.cli.job.JobCommand;
-import io.slipway.cli.master.BackupCommand;
 import io.slipway.cli.master.MasterCommands;
 import io.slipway.cli.node.NodeCommand;
 import io.slipway.cli.packages.PackageCommand;

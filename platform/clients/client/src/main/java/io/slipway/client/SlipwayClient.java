@@ -171,6 +171,11 @@ public final class SlipwayClient {
         return new Masters(api);
     }
 
+    /** Scheduled backups. */
+    public Backups backups() {
+        return new Backups(api);
+    }
+
     /** Users, logins and tokens. */
     public Accounts accounts() {
         return new Accounts(api);

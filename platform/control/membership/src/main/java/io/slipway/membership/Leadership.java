@@ -189,7 +189,7 @@ public final class Leadership {
     }
 
     /** Records that a backup is sent now, if this master leads. Does not wait for that. */
-    void recordBackup() {
+    public void recordBackup() {
         CompletableFuture<Boolean> unused = shell.submit((state, now) ->
                 new Decision<>(List.of(new LeaderRecord(self.id, self.url, Optional.of(now))), List.of(), true));
     }

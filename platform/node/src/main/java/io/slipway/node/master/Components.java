@@ -8,6 +8,8 @@ import io.slipway.access.teamsetup.TeamsApi;
 import io.slipway.admission.JoinApi;
 import io.slipway.autoscale.AutoscaleApi;
 import io.slipway.autoscale.Autoscaler;
+import io.slipway.backups.BackupsApi;
+import io.slipway.backups.ScheduledBackups;
 import io.slipway.dns.http.MesosDnsApi;
 import io.slipway.dns.http.NodesApi;
 import io.slipway.events.EventsApi;
@@ -42,6 +44,7 @@ import io.slipway.membership.LogMembership;
 import io.slipway.membership.MastersApi;
 import io.slipway.node.process.Distribution;
 import io.slipway.node.process.Logging;
+import io.slipway.node.settings.MembershipSettings;
 import io.slipway.output.DiagnosticsApi;
 import io.slipway.output.LogsApi;
 import io.slipway.output.MasterLog;
@@ -61,6 +64,7 @@ import io.slipway.routing.EndpointsApi;
 import io.slipway.routing.ServiceProxy;
 import io.slipway.routing.TrafficApi;
 import io.slipway.routing.TrafficReporter;
+import io.slipway.runtime.component.ComponentContext;
 import io.slipway.scheduler.Scheduler;
 import io.slipway.scheduler.analysis.Probes;
 import io.slipway.scheduler.http.MarathonApi;
@@ -93,6 +97,7 @@ public final class Components {
             Wiring.running(Secrets.COMPONENT, Components::secrets),
             Wiring.running(TeamsApi.COMPONENT, Components::teams),
             Wiring.serving(AuthApi.COMPONENT, context -> context.shared().auth().api()),
+            Wiring.running(BackupsApi.COMPONENT, Components::backups),
             Wiring.serving(MastersApi.COMPONENT, Components::masters),
             Wiring.serving(
                     PolicyApi.COMPONENT,
@@ -165,6 +170,24 @@ public final class Components {
     private static MastersApi masters(Wiring.Context context) {
         Foundation base = context.base();
         return new MastersApi(LogMembership.of(base.raft()), base.leadership());
+    }
+
+    private static Started backups(Wiring.Context context) {
+        Foundation base = context.base();
+        MembershipSettings members = base.config().membership();
+        // Clusters of one process all have the same name.
+        String name = members.equals(MembershipSettings.single())
+                ? base.home().resolve("").toString()
+                : members.cluster();
+        return ScheduledBackups.start(
+                new ComponentContext(
+                        base.shared().loop(),
+                        base.process().ids(),
+                        base.process().metrics(),
+                        base.events()),
+                base.log(),
+                new ScheduledBackups.Cluster(
+                        name, base.config().master().hostname(), base.raft()::backup, base.leadership()::recordBackup));
     }
 
     private static HttpHandler format(Wiring.Context context) {

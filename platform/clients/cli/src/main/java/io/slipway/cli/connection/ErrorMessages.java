@@ -1,5 +1,6 @@
 package io.slipway.cli.connection;
 
+import io.slipway.backups.file.BackupException;
 import io.slipway.cli.command.CommandErrors;
 import io.slipway.cli.command.CommandException;
 import io.slipway.client.ClientException;
@@ -27,7 +28,7 @@ public final class ErrorMessages {
         if (failure instanceof ClientException request) {
             return of(request, url.get());
         }
-        return failure instanceof CommandException
+        return failure instanceof CommandException || failure instanceof BackupException
                 ? String.valueOf(failure.getMessage())
                 : CommandErrors.internal(failure);
     }

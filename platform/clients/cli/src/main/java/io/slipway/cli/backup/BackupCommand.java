@@ -1,4 +1,4 @@
-package io.slipway.cli.master;
+package io.slipway.cli.backup;
 
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
@@ -16,13 +16,26 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "backup",
         description = {
-            "Writes the state of the cluster to a file: apps, deployments, agents and repositories.",
-            "The file has a checksum and is consistent as of one moment. The cluster keeps running."
+            "Writes the state of the cluster to a file, or manages scheduled, encrypted backups.",
+            "FILE is not encrypted. It has a checksum and is consistent as of one moment. The cluster keeps running."
                     + " 'slipway restore' starts a cluster from it."
         },
-        footer = {"%nExamples:", "  slipway backup /backup/slipway-$(date +%%F).backup"})
+        footer = {
+            "%nExamples:",
+            "  slipway backup /backup/slipway-$(date +%%F).backup",
+            "  slipway backup schedule --to /var/backups/slipway --key-file backup.key",
+            "  slipway backup status"
+        },
+        subcommands = {
+            BackupScheduleCommand.class,
+            BackupStatusCommand.class,
+            BackupRunCommand.class,
+            BackupListCommand.class,
+            BackupVerifyCommand.class,
+            BackupFetchCommand.class
+        })
 public final class BackupCommand extends ApiCommand {
-    @Parameters(paramLabel = "FILE", description = "Output file. It must not exist yet.")
+    @Parameters(paramLabel = "FILE", arity = "0..1", description = "Output file. It must not exist yet.")
     private Path file = Path.of("");
 
     @Option(names = "--force", description = "Overwrite the file if it exists.")
@@ -34,6 +47,10 @@ public final class BackupCommand extends ApiCommand {
 
     @Override
     protected void run() {
+        if (file.toString().isEmpty()) {
+            throw CommandException.usage(
+                    "name a FILE to write, or one of schedule, status, run, list, verify and fetch");
+        }
         if (Files.exists(file) && !force) {
             throw new CommandException("the file " + file + " already exists; name another file, or use --force");
         }

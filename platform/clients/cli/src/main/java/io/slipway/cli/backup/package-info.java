@@ -1,0 +1,5 @@
+/** The commands below {@code slipway backup}. */
+@NullMarked
+package io.slipway.cli.backup;
+
+import org.jspecify.annotations.NullMarked;

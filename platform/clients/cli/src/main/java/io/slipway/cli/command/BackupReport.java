@@ -1,0 +1,84 @@
+package io.slipway.cli.command;
+
+import io.slipway.cli.terminal.Format;
+import io.slipway.cli.terminal.Terminal;
+import io.slipway.client.Backups;
+import io.slipway.client.json.Json;
+import io.slipway.runtime.time.Pause;
+import java.time.Duration;
+
+/** Shows the state of scheduled backups, for the command line and the installer. */
+public record BackupReport(Terminal terminal, boolean json) {
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+
+    /** Takes a backup, waits for it, and shows the state. @throws CommandException if it fails */
+    public void run(Backups backups) {
+        long run = backups.start();
+        Json status = backups.status();
+        while (status.get("runs").number(0) < run) {
+            if (!status.get("running").flag(false)) {
+                throw new CommandException(
+                        "the leader or the schedule changed during the backup; run 'slipway backup run'");
+            }
+            Pause.unlessInterrupted(POLL_INTERVAL);
+            status = backups.status();
+        }
+        if (status.at("failure", "retry").flag(false)) {
+            throw new CommandException(status.at("failure", "message").text("") + ". The leader will try again.");
+        }
+        show(status);
+    }
+
+    /** Shows a status of the API. */
+    public void show(Json status) {
+        Json schedule = status.get("schedule");
+        if (json) {
+            terminal.json(status);
+            return;
+        }
+        if (schedule.isMissing()) {
+            terminal.line("No backups are scheduled. See 'slipway backup schedule --help'.");
+            return;
+        }
+        line(
+                "Location",
+                (schedule.get("to").text("") + "  " + schedule.get("s3Endpoint").text("")).strip());
+        line(
+                "Schedule",
+                schedule.get("cron").text("") + " (" + schedule.get("zone").text("") + ")");
+        line(
+                "Keeps",
+                "the newest " + schedule.get("keep").number(0) + ", and one a day for "
+                        + Format.count(schedule.get("keepDays").number(0), "day"));
+        line("Key", schedule.get("key").text(""));
+        line(
+                "Last good",
+                status.at("last", "name")
+                        .text()
+                        .map(name -> name + " ("
+                                + Format.count(status.at("last", "bytes").number(0), "byte") + ", verified)")
+                        .orElse("none"));
+        line("Next", next(status));
+        status.get("installer")
+                .text()
+                .ifPresent(files -> line(
+                        "Installer",
+                        files.equals("included")
+                                ? "its files are included"
+                                : "its files are missing; run 'slipway install backup --key-file FILE'"));
+        status.at("failure", "message").text().ifPresent(message -> line("Problem", message));
+    }
+
+    private static String next(Json status) {
+        if (status.get("paused").flag(false)) {
+            return "paused in this restored copy; 'slipway backup schedule' starts its own series";
+        }
+        return status.get("running").flag(false)
+                ? "running now"
+                : status.get("next").text("never");
+    }
+
+    private void line(String name, String value) {
+        terminal.line(String.format("%-11s%s", name, value));
+    }
+}

@@ -1,0 +1,309 @@
+package io.slipway.backups;
+
+import io.slipway.backups.file.BackupException;
+import io.slipway.backups.store.BackupLocation;
+import io.slipway.backups.store.BackupStore;
+import io.slipway.backups.store.StoredBackup;
+import io.slipway.http.paths.Started;
+import io.slipway.replication.Decision;
+import io.slipway.replication.LogException;
+import io.slipway.replication.ReplicatedLog;
+import io.slipway.replication.Shell;
+import io.slipway.runtime.component.ComponentContext;
+import io.slipway.runtime.health.Problem;
+import io.slipway.runtime.health.UnitHealth;
+import io.slipway.runtime.loop.Blocking;
+import io.slipway.runtime.loop.EventLoop;
+import io.slipway.runtime.loop.Failures;
+import io.slipway.runtime.metrics.Meter;
+import io.slipway.runtime.metrics.Metrics;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Takes backups on the leader, one at a time: the shell of {@link BackupsCore}. Thread-safe. */
+public final class ScheduledBackups {
+    /** What is measured. */
+    public static final List<Meter> METERS = List.of(
+            Meter.counter("backup.runs", "Scheduled and requested backups, by result.", "result"),
+            Meter.gauge("backup.last.success.timestamp.seconds", "When the last verified backup was taken; 0 if none."),
+            Meter.gauge("backup.last.size.bytes", "Size of the last verified backup."),
+            Meter.gauge("backup.overdue.seconds", "Time since a backup was due that has not succeeded yet."));
+
+    private static final UnitHealth.Unit UNIT =
+            new UnitHealth.Unit("slipway-backups", "Backups", "Takes and verifies scheduled backups.");
+    private static final Logger LOG = LoggerFactory.getLogger(ScheduledBackups.class);
+    private static final Duration CHECK_PERIOD = Duration.ofSeconds(5);
+    private static final Duration RUN_LIMIT = Duration.ofMinutes(20);
+
+    private final ComponentContext context;
+    private final Cluster cluster;
+    private final Function<BackupLocation, BackupStore> stores;
+    private final Executor blocking;
+    private final BackupsCore core = new BackupsCore();
+    private final Shell<BackupsCore, BackupRecord, Void> shell;
+
+    private volatile boolean leading;
+
+    // On the loop only.
+    private long started;
+    private boolean running;
+    private boolean requested;
+
+    /**
+     * What is backed up.
+     *
+     * @param name differs between a cluster and a trial copy of it
+     * @param master this master's host, for messages
+     * @param state takes a plain backup
+     * @param onBackup called after each good one
+     */
+    public record Cluster(String name, String master, Supplier<CompletableFuture<byte[]>> state, Runnable onBackup) {}
+
+    ScheduledBackups(
+            ComponentContext context,
+            ReplicatedLog log,
+            Cluster cluster,
+            Function<BackupLocation, BackupStore> stores,
+            Executor blocking) {
+        this.context = context;
+        this.cluster = cluster;
+        this.stores = stores;
+        this.blocking = blocking;
+        this.shell = new Shell<>(context.loop(), log, "backups", core, effect -> {}, new Role());
+        context.metrics().declare(METERS);
+        gauge(
+                "backup.last.success.timestamp.seconds",
+                state -> state.results()
+                        .last()
+                        .map(last -> last.time().getEpochSecond())
+                        .orElse(0L));
+        gauge(
+                "backup.last.size.bytes",
+                state -> state.results().last().map(StoredBackup::bytes).orElse(0L));
+        gauge(
+                "backup.overdue.seconds",
+                state -> state.overdue(context.clock().now()).toSeconds());
+        EventLoop.Timer unused = context.loop().every(CHECK_PERIOD, this::startIfDue);
+    }
+
+    /** Joins the log, which must not have been started yet. The context's loop can be shared. */
+    public static Started start(ComponentContext context, ReplicatedLog log, Cluster cluster) {
+        ScheduledBackups backups = new ScheduledBackups(context, log, cluster, BackupLocation::open, Blocking.THREADS);
+        return Started.serving(new BackupsApi(backups)).withHealth(backups::health);
+    }
+
+    private void gauge(String name, Function<BackupState, Long> value) {
+        context.metrics()
+                .gauges(
+                        name,
+                        () -> leading && core.state().schedule().isPresent()
+                                ? List.of(Metrics.Sample.of(
+                                        value.apply(core.state()).doubleValue()))
+                                : List.of());
+    }
+
+    /** The master stays healthy without backups, so that upgrades and restores do not wait for them. */
+    UnitHealth health() {
+        BackupState state = core.state();
+        List<Problem> problems =
+                leading ? state.problems(cluster.name(), context.clock().now()) : List.of();
+        String output = state.schedule()
+                .map(schedule -> "scheduled at '" + schedule.cron() + "'")
+                .orElse("none are scheduled; see 'slipway backup schedule --help'");
+        return UNIT.well(problems.isEmpty() ? output : problems.get(0).cause()).withProblems(problems);
+    }
+
+    CompletableFuture<BackupStatus> status() {
+        return shell.submit((it, now) -> Decision.reply(
+                BackupStatus.of(it.state(), it.state().isPausedFor(cluster.name()), running || requested, now)));
+    }
+
+    /** Tries the location first, so that a mistake does not replace a schedule that works. */
+    CompletableFuture<Boolean> change(ScheduleChange change) {
+        String random = context.ids().hex(4);
+        return shell.<BackupSchedule>submit(
+                        (it, now) -> Decision.reply(change.applyTo(it.state().schedule(), now)))
+                .thenCompose(schedule -> inStore(schedule, store -> {
+                    BackupRun.probe(store, "slipway-probe-" + random);
+                    return schedule;
+                }))
+                .thenCompose(schedule -> set(Optional.of(schedule), random).thenApply(done -> {
+                    context.events()
+                            .log(
+                                    "backup-scheduled",
+                                    "to",
+                                    schedule.location().address(),
+                                    "cron",
+                                    schedule.cron(),
+                                    "key",
+                                    schedule.key().id());
+                    return done;
+                }));
+    }
+
+    CompletableFuture<Boolean> switchOff() {
+        return set(Optional.empty(), context.ids().hex(4)).thenApply(done -> {
+            context.events().log("backup-unscheduled");
+            return done;
+        });
+    }
+
+    private CompletableFuture<Boolean> set(Optional<BackupSchedule> schedule, String newSeries) {
+        return shell.submit((it, now) -> {
+            BackupRecord.Settings old = it.state().settings();
+            BackupRecord.Results results = it.state().results();
+            boolean own = old.owner().equals(cluster.name());
+            requested &= schedule.isPresent();
+            if (running
+                    && !old.schedule().map(BackupSchedule::location).equals(schedule.map(BackupSchedule::location))) {
+                running = false; // a location that hangs must not hold up its replacement
+            }
+            return write(
+                    new BackupRecord.Settings(schedule, cluster.name(), own ? old.series() : newSeries),
+                    new BackupRecord.Results(
+                            results.runs(),
+                            now,
+                            results.last().filter(any -> own),
+                            results.failure().filter(any -> own && schedule.isPresent())));
+        });
+    }
+
+    /** An installer without a key only says that it exists, and replaces no files. */
+    CompletableFuture<Boolean> keep(BackupRecord.Installer sent) {
+        return shell.submit((it, now) -> {
+            if (sent.key().isEmpty()) {
+                return it.state().installer().isPresent() ? write() : write(sent);
+            }
+            String key =
+                    it.state().schedule().map(schedule -> schedule.key().id()).orElse(sent.key());
+            if (!key.equals(sent.key())) {
+                throw new BackupException(
+                        "the installer knows the key " + sent.key() + ", but backups now have the key " + key);
+            }
+            return write(sent);
+        });
+    }
+
+    private static Decision<BackupRecord, Void, Boolean> write(BackupRecord... records) {
+        return new Decision<>(List.of(records), List.of(), true);
+    }
+
+    /** Asks for a backup that begins after this call, and returns how many runs will have ended with it. */
+    CompletableFuture<Long> request() {
+        return shell.submit((it, now) -> {
+            schedule(it.state());
+            if (it.state().isPausedFor(cluster.name())) {
+                throw new BackupException(BackupState.PAUSED + "; 'slipway backup schedule' starts its own series");
+            }
+            requested = true;
+            context.loop().execute(this::startIfDue);
+            return Decision.reply(it.state().results().runs() + (running ? 2 : 1));
+        });
+    }
+
+    /** Reads from the store of the schedule. */
+    <T> CompletableFuture<T> read(Function<BackupStore, T> reader) {
+        return shell.<BackupSchedule>submit((it, now) -> Decision.reply(schedule(it.state())))
+                .thenCompose(schedule -> inStore(schedule, reader));
+    }
+
+    private static BackupSchedule schedule(BackupState state) {
+        return state.schedule()
+                .orElseThrow(
+                        () -> new BackupException(
+                                "no backups are scheduled; begin with 'slipway backup schedule --to LOCATION --key-file FILE'"));
+    }
+
+    private <T> CompletableFuture<T> inStore(BackupSchedule schedule, Function<BackupStore, T> work) {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    try (BackupStore store = stores.apply(schedule.location())) {
+                        return work.apply(store);
+                    }
+                },
+                blocking);
+    }
+
+    private void startIfDue() {
+        BackupState state = core.state();
+        Instant now = context.clock().now();
+        if (!leading
+                || running
+                || state.isPausedFor(cluster.name())
+                || !(requested
+                        || state.nextRun(now).filter(next -> !next.isAfter(now)).isPresent())) {
+            return;
+        }
+        requested = false;
+        CompletableFuture<BackupRun.Outcome> run = cluster.state()
+                .get()
+                .thenCompose(plain -> inStore(schedule(state), store -> BackupRun.take(store, state, plain, now)));
+        running = true;
+        long number = ++started;
+        EventLoop.Timer limit = context.loop()
+                .schedule(
+                        RUN_LIMIT,
+                        () -> run.completeExceptionally(
+                                new BackupException(schedule(state).location() + " did not respond within "
+                                        + RUN_LIMIT.toMinutes() + " minutes")));
+        var unused = run.exceptionally(this::failure)
+                .thenAcceptAsync(
+                        outcome -> {
+                            limit.cancel();
+                            if (running && number == started) {
+                                ended(outcome);
+                            }
+                        },
+                        context.loop());
+    }
+
+    private BackupRun.Outcome failure(Throwable failure) {
+        Throwable cause = Failures.cause(failure);
+        return new BackupRun.Outcome(
+                Optional.empty(),
+                Optional.of("the backup failed on master " + cluster.master() + ": "
+                        + (cause instanceof BackupException ? cause.getMessage() : cause)));
+    }
+
+    private void ended(BackupRun.Outcome outcome) {
+        running = false;
+        var unused = shell.submitNow((it, now) -> write(it.state().results().after(outcome, now)));
+        context.metrics().count("backup.runs", "result", outcome.backup().isPresent() ? "succeeded" : "failed");
+        outcome.backup().ifPresent(backup -> {
+            context.events().log("backup-written", "name", backup.name(), "bytes", String.valueOf(backup.bytes()));
+            cluster.onBackup().run();
+        });
+        outcome.failure().ifPresent(message -> {
+            LOG.warn("{}", message);
+            context.events().log("backup-failed", "reason", message);
+        });
+        startIfDue();
+    }
+
+    private final class Role implements Shell.LeadershipListener<BackupsCore> {
+        @Override
+        public void leading(BackupsCore state) {
+            leading = true;
+        }
+
+        @Override
+        public void following() {
+            leading = false;
+            requested = false;
+            running = false;
+        }
+
+        @Override
+        public void failed(LogException cause) {
+            following();
+        }
+    }
+}
