@@ -79,18 +79,23 @@ public final class ScheduledBackups {
         this.blocking = blocking;
         this.shell = new Shell<>(context.loop(), log, "backups", core, effect -> {}, new Role());
         context.metrics().declare(METERS);
-        gauge(
-                "backup.last.success.timestamp.seconds",
-                state -> state.results()
-                        .last()
-                        .map(last -> last.time().getEpochSecond())
-                        .orElse(0L));
-        gauge(
-                "backup.last.size.bytes",
-                state -> state.results().last().map(StoredBackup::bytes).orElse(0L));
-        gauge(
-                "backup.overdue.seconds",
-                state -> state.overdue(context.clock().now()).toSeconds());
+        context.metrics()
+                .gauges(
+                        "backup.last.success.timestamp.seconds",
+                        () -> sample(state -> state.results()
+                                .last()
+                                .map(last -> last.time().getEpochSecond())
+                                .orElse(0L)));
+        context.metrics()
+                .gauges(
+                        "backup.last.size.bytes",
+                        () -> sample(state ->
+                                state.results().last().map(StoredBackup::bytes).orElse(0L)));
+        context.metrics()
+                .gauges(
+                        "backup.overdue.seconds",
+                        () -> sample(
+                                state -> state.overdue(context.clock().now()).toSeconds()));
         EventLoop.Timer unused = context.loop().every(CHECK_PERIOD, this::startIfDue);
     }
 
@@ -100,14 +105,11 @@ public final class ScheduledBackups {
         return Started.serving(new BackupsApi(backups)).withHealth(backups::health);
     }
 
-    private void gauge(String name, Function<BackupState, Long> value) {
-        context.metrics()
-                .gauges(
-                        name,
-                        () -> leading && core.state().schedule().isPresent()
-                                ? List.of(Metrics.Sample.of(
-                                        value.apply(core.state()).doubleValue()))
-                                : List.of());
+    private List<Metrics.Sample> sample(Function<BackupState, Long> value) {
+        BackupState state = core.state();
+        return leading && state.schedule().isPresent()
+                ? List.of(Metrics.Sample.of(value.apply(state).doubleValue()))
+                : List.of();
     }
 
     /** The master stays healthy without backups, so that upgrades and restores do not wait for them. */

@@ -97,7 +97,10 @@ final class RestoreCommand implements Callable<Integer> {
         } catch (ConfigException e) {
             e.problems().forEach(problem -> err.println("slipway restore: " + problem));
             return 2;
-        } catch (NodeException | LogException | BackupException e) {
+        } catch (BackupException e) {
+            err.println("slipway restore: " + e.getMessage() + ". Nothing was restored.");
+            return 1;
+        } catch (NodeException | LogException e) {
             err.println("slipway restore: " + e.getMessage());
             return 1;
         } finally {

@@ -12,6 +12,7 @@ import io.slipway.access.teamsetup.TeamsApi;
 import io.slipway.admission.CertificateHealth;
 import io.slipway.agent.AgentMeters;
 import io.slipway.autoscale.Autoscaler;
+import io.slipway.backups.ScheduledBackups;
 import io.slipway.events.EventFile;
 import io.slipway.http.Admission;
 import io.slipway.http.MeasuredHandler;
@@ -54,6 +55,7 @@ class MetricsTest {
                     JobsMeters.ALL,
                     ClusterMeters.ALL,
                     Autoscaler.METERS,
+                    ScheduledBackups.METERS,
                     CosmosHandler.METERS,
                     AgentMeters.ALL,
                     EventFile.METERS,

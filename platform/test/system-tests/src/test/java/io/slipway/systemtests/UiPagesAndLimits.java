@@ -67,6 +67,7 @@ abstract class UiPagesAndLimits extends UiPart {
                 tokens | users/tokens | deployments
                 audit | users/audit | POST /v2/pods
                 system | system | Up to date
+                backups | system/backups | No backups are scheduled
                 health | system/health | Slipway Scheduler
                 """;
         pages.lines().map(line -> line.split(" ?\\| ?")).forEach(page -> {

@@ -33,6 +33,9 @@ public enum Need {
     MESOS_GO(
             "Go and mesos-go (apt-get install golang-go golang-github-mesos-mesos-go-dev)",
             programs("go") + " && [ -d /usr/share/gocode/src/github.com/mesos/mesos-go ]"),
+    MINIO(
+            "MinIO (micromamba create -p ~/.cache/minio --override-channels -c conda-forge minio-server)",
+            "[ -x \"$HOME/.cache/minio/bin/minio\" ]"),
     NETWORK_TOOLS("network tools (apt-get install iproute2 nftables conntrack)", programs("ip", "nft", "conntrack")),
     NODE("Node.js and npm (apt-get install npm)", programs("node", "npm")),
     OPENSSL("OpenSSL (apt-get install openssl)", programs("openssl")),

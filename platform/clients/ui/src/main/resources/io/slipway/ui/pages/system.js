@@ -6,6 +6,7 @@ import { useData } from '../core/data.js';
 import { count, duration, sentence } from '../core/format.js';
 import { may, session } from '../core/session.js';
 import { Action, Input } from '../parts/actions.js';
+import { Backups } from '../parts/backups.js';
 import { Address, Card, Facts, Heading, Loaded, Note, Status, Tabs, Time } from '../parts/basics.js';
 import { EventList } from '../parts/events.js';
 import { List, Table, useList } from '../parts/table.js';
@@ -100,7 +101,7 @@ const Health = () => html`
 
 const Events = ({ query }) => html`<${Card}><${EventList} older=${query.older} /><//>`;
 
-const TABS = [['', 'Cluster', Cluster], ['health', 'Health', Health], ['events', 'Events', Events]]
+const TABS = [['', 'Cluster', Cluster], ['health', 'Health', Health], ['events', 'Events', Events], ['backups', 'Backups', Backups]]
   .map(([id, name, View]) => ({ id, name, View, to: `/ui/system/${id}` }));
 
 export function Page({ parts: [id], query }) {
