@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.agent.exec.ExecApi;
 import io.slipway.agent.exec.ExecSessions;
+import io.slipway.agent.pressure.MachineReader;
 import io.slipway.http.HealthPage;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpResponse;
@@ -12,11 +13,14 @@ import io.slipway.http.MetricsPage;
 import io.slipway.http.ProcessPage;
 import io.slipway.http.Router;
 import io.slipway.json.Json;
+import io.slipway.json.JsonCodec;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.agent.AgentInfo;
 import io.slipway.runtime.metrics.Metrics;
 import io.slipway.runtime.time.Clock;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -78,7 +82,10 @@ public final class AgentApi {
                     .on("GET", prefix + "/state", (request, path) -> state())
                     .on("GET", prefix + "/state.json", (request, path) -> state())
                     .on("GET", prefix + "/containers", (request, path) -> containers())
-                    .on("GET", prefix + "/monitor/statistics", (request, path) -> statistics())
+                    .on(
+                            "GET",
+                            prefix + "/monitor/statistics",
+                            (request, path) -> statistics(request.query().flag("machine", false)))
                     .on("GET", prefix + "/metrics/snapshot", (request, path) -> metricsSnapshot())
                     .on("GET", prefix + "/health", (request, path) -> done(HttpResponse.empty(HEALTHY)));
         }
@@ -133,9 +140,12 @@ public final class AgentApi {
         });
     }
 
-    private CompletionStage<HttpResponse> statistics() {
-        return snapshots.get().thenCompose(Measured::all).thenApply(measured -> {
-            ArrayNode all = Json.array();
+    /** @param machine adds an element for the whole machine, which clients of Mesos do not expect */
+    private CompletionStage<HttpResponse> statistics(boolean machine) {
+        CompletableFuture<ArrayNode> first = machine
+                ? CompletableFuture.supplyAsync(AgentApi::machine, blocking)
+                : CompletableFuture.completedFuture(Json.array());
+        return snapshots.get().thenCompose(Measured::all).thenCombine(first, (measured, all) -> {
             for (Measured one : measured) {
                 ObjectNode json = StateJson.executor(one.task());
                 json.set("statistics", StateJson.statistics(one.usage(), clock.now(), one.task()));
@@ -143,6 +153,12 @@ public final class AgentApi {
             }
             return json(all);
         });
+    }
+
+    private static ArrayNode machine() {
+        return Json.array()
+                .add(JsonCodec.PLAIN.tree(
+                        Map.of("machine", MachineReader.of(Path.of("/")).use())));
     }
 
     private static HttpResponse json(JsonNode json) {

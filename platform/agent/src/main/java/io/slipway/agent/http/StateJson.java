@@ -105,6 +105,7 @@ final class StateJson {
                         : (long) (resources.amount(Resources.MEM) * MIB));
         json.put("mem_rss_bytes", usage.memoryBytes());
         json.put("mem_file_bytes", usage.cacheBytes());
+        json.put("mem_shared_bytes", usage.sharedBytes());
         json.put("mem_total_bytes", usage.memoryBytes() + usage.cacheBytes());
         json.put("cpus_throttled_time_secs", usage.throttledSeconds());
         json.put("disk_limit_bytes", (long) (resources.amount(Resources.DISK) * MIB));

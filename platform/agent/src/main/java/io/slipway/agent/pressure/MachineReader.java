@@ -5,6 +5,8 @@ import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,6 +49,23 @@ public record MachineReader(Path work, Path proc) {
                 memoryLeft == 0 ? 0 : memoryTotal,
                 pidsKnown ? Math.max(0, pidsTotal - pids) : 0,
                 pidsKnown ? pidsTotal : 0);
+    }
+
+    /** The first line of {@code stat} has the ticks of user, nice, system, idle, iowait, irq, softirq and steal. */
+    public MachineUse use() {
+        long[] ticks = lines("stat").stream()
+                .limit(1)
+                .flatMap(line -> Stream.of(line.split(" +", -1)).skip(1).limit(8))
+                .mapToLong(MachineReader::parsed)
+                .toArray();
+        long all = LongStream.of(ticks).sum();
+        List<String> memory = lines("meminfo");
+        long total = memoryLine(memory, "MemTotal:");
+        return new MachineUse(
+                ticks.length < 5 ? 0 : all - ticks[3] - ticks[4],
+                all,
+                total - memoryLine(memory, "MemAvailable:"),
+                total);
     }
 
     private static long memoryLine(List<String> lines, String name) {

@@ -32,6 +32,8 @@ public final class TrafficLedger {
     /** Keeps a report far below the limit for the body of a request. */
     private static final int TASKS_MAX = 20_000;
 
+    private static final int NEW_TASKS_MAX = 200;
+
     private final LongSupplier nanos;
     private final Map<String, Reporter> reporters = new HashMap<>();
     private final Map<ProxyKind, Set<String>> tasks = new EnumMap<>(ProxyKind.class);
@@ -118,7 +120,9 @@ public final class TrafficLedger {
         reporter.heardNanos = now;
         Map<String, TaskTraffic> rest = new HashMap<>();
         report.forEach((task, traffic) -> {
-            count(reporter, task, traffic.counts(), now);
+            if (!traffic.equals(TaskTraffic.NONE)) {
+                count(reporter, task, traffic.counts(), now);
+            }
             if (watched.contains(task) || !tasks(kind).contains(task)) {
                 rest.put(task, traffic);
             }
@@ -129,7 +133,9 @@ public final class TrafficLedger {
     private void count(Reporter reporter, String task, Counts counts, long now) {
         Reading last = reporter.readings.get(task);
         if (last == null) {
-            last = new Reading(reporter.older.contains(task) ? counts : Counts.NONE, now - ASK_NANOS);
+            // In HAProxy a new task inherits the counters of the one that had its slot.
+            boolean inherits = reporter.kind == ProxyKind.EDGE || reporter.older.contains(task);
+            last = new Reading(inherits ? counts : Counts.NONE, now - ASK_NANOS);
         }
         Counts added = counts.since(last.counts());
         if (added.requests() > 0) {
@@ -145,15 +151,21 @@ public final class TrafficLedger {
         }
     }
 
-    /** The tasks that a proxy's next report should have beside the watched ones: all of its kind, or none. */
+    /** The tasks that a proxy's next report should have beside the watched ones: all of its kind, or only new ones. */
     public synchronized List<String> ask(String proxy) {
         Reporter reporter = reporters.get(proxy);
         long now = nanos.getAsLong();
-        if (reporter == null || now - reporter.askedNanos < ASK_NANOS) {
+        if (reporter == null) {
             return List.of();
         }
         catchUp();
         Set<String> running = tasks(reporter.kind);
+        if (now - reporter.askedNanos < ASK_NANOS) {
+            return running.stream()
+                    .filter(task -> !reporter.readings.containsKey(task))
+                    .limit(NEW_TASKS_MAX)
+                    .toList();
+        }
         reporter.askedNanos = now;
         reporter.readings
                 .entrySet()

@@ -143,6 +143,16 @@ public final class MasterKeys {
                             + " may change an app can read its values.")
             .optional();
 
+    /** The default of {@link #HISTORY}. */
+    public static final int HISTORY_MEGABYTES = 100;
+
+    public static final Setting<Integer> HISTORY = Setting.number(
+                    "history-megabytes",
+                    0,
+                    1000,
+                    "Disk space for the charts of the last 24 hours. 0 switches them off.")
+            .or(String.valueOf(HISTORY_MEGABYTES));
+
     public static final Setting<Integer> MAX_WAITING_CHANGES = Setting.number(
                     "max-waiting-changes",
                     1,
@@ -184,6 +194,7 @@ public final class MasterKeys {
             LOSS_SLOW,
             PLACEMENT,
             PROMETHEUS_URL,
+            HISTORY,
             DnsKeys.ON,
             DnsKeys.PORT,
             DnsKeys.UPSTREAM,

@@ -34,6 +34,7 @@ import io.slipway.resources.Resources;
 import io.slipway.resources.Value;
 import io.slipway.runtime.time.Clock;
 import io.slipway.scheduler.Scheduler;
+import io.slipway.settings.MasterKeys;
 import io.slipway.topology.names.NodeDns;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -129,6 +130,7 @@ public final class LocalCluster implements Node {
                         AuthConfig.of(settings.auth(), Distribution.VERSION, settings.host(), Optional.empty()),
                         OverloadLimits.DEFAULT,
                         PrometheusClient.of(settings.prometheusUrl()),
+                        MasterKeys.HISTORY_MEGABYTES,
                         Optional.of(DnsSettings.ofUp(settings.host())),
                         VipSettings.UP),
                 home,

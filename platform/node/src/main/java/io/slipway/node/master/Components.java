@@ -19,6 +19,8 @@ import io.slipway.frontdoor.IndexPage;
 import io.slipway.frontdoor.PrefixRouter;
 import io.slipway.frontdoor.ServiceAuthorization;
 import io.slipway.frontdoor.TaskSecrets;
+import io.slipway.history.History;
+import io.slipway.history.HistoryApi;
 import io.slipway.http.FeedFollower;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.LoopbackTransport;
@@ -127,6 +129,7 @@ public final class Components {
             Wiring.serving(OverviewApi.COMPONENT, Components::overview),
             Wiring.serving(CapacityApi.COMPONENT, Components::capacity),
             Wiring.running(ProblemsApi.COMPONENT, Components::problems),
+            Wiring.running(HistoryApi.COMPONENT, Components::history),
             Wiring.serving(UiPages.COMPONENT, context -> new UiPages()),
             Wiring.serving(IndexPage.COMPONENT, context -> new IndexPage()));
 
@@ -389,6 +392,26 @@ public final class Components {
     private static Started traffic(Wiring.Context context) {
         TrafficApi api = new TrafficApi(context.shared().scheduler().proxies());
         return Started.serving(api).withClose(api::close);
+    }
+
+    private static Started history(Wiring.Context context) {
+        Foundation base = context.base();
+        Scheduler scheduler = context.shared().scheduler();
+        int megabytes = base.config().historyMegabytes();
+        if (megabytes > 0) {
+            scheduler.proxies().ledger().follow(scheduler.endpoints());
+        }
+        return History.start(
+                base.shared(),
+                new History.Config(base.home().resolve("history"), megabytes),
+                new io.slipway.history.Sources(
+                        scheduler.api()::isLeading,
+                        scheduler::snapshot,
+                        context.shared().master()::view,
+                        context.agents()::find,
+                        scheduler.proxies().ledger()::take,
+                        context.leader()),
+                context.shared().usage());
     }
 
     private static HttpHandler capacity(Wiring.Context context) {

@@ -86,6 +86,7 @@ public final class ControlPlane {
             AuthConfig auth,
             OverloadLimits limits,
             Prometheus prometheus,
+            int historyMegabytes,
             Optional<DnsConfig> dns,
             VipSettings vips) {
         SchedulerConfig scheduler() {

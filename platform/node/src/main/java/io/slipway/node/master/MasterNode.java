@@ -22,6 +22,7 @@ import io.slipway.node.settings.VipSettings;
 import io.slipway.probes.PrometheusClient;
 import io.slipway.replication.raft.LogTls;
 import io.slipway.runtime.time.Clock;
+import io.slipway.settings.MasterKeys;
 import java.net.URI;
 import java.util.Optional;
 import java.util.Set;
@@ -90,6 +91,7 @@ public final class MasterNode implements Node {
                         settings.auth(),
                         settings.limits(),
                         PrometheusClient.of(settings.prometheusUrl()),
+                        settings.values().get(MasterKeys.HISTORY),
                         DnsSettings.of(settings.values(), listen),
                         VipSettings.ofMaster(settings.values(), listen)),
                 home,

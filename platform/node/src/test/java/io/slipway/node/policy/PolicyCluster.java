@@ -30,6 +30,7 @@ import io.slipway.probes.PrometheusClient;
 import io.slipway.runtime.loop.EventLoop;
 import io.slipway.runtime.time.Clock;
 import io.slipway.runtime.time.Pause;
+import io.slipway.settings.MasterKeys;
 import io.slipway.testing.Await;
 import java.io.IOException;
 import java.io.InputStream;
@@ -83,6 +84,7 @@ final class PolicyCluster implements Node {
                         .withPasswordCost(4),
                 OverloadLimits.DEFAULT,
                 PrometheusClient.of(Optional.empty()),
+                MasterKeys.HISTORY_MEGABYTES,
                 Optional.empty(),
                 VipSettings.UP);
         ControlPlane master = ControlPlane.start(process, config, home, failure -> {});
