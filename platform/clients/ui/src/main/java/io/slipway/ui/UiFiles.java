@@ -44,6 +44,9 @@ final class UiFiles {
     /** Only loaded for a terminal. */
     private static final String XTERM = "/META-INF/resources/webjars/xterm/4.9.0/";
 
+    /** Only loaded for a chart. */
+    private static final String UPLOT = "/META-INF/resources/webjars/uplot/1.6.30/dist/";
+
     /** Group 1 is {@code from} for a module that is needed at once. */
     private static final Pattern IMPORT = Pattern.compile("(from |import\\()'(\\.[./\\w-]+\\.js)'");
 
@@ -64,6 +67,9 @@ final class UiFiles {
         texts.put("app.css", HtmlPage.theme() + read("app.css"));
         texts.put("lib/xterm.js", withoutSourceMap(XTERM + "lib/xterm.js"));
         texts.put("lib/xterm.css", read(XTERM + "css/xterm.css"));
+        // Its build as a module is not minified, and three times as large.
+        texts.put("lib/uplot.js", read(UPLOT + "uPlot.iife.min.js") + "\nexport default uPlot;\n");
+        texts.put("lib/uplot.css", read(UPLOT + "uPlot.min.css"));
         texts.put("icon.svg", read("icon.svg"));
         String base = ASSETS + HexFormat.of().formatHex(sha256(texts.toString()), 0, 6) + "/";
         texts.forEach((name, text) -> assets.put(base + name, new Asset(name, text)));

@@ -46,6 +46,7 @@ abstract class UiPagesAndLimits extends UiPart {
                 group | services/shop | exited with 3
                 service | service/shop/payments | Last failure
                 service-instances | service/shop/cart/-/instances | of 40 MiB
+                service-history | service/shop/cart/-/history | Memory of the fullest task
                 service-deployments | service/kafka/-/deployments | Plans
                 service-events | service/shop/payments/-/events | Task failed
                 service-endpoints | service/shop/web/-/endpoints | web.marathon.l4lb.thisdcos.directory:80
@@ -75,6 +76,9 @@ abstract class UiPagesAndLimits extends UiPart {
             ui.sees(page[2]);
             ui.inspect(page[0]);
         });
+        ui.open("/ui/nodes/127.0.0.1/-/history");
+        ui.sees("Whole machine");
+        ui.page().locator(".chart canvas").first().waitFor();
         ui.open("/ui/");
         assertThat(ui.page().locator(".problems li").first().innerText())
                 .as("the worst comes first")

@@ -7,6 +7,7 @@ import { may } from '../core/session.js';
 import { Bar, Card, Empty, Heading, load, Loaded, ServiceLinks, Time, tone } from '../parts/basics.js';
 import { LastEvents } from '../parts/events.js';
 import { Problems } from '../parts/problems.js';
+import { History } from '../parts/history.js';
 
 const sum = counts => Object.values(counts).reduce((a, b) => a + b, 0);
 
@@ -71,6 +72,7 @@ export function Dashboard() {
       <div class="columns">
         <${Card} title="Deployments"><${Deployments} all=${summary.deployments} /><//>
         <${Card} title="Events" aside=${html`<a href="/ui/system/events">All events</a>`}><${LastEvents} /><//>
-      </div>`}
+      </div>
+      <${History} of="cluster" />`}
     <//>`;
 }

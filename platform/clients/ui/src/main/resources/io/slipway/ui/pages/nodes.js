@@ -10,6 +10,7 @@ import { Action, Input } from '../parts/actions.js';
 import { announce, Bar, Card, Facts, Heading, load, Loaded, Meter, Note, Status, Tabs } from '../parts/basics.js';
 import { DiskUse } from '../parts/disk.js';
 import { LastEvents } from '../parts/events.js';
+import { History } from '../parts/history.js';
 import { Log } from '../parts/log.js';
 import { List, Table, useList } from '../parts/table.js';
 
@@ -171,15 +172,20 @@ function About({ node }) {
 function Node({ id, tab }) {
   const state = useData(`${OVERVIEW}/nodes/${encodeURIComponent(id)}`, { watch: { nodes: '*' }, every: 10000 });
   const node = state.data;
-  const tabs = [{ id: '', name: 'Overview', to: links.node(id) }, { id: 'log', name: "Agent's log", to: `${links.node(id)}/-/log` }];
+  const tabs = [
+    { id: '', name: 'Overview', to: links.node(id) },
+    { id: 'history', name: 'History', to: `${links.node(id)}/-/history` },
+    may.readFiles('/') && { id: 'log', name: "Agent's log", to: `${links.node(id)}/-/log` },
+  ].filter(Boolean);
   return html`
     <${Heading} title=${node?.host ?? 'Node'} status=${node?.status} crumbs=${[['Nodes', '/ui/nodes']]}>
       ${node && may.operate() && html`<${NodeActions} node=${node} />`}
     <//>
     <${Loaded} state=${state}>${() => html`
       ${node.reason && html`<${Note} kind="wait">${sentence(node.reason)}<//>`}
-      ${may.readFiles('/') && html`<${Tabs} of=${tabs} current=${tab} />`}
-      ${tab === 'log' ? html`<${Card}><${Log} tasks=${[{ agent: node.id }]} /><//>` : html`
+      <${Tabs} of=${tabs} current=${tab} />
+      ${tab === 'history' && html`<${History} of="nodes/${encodeURIComponent(node.id)}" listed />`}
+      ${tab === 'log' ? html`<${Card}><${Log} tasks=${[{ agent: node.id }]} /><//>` : tab !== 'history' && html`
         <${Tasks} node=${node} />
         <div class="columns">
           <div class="stack"><${About} node=${node} /><${Card} title="Events"><${LastEvents} about=${node.id} /><//></div>

@@ -7,6 +7,7 @@ import { go, links } from '../core/router.js';
 import { may } from '../core/session.js';
 import { Action } from '../parts/actions.js';
 import { Bar, Card, Facts, Folded, Heading, Loaded, Note, ServiceLinks, Status, Time } from '../parts/basics.js';
+import { ReleaseHistory } from '../parts/history.js';
 import { List, Table, useList } from '../parts/table.js';
 
 const PATH = '/slipway/v1/releases';
@@ -95,6 +96,7 @@ function Release({ id }) {
     <${Loaded} state=${state}>${() => html`
       ${[release.problem, release.rollbackProblem].map(one => one && html`<${Note} kind="bad">${sentence(one.message)}<//>`)}
       ${release.stage && html`<${Stage} release=${release} />`}
+      <${ReleaseHistory} id=${release.id} services=${ids} />
       <${Card} title="Release">
         <${Facts} of=${[
           ['Services', html`<${ServiceLinks} ids=${ids.slice(0, 20)} total=${ids.length} />`],

@@ -8,6 +8,7 @@ import { Action, Input } from '../parts/actions.js';
 import { Card, groupCrumbs, Heading, Loaded, Tabs } from '../parts/basics.js';
 import { ServiceProblems } from '../parts/problems.js';
 import { EventList } from '../parts/events.js';
+import { ServiceHistory } from '../parts/history.js';
 import { Configuration } from './configuration.js';
 import { Deployments } from './deployments.js';
 import { Edit } from './editor.js';
@@ -23,6 +24,7 @@ const Events = ({ service, query }) => html`<${Card}><${EventList} about=${servi
 const tabsOf = service => [
   { id: '', name: 'Overview', View: Overview },
   { id: 'instances', name: 'Instances', View: Instances },
+  { id: 'history', name: 'History', View: ServiceHistory },
   { id: 'waiting', name: 'Why it waits', View: Waiting, badge: service.waiting },
   { id: 'deployments', name: 'Deployments', View: Deployments, badge: service.deployments.length },
   { id: 'configuration', name: 'Configuration', View: Configuration },
