@@ -48,7 +48,8 @@ class HiddenDefinitionsTest extends TlsCluster {
             /system/events?limit=1000 /slipway/v1/overview /slipway/v1/overview/services?flat=true
             /slipway/v1/overview/services/TEAM/web /slipway/v1/overview/search?q=TEAM /slipway/v1/overview/jobs
             /slipway/v1/overview/releases /slipway/v1/overview/events /slipway/v1/overview/routes
-            /slipway/v1/overview/secrets /mesos/state /master/state.json /mesos/frameworks /mesos/tasks
+            /slipway/v1/history/cluster /slipway/v1/history/services/TEAM/of-TEAM
+        /slipway/v1/overview/secrets /mesos/state /master/state.json /mesos/frameworks /mesos/tasks
             /mesos/api/v1:GET_STATE /mesos/master/api/v1:GET_TASKS /mesos/api/v1:SUBSCRIBE /agent/AGENT/state
             /agent/AGENT/api/v1:GET_STATE /agent/AGENT/slave(1)/api/v1:GET_TASKS /system/v1/logs/v2/task/TASK""";
 
@@ -85,6 +86,9 @@ class HiddenDefinitionsTest extends TlsCluster {
         Reader admin = Reader.at("admin", leader(), login);
         Reader bank = define(admin, "bank");
         Reader shop = define(admin, "shop");
+        Await.until(
+                "a round of the history",
+                () -> read(admin, "/slipway/v1/history/cluster", "shop").contains("of-shop"));
         String output = read(admin, "/system/v1/logs/v2/task/TASK", "shop");
         Reader task = Reader.at("task", URI.create("http://127.0.0.1:" + taskPort), output.split(" ")[1]);
 
@@ -162,7 +166,8 @@ class HiddenDefinitionsTest extends TlsCluster {
                     reader,
                     path,
                     "bank",
-                    text -> !text.replace("/bank/of-bank with the field", "").contains("of-bank"));
+                    text -> !text.replaceAll("/bank/of-bank (with the field|is hidden)", "")
+                            .contains("of-bank"));
             // An agent redirects streams.
             expect(reader, path, "shop", text -> text.contains("of-shop") || text.startsWith("30"));
         }

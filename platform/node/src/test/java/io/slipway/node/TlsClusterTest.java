@@ -307,4 +307,12 @@ class TlsClusterTest extends TlsCluster {
                                     "slipway install deploy"));
         }
     }
+
+    @Test
+    void allMastersGetTheHistory() throws IOException {
+        HttpRequest chart = HttpRequest.get("/slipway/v1/history/cluster");
+        await(() -> json(ask(doors.get(0), user, chart)).path("series").has("memoryTotalBytes"));
+        await(() -> Stream.of("m1", "m2", "m3")
+                .allMatch(name -> Files.isDirectory(folder.resolve(name).resolve("history"))));
+    }
 }

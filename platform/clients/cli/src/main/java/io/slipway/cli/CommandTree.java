@@ -20,6 +20,7 @@ import io.slipway.cli.deployment.DeploymentCommand;
 import io.slipway.cli.diagnose.DiagnoseCommand;
 import io.slipway.cli.edge.EdgeCommand;
 import io.slipway.cli.group.GroupCommand;
+import io.slipway.cli.history.HistoryCommand;
 import io.slipway.cli.image.ImageCommand;
 import io.slipway.cli.job.JobCommand;
 import io.slipway.cli.master.MasterCommands;
@@ -90,6 +91,7 @@ public final class CommandTree {
         nouns.put("open", OpenCommand.class);
         nouns.put("top", TopCommand.class);
         nouns.put("capacity", CapacityCommand.class);
+        nouns.put("history", HistoryCommand.class);
         nouns.put("health", HealthCommand.class);
         nouns.put("events", EventsCommand.class);
         nouns.put("diagnose", DiagnoseCommand.class);

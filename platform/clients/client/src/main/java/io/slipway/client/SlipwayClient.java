@@ -156,6 +156,11 @@ public final class SlipwayClient {
         return new ProblemReport(api.get("/slipway/v1/problems"));
     }
 
+    /** The last 24 hours. */
+    public History history() {
+        return new History(api);
+    }
+
     /** The health of all nodes. */
     public Health health() {
         return new Health(api.get("/system/health/v1/report"));

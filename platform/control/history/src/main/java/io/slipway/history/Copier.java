@@ -31,15 +31,15 @@ record Copier(HistoryStore store, HttpTransport leader, BooleanSupplier follows)
             return;
         }
         Inventory theirs = JsonCodec.PLAIN.read(listed.get(), Inventory.class);
-        Inventory own = store.inventory();
-        for (String name : theirs.missingIn(own)) {
+
+        for (String name : theirs.missingIn(store.inventory())) {
             Optional<byte[]> file = ask(HttpRequest.get(HistoryApi.FILES + "/" + name), FILE_TIMEOUT);
             if (file.isEmpty()) {
                 return;
             }
             store.add(name, file.get());
         }
-        for (String name : own.missingIn(theirs)) {
+        for (String name : store.inventory().missingIn(theirs)) {
             Optional<HttpRequest> put = store.file(name)
                     .map(file -> HttpRequest.of("PUT", HistoryApi.FILES + "/" + name, HistoryApi.BINARY, file));
             if (put.isPresent() && ask(put.get(), FILE_TIMEOUT).isEmpty()) {

@@ -13,7 +13,6 @@ import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.PathParameters;
-import io.slipway.http.Peer;
 import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Follower;
@@ -79,8 +78,8 @@ public final class HistoryApi implements HttpHandler {
         on("GET", PATH + "/services/{id...}", (request, path) -> json(service(request, path.get("id"))));
         on("GET", PATH + "/nodes/{id}", (request, path) -> json(node(request, path.get("id"))));
         on("GET", PATH + "/releases/{release}", (request, path) -> json(release(request, path.get("release"))));
-        forMasters("GET", FILES, (request, path) -> json(store.inventory()));
-        forMasters(
+        on("GET", FILES, (request, path) -> json(store.inventory()));
+        on(
                 "GET",
                 FILES + "/{name}",
                 (request, path) -> new HttpResponse.Full(
@@ -89,7 +88,7 @@ public final class HistoryApi implements HttpHandler {
                         store.file(path.get("name"))
                                 .orElseThrow(
                                         () -> new ApiError(404, "The history has no file " + path.get("name") + "."))));
-        forMasters("PUT", FILES + "/{name}", (request, path) -> {
+        on("PUT", FILES + "/{name}", (request, path) -> {
             store.add(path.get("name"), request.body());
             return HttpResponse.empty(204);
         });
@@ -98,17 +97,6 @@ public final class HistoryApi implements HttpHandler {
     @Override
     public CompletionStage<? extends HttpResponse> handle(HttpRequest request) {
         return router.handle(request);
-    }
-
-    private void forMasters(String method, String template, Action action) {
-        on(
-                method,
-                template,
-                (request, path) -> request.peer()
-                                .filter(peer -> peer.role() == Peer.Role.AGENT)
-                                .isPresent()
-                        ? HttpResponse.message(403, "Only masters copy the history.")
-                        : action.run(request, path));
     }
 
     private void on(String method, String template, Action action) {

@@ -14,6 +14,7 @@ import io.slipway.agent.AgentMeters;
 import io.slipway.autoscale.Autoscaler;
 import io.slipway.backups.ScheduledBackups;
 import io.slipway.events.EventFile;
+import io.slipway.history.History;
 import io.slipway.http.Admission;
 import io.slipway.http.MeasuredHandler;
 import io.slipway.jobs.JobsMeters;
@@ -56,6 +57,7 @@ class MetricsTest {
                     ClusterMeters.ALL,
                     Autoscaler.METERS,
                     ScheduledBackups.METERS,
+                    History.METERS,
                     CosmosHandler.METERS,
                     AgentMeters.ALL,
                     EventFile.METERS,

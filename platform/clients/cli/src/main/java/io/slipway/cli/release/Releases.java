@@ -6,12 +6,12 @@ import io.slipway.client.SlipwayClient;
 import java.util.List;
 
 /** Finds releases by id. The beginning of the id is enough if it is unique. */
-final class Releases {
+public final class Releases {
     static final String PARAMETER = "Id of the release; the beginning is enough. Or /APP for its newest release.";
 
     private Releases() {}
 
-    static Release get(SlipwayClient client, String prefix) {
+    public static Release get(SlipwayClient client, String prefix) {
         List<Release> fitting = client.releases().list().stream()
                 .filter(release ->
                         release.id().startsWith(prefix) || release.apps().contains(prefix))

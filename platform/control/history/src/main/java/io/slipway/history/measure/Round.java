@@ -25,7 +25,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -138,15 +137,17 @@ public final class Round {
                 tally.traffic(0, 0, 0, seconds);
             }
         }
+        List<Failure> failures =
+                now.failures(spec.id()).stream().filter(this::isNew).toList();
         for (Instance instance : now.instances(spec.id())) {
             present.put(instance.id(), instance);
-            restarts(instance);
+            restarts(instance, failures);
             if (instance.isActive() || instance.condition().isUnreachable()) {
                 instance(instance.definitionIn(now.versions(spec.id())).orElse(spec), instance, counted);
             }
         }
         markVersions(spec.id());
-        markFailures(spec.id());
+        failures.forEach(this::markFailure);
     }
 
     private void instance(RunSpec definition, Instance instance, boolean counted) {
@@ -197,40 +198,31 @@ public final class Round {
         return all;
     }
 
-    /** By the numbers of its tasks, so that those count too which lived between two rounds. */
-    private void restarts(Instance instance) {
-        Instance last = earlier.get(instance.id());
-        if (before == null) {
-            for (Failure failure : now.failures(instance.app())) {
-                if (failure.timestamp().isAfter(recordedUntil) && incarnation(failure, instance) > 0) {
-                    restart(instance, failure.agentId());
-                }
+    /** Failures, and by the numbers of its tasks also those that were killed, as after a failed health check. */
+    private void restarts(Instance instance, List<Failure> failures) {
+        int counted = 0;
+        for (Failure failure : failures) {
+            if (InstanceId.ofTask(failure.taskId())
+                    .filter(task -> task.instance().equals(instance.id()))
+                    .isPresent()) {
+                restart(instance, failure.agentId());
+                counted++;
             }
-            return;
         }
-        for (int task = last == null ? 1 : last.incarnation(); task < instance.incarnation(); task++) {
-            int ended = task;
-            Optional<Failure> failure = now.failures(instance.app()).stream()
-                    .filter(one -> incarnation(one, instance) == ended)
-                    .findFirst();
-            if (failure.isPresent()) {
-                restart(instance, failure.get().agentId());
-            } else if (last == null || last.configVersion().equals(instance.configVersion())) {
-                restart(
-                        instance,
-                        last == null || last.run() == null
-                                ? null
-                                : last.placed().agentId());
+        Instance last = earlier.get(instance.id());
+        if (last != null && last.configVersion().equals(instance.configVersion())) {
+            for (; counted < instance.incarnation() - last.incarnation(); counted++) {
+                restart(instance, last.run() == null ? null : last.placed().agentId());
             }
         }
     }
 
-    /** 0 if the failure is of another instance. */
-    private static int incarnation(Failure failure, Instance instance) {
-        return InstanceId.ofTask(failure.taskId())
-                .filter(task -> task.instance().equals(instance.id()))
-                .map(InstanceId.Ref::incarnation)
-                .orElse(0);
+    private boolean isNew(Failure failure) {
+        return before == null
+                ? failure.timestamp().isAfter(recordedUntil)
+                : before.failures(failure.app()).stream()
+                        .noneMatch(known -> known.timestamp().equals(failure.timestamp())
+                                && known.taskId().equals(failure.taskId()));
     }
 
     private void restart(Instance instance, @Nullable AgentId agent) {
@@ -276,20 +268,14 @@ public final class Round {
         }
     }
 
-    private void markFailures(PathId service) {
-        for (Failure failure : now.failures(service)) {
-            if (before == null
-                    ? failure.timestamp().isAfter(recordedUntil)
-                    : !before.failures(service).contains(failure)) {
-                Mark mark = Marks.ofFailure(failure);
-                ofService(service).mark(mark);
-                if (failure.agentId() != null) {
-                    ofNode(failure.agentId().value()).mark(mark);
-                }
-                if (Marks.isOutOfMemory(failure)) {
-                    tally(Row.CLUSTER).mark(mark);
-                }
-            }
+    private void markFailure(Failure failure) {
+        Mark mark = Marks.ofFailure(failure);
+        ofService(failure.app()).mark(mark);
+        if (failure.agentId() != null) {
+            ofNode(failure.agentId().value()).mark(mark);
+        }
+        if (Marks.isOutOfMemory(failure)) {
+            tally(Row.CLUSTER).mark(mark);
         }
     }
 }
