@@ -2,8 +2,8 @@ package io.slipway.universe.checks;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.slipway.cosmosapi.PackageDefinition;
 import io.slipway.packages.render.Rendering;
+import io.slipway.packages.repository.SourceFolder;
 import io.slipway.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,21 +48,10 @@ record PackageSource(Path folder) {
         return (ObjectNode) JSON.readTree(Files.readAllBytes(folder.resolve(file)));
     }
 
-    private PackageDefinition definition() throws IOException {
-        ObjectNode json = read("package.json");
-        json.put("releaseVersion", Long.parseLong(folder.getFileName().toString()));
-        json.set(
-                "marathon",
-                PackageDefinition.marathonField(Files.readAllBytes(folder.resolve("marathon.json.mustache"))));
-        json.set("config", read("config.json"));
-        json.set("resource", read("resource.json"));
-        return new PackageDefinition(json);
-    }
-
     /** Renders the app or group. @param options JSON with single quotes; null for none */
     ObjectNode render(@Nullable String options) throws IOException {
         ObjectNode given = options == null ? null : (ObjectNode) JSON.readTree(options.replace('\'', '"'));
-        return Rendering.render(new Rendering.Order(definition(), "file:///universe/", given, null));
+        return Rendering.render(new Rendering.Order(SourceFolder.definition(folder), "file:///universe/", given, null));
     }
 
     @Override

@@ -105,7 +105,7 @@ public final class SourceFolder {
         json.put("releaseVersion", Long.parseLong(String.valueOf(release.getFileName())));
         Path template = release.resolve("marathon.json.mustache");
         if (Files.exists(template)) {
-            json.set("marathon", PackageDefinition.marathonField(bytes(template)));
+            json.set("marathon", PackageDefinition.marathonField(TemplateFiles.inserted(bytes(template), release)));
         }
         for (String part : List.of("config", "resource", "command")) {
             Path file = release.resolve(part + ".json");

@@ -80,9 +80,11 @@ public final class RepositoryFile {
         for (Path release : new SourceFolder(folder).releases()) {
             PackageDefinition one = SourceFolder.definition(release);
             String prefix = SourceNames.path(one.name(), one.releaseVersion()) + "/";
-            try (Stream<Path> found = Files.list(release)) {
-                found.filter(file -> SourceNames.isPart(String.valueOf(file.getFileName())))
-                        .forEach(file -> files.put(prefix + file.getFileName(), file));
+            try (Stream<Path> found = Files.walk(release, 2)) {
+                found.filter(Files::isRegularFile)
+                        .map(release::relativize)
+                        .filter(file -> SourceNames.isPart(file.getName(0).toString()))
+                        .forEach(file -> files.put(prefix + file, release.resolve(file)));
             }
         }
         Set<Path> ofReleases = Set.copyOf(files.values());

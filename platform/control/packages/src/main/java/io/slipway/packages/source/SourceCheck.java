@@ -3,6 +3,7 @@ package io.slipway.packages.source;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.cosmosapi.PackageDefinition;
 import io.slipway.packages.options.SchemaTypes;
+import io.slipway.packages.repository.TemplateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -173,8 +174,13 @@ public final class SourceCheck {
             if (Files.exists(template) && !Files.isRegularFile(template)) {
                 findings.add(Finding.error(template, 0, "it is not a regular file", "replace it with a file"));
             } else if (Files.exists(template)) {
-                json.set("marathon", PackageDefinition.marathonField(Files.readAllBytes(template)));
+                json.set(
+                        "marathon",
+                        PackageDefinition.marathonField(TemplateFiles.inserted(Files.readAllBytes(template), release)));
             }
+        } catch (IllegalArgumentException e) {
+            findings.add(Finding.error(template, 0, String.valueOf(e.getMessage()), "correct the tag or the file"));
+            return Optional.empty();
         } catch (IOException e) {
             findings.add(Finding.error(template, 0, "it cannot be read: " + e, "check its permissions"));
         }

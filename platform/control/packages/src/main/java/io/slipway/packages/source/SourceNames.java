@@ -1,5 +1,6 @@
 package io.slipway.packages.source;
 
+import io.slipway.packages.repository.TemplateFiles;
 import java.util.List;
 import java.util.Locale;
 
@@ -9,7 +10,7 @@ public final class SourceNames {
     static final String TEMPLATE = "marathon.json.mustache";
 
     private static final List<String> FILES =
-            List.of("package.json", "config.json", "resource.json", "command.json", TEMPLATE);
+            List.of("package.json", "config.json", "resource.json", "command.json", TEMPLATE, TemplateFiles.FOLDER);
 
     private SourceNames() {}
 

@@ -26,6 +26,22 @@ class SourceFolderTest {
     }
 
     @Test
+    void insertsFilesAsJsonTextWithoutTags() throws Exception {
+        pack("whole/0", "whole");
+        write("whole/0/marathon.json.mustache", "\"{{> run.sh}}\" {{> ../package.json}}");
+        write("whole/0/files/run.sh", "echo \"$1 {{é}}\"\n");
+        pack("linked/0", "linked");
+        write("linked/0/marathon.json.mustache", "{{> link}}");
+        Files.createSymbolicLink(
+                Files.createDirectory(folder.resolve("linked/0/files")).resolve("link"),
+                folder.resolve("whole/0/package.json"));
+
+        assertThat(new SourceFolder(folder).read(size -> {}))
+                .extracting(one -> one.definition().template().orElseThrow())
+                .containsExactly("\"echo \\\"$1 \\u007b\\u007bé}}\\\"\\n\" {{> ../package.json}}");
+    }
+
+    @Test
     void readsPackagesWithAndWithoutTheFolderOfTheLetter() throws Exception {
         pack("G/good/12", "good");
         write("G/good/12/marathon.json.mustache", "{}");
