@@ -15,6 +15,7 @@ public enum Need {
     NAMESPACES("root with the right to mount and to create namespaces", "unshare --net --mount --pid --fork true"),
     USER_NAMESPACES("user namespaces, or root", "unshare --user --map-root-user --mount true"),
     CGROUPS("root with writable control groups", "[ -w /sys/fs/cgroup/memory ] || [ -w /sys/fs/cgroup/cgroup.procs ]"),
+    ALERTMANAGER("Alertmanager (apt-get install prometheus-alertmanager)", programs("prometheus-alertmanager")),
     BUSYBOX("BusyBox (apt-get install busybox-static)", programs("busybox")),
     CHROMIUM("Chromium (apt-get install chromium)", programs("chromium")),
     CURL("curl (apt-get install curl)", programs("curl")),

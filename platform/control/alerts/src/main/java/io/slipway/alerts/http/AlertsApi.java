@@ -1,0 +1,262 @@
+package io.slipway.alerts.http;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.slipway.alerts.Alerts;
+import io.slipway.alerts.state.AlertException;
+import io.slipway.alerts.state.AlertRecord;
+import io.slipway.alerts.state.Outbox;
+import io.slipway.alerts.state.Receiver;
+import io.slipway.alerts.state.Route;
+import io.slipway.alerts.state.Silence;
+import io.slipway.http.HttpHandler;
+import io.slipway.http.HttpRequest;
+import io.slipway.http.HttpResponse;
+import io.slipway.http.Router;
+import io.slipway.http.paths.Component;
+import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Shows;
+import io.slipway.http.paths.Sight;
+import io.slipway.json.JsonCodec;
+import io.slipway.json.JsonException;
+import io.slipway.membership.RetryResponses;
+import io.slipway.replication.NotLeadingException;
+import io.slipway.runtime.health.Problem;
+import io.slipway.runtime.loop.Failures;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * {@code /slipway/v1/alerts}. Receivers are for operators, because they let a master send requests into its network.
+ * Thread-safe.
+ */
+public final class AlertsApi implements HttpHandler {
+    private static final String PATH = "/slipway/v1/alerts";
+
+    /** Its paths. */
+    public static final Component COMPONENT = Component.of("alerts", PATH)
+            .serves("GET", PATH, Need.VIEW, "receivers of alerts without their URLs, and silences")
+            .serves("PUT PATCH POST DELETE", PATH + "/receivers/**", Need.OPERATE, "changing and testing receivers")
+            .serves("PUT DELETE", PATH + "/silences/*", Need.DEVELOP, "silences: by their paths")
+            .shows(PATH, Shows.OWN);
+
+    /** Not 502, which clients take for a lost leader. */
+    private static final int NOT_ACCEPTED = 424;
+
+    private final Alerts alerts;
+    private final Function<HttpRequest, User> users;
+    private final Predicate<String> teams;
+    private final Router router = new Router();
+
+    /** The sender of a request, with the paths of workloads that it may change. */
+    public record User(String name, boolean operates, Predicate<String> changes) {
+        /** On a cluster without logins. */
+        public static final User ANYBODY = new User("", true, path -> true);
+    }
+
+    private record Listing(List<ReceiverRow> receivers, List<SilenceRow> silences) {}
+
+    private record ReceiverRow(
+            String name,
+            String type,
+            Optional<String> server,
+            List<String> teams,
+            boolean fallback,
+            String severity,
+            long everySeconds,
+            String gets,
+            String state,
+            int waiting,
+            Optional<Outbox.Failure> failure) {}
+
+    private record SilenceRow(@JsonUnwrapped Silence silence, String covers, List<String> problems) {}
+
+    /** @param teams whether a top-level name has a team */
+    public AlertsApi(Alerts alerts, Function<HttpRequest, User> users, Predicate<String> teams) {
+        this.alerts = alerts;
+        this.users = users;
+        this.teams = teams;
+        router.on("GET", PATH, (request, at) -> alerts.state().thenApply(state -> json(listing(request, state))));
+        String receiver = PATH + "/receivers/{name}";
+        router.on("PUT", receiver, (request, at) -> add(request, at.get("name")));
+        router.on("PATCH", receiver, (request, at) -> update(request, at.get("name")));
+        router.on("DELETE", receiver, (request, at) -> remove(at.get("name")));
+        router.on("POST", receiver + "/test", (request, at) -> test(at.get("name")));
+        router.on("PUT", PATH + "/silences/{id}", (request, at) -> silence(request, at.get("id")));
+        router.on("DELETE", PATH + "/silences/{id}", (request, at) -> unsilence(request, at.get("id")));
+    }
+
+    @Override
+    public CompletionStage<HttpResponse> handle(HttpRequest request) {
+        return CompletableFuture.completedFuture(request)
+                .<HttpResponse>thenCompose(same -> router.handle(same).thenApply(response -> response))
+                .exceptionally(AlertsApi::refusal);
+    }
+
+    private CompletableFuture<HttpResponse> add(HttpRequest request, String name) {
+        Receiver receiver = Fields.read(request, ReceiverChange.class).created(name);
+        return alerts.change((state, now) -> state.add(receiver)).thenCompose(done -> show(name));
+    }
+
+    private CompletableFuture<HttpResponse> update(HttpRequest request, String name) {
+        ReceiverChange change = Fields.read(request, ReceiverChange.class);
+        return alerts.change((state, now) -> new AlertRecord.ReceiverSet(change.appliedTo(state.receiver(name))))
+                .thenCompose(done -> show(name));
+    }
+
+    private CompletableFuture<HttpResponse> show(String name) {
+        return alerts.state().thenApply(state -> {
+            ReceiverRow row = state.outboxes().stream()
+                    .filter(outbox -> outbox.receiver().name().equals(name))
+                    .map(outbox -> row(outbox, true))
+                    .findAny()
+                    .orElseThrow(() -> new AlertException(409, "somebody has removed '" + name + "' meanwhile"));
+            return json(row)
+                    .withWarnings(row.teams().stream()
+                            .filter(teams.negate())
+                            .limit(10)
+                            .map(team -> "there is no team '" + team
+                                    + "'; the receiver gets the problems of what runs at /" + team)
+                            .toList());
+        });
+    }
+
+    private CompletableFuture<HttpResponse> remove(String name) {
+        return alerts.change((state, now) ->
+                        new AlertRecord.ReceiverRemoved(state.receiver(name).name()))
+                .thenApply(done -> HttpResponse.empty(204));
+    }
+
+    private CompletableFuture<HttpResponse> test(String name) {
+        return alerts.test(name)
+                .thenApply(result -> result.isAccepted()
+                        ? HttpResponse.message(200, name + " has accepted the test")
+                        : HttpResponse.message(
+                                NOT_ACCEPTED,
+                                name + " has not accepted the test: " + result.reason()
+                                        + (result.excerpt().isEmpty() ? "" : ": " + result.excerpt())));
+    }
+
+    private CompletableFuture<HttpResponse> silence(HttpRequest request, String id) {
+        SilenceRequest wanted = Fields.read(request, SilenceRequest.class);
+        User user = users.apply(request);
+        return alerts.change((state, now) -> {
+                    state.silence(id).ifPresent(replaced -> authorize(user, replaced));
+                    Silence silence = wanted.silence(id, user.name(), visibleProblems(request), now);
+                    authorize(user, silence);
+                    return state.set(silence);
+                })
+                .thenCompose(done -> alerts.state())
+                .thenApply(state -> {
+                    Silence set = state.silences().stream()
+                            .filter(one -> one.id().equals(id))
+                            .findAny()
+                            .orElseThrow(() -> noSilence(id));
+                    return json(row(set, visibleProblems(request))).withWarnings(stillReminding(state, set));
+                });
+    }
+
+    private static List<String> stillReminding(Alerts.State state, Silence silence) {
+        boolean any = state.outboxes().stream()
+                .filter(outbox -> outbox.receiver().type() == Receiver.Type.ALERTMANAGER)
+                .flatMap(outbox -> outbox.open().values().stream())
+                .anyMatch(alert -> silence.covers(alert.problem()));
+        return any
+                ? List.of("an Alertmanager has such a problem already; to stop its reminders, silence it there too")
+                : List.of();
+    }
+
+    private CompletableFuture<HttpResponse> unsilence(HttpRequest request, String id) {
+        User user = users.apply(request);
+        return alerts.change((state, now) -> {
+                    authorize(user, state.silence(id).orElseThrow(() -> noSilence(id)));
+                    return new AlertRecord.SilenceEnded(id);
+                })
+                .thenApply(done -> HttpResponse.empty(204));
+    }
+
+    private static AlertException noSilence(String id) {
+        return new AlertException(
+                404, "there is no silence '" + id + "', or it has ended; 'slipway alert list' shows them");
+    }
+
+    private static void authorize(User user, Silence silence) {
+        if (!user.operates() && (silence.path().equals("/") || !user.changes().test(silence.path()))) {
+            throw new AlertException(
+                    403,
+                    user.name() + " may not change silences for " + silence.path()
+                            + "; developers need one of their own paths, as in --path /shop");
+        }
+    }
+
+    private List<Problem> visibleProblems(HttpRequest request) {
+        Sight sight = Sight.of(request);
+        return alerts.problems().stream()
+                .filter(problem -> problem.path().isEmpty() || sight.sees(problem.path()))
+                .toList();
+    }
+
+    private Listing listing(HttpRequest request, Alerts.State state) {
+        Sight sight = Sight.of(request);
+        boolean operates = users.apply(request).operates();
+        List<Problem> problems = visibleProblems(request);
+        return new Listing(
+                state.outboxes().stream()
+                        .map(outbox -> row(outbox, operates))
+                        .filter(row ->
+                                row.teams().isEmpty() || row.teams().stream().anyMatch(sight::sees))
+                        .toList(),
+                state.silences().stream()
+                        .filter(silence -> silence.path().equals("/") || sight.sees(silence.path()))
+                        .sorted(Comparator.comparing(Silence::until))
+                        .map(silence -> row(silence, problems))
+                        .toList());
+    }
+
+    /** Some services have the secret in the host name, so only operators see that. */
+    private static ReceiverRow row(Outbox outbox, boolean withServer) {
+        Receiver receiver = outbox.receiver();
+        Route route = receiver.route();
+        return new ReceiverRow(
+                receiver.name(),
+                receiver.type().text(),
+                withServer ? Optional.of(receiver.address().toString()) : Optional.empty(),
+                route.teams(),
+                route.fallback(),
+                route.severity().text(),
+                receiver.every().toSeconds(),
+                receiver.gets(),
+                outbox.failure().isPresent() ? "failing" : "active",
+                outbox.waiting().size(),
+                outbox.failure());
+    }
+
+    private static SilenceRow row(Silence silence, List<Problem> problems) {
+        return new SilenceRow(
+                silence,
+                silence.inWords(),
+                problems.stream().filter(silence::covers).map(Problem::id).toList());
+    }
+
+    private static HttpResponse.Full json(Object body) {
+        return HttpResponse.json(200, JsonCodec.PLAIN.bytes(body));
+    }
+
+    private static HttpResponse refusal(Throwable failure) {
+        Throwable cause = Failures.cause(failure);
+        String message = String.valueOf(cause.getMessage());
+        if (cause instanceof AlertException refused) {
+            return HttpResponse.message(refused.status(), message);
+        } else if (cause instanceof JsonException) {
+            return HttpResponse.message(400, "the body is not valid: " + message);
+        } else if (cause instanceof NotLeadingException) {
+            return RetryResponses.notLeading(message);
+        }
+        throw new CompletionException(cause);
+    }
+}
