@@ -76,7 +76,8 @@ class PackageSourcesTest {
         assertThat(apps).isNotEmpty().allSatisfy(app -> {
             assertThat(app.labels()).containsEntry("DCOS_PACKAGE_NAME", source.name());
             assertThat(app.healthChecks()).hasSize(1);
-            if (app.images().isEmpty()) {
+            // monitoring runs programs of the node, without Java
+            if (app.images().isEmpty() && !source.name().equals("monitoring")) {
                 assertThat(app.labels()).containsKey("SLIPWAY_JDK");
                 assertThat(app.fetch()).isNotEmpty();
             }
