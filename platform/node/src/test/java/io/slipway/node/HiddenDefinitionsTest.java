@@ -32,7 +32,8 @@ import org.junit.jupiter.api.Test;
 class HiddenDefinitionsTest extends TlsCluster {
     private static final String APP = """
             {'id':'/TEAM/%s','cmd':'echo $SLIPWAY_TOKEN of-TEAM; exec sleep 3600','cpus':0.01,'mem':32,
-             'env':{'A':'of-TEAM'},'portDefinitions':[{'name':'http','labels':{'a':'of-TEAM'}}],
+             'env':{'A':'of-TEAM'},'portDefinitions':[{'name':'http',
+              'labels':{'DCOS_METRICS_FORMAT':'prometheus','DCOS_METRICS_ENDPOINT':'/of-TEAM'}}],
              'healthChecks':[{'protocol':'COMMAND','command':{'value':'true of-TEAM'},'intervalSeconds':30}],
              'labels':{'HAPROXY_GROUP':'external','HAPROXY_0_VHOST':'of-TEAM.localhost','DCOS_PACKAGE_NAME':'of-TEAM',
               'DCOS_PACKAGE_VERSION':'1'}%s}""";
@@ -45,6 +46,7 @@ class HiddenDefinitionsTest extends TlsCluster {
             /slipway/v1/releases /slipway/v1/autoscale /slipway/v1/autoscale/TEAM/of-TEAM /v1/jobs /v1/jobs/TEAM.job
             /service/metronome/v1/jobs/TEAM.job /package/list /cosmos/service/describe /net/v1/endpoints
             /services/TEAM/web/v1/configurations/target /secrets/v1/secret/default?list=true
+            /slipway/v1/alerts /slipway/v1/discovery/tasks
             /system/events?limit=1000 /slipway/v1/overview /slipway/v1/overview/services?flat=true
             /slipway/v1/overview/services/TEAM/web /slipway/v1/overview/search?q=TEAM /slipway/v1/overview/jobs
             /slipway/v1/overview/releases /slipway/v1/overview/events /slipway/v1/overview/routes
@@ -58,6 +60,7 @@ class HiddenDefinitionsTest extends TlsCluster {
             /v2/info /v2/tasks /mesos/slaves /mesos/roles /mesos/state-summary /mesos/quota /mesos/allocation
             /agent/AGENT/containers /agent/AGENT/monitor/statistics /agent/AGENT/api/v1:GET_CONTAINERS
             /services/bank/web/v1/endpoints/http /slipway/v1/overview/nodes /slipway/v1/overview/tasks?node=AGENT
+            /slipway/v1/discovery/nodes /slipway/v1/discovery/masters/m1/metrics
             /mesos_dns/v1/enumerate /net/v1/hosts/leader.mesos /net/v1/services/_leader._tcp.mesos""";
 
     private final Map<String, JsonNode> tasks = new HashMap<>();
@@ -150,6 +153,7 @@ class HiddenDefinitionsTest extends TlsCluster {
                 "/v1/jobs",
                 "{'id':'TEAM.job','description':'of-TEAM','run':{'cmd':'true','cpus':0.1,'mem':32,'disk':0}}");
         owner.send("PUT", "/secrets/v1/secret/default/" + team + "/of-" + team, "{'value':'v'}");
+        owner.send("PUT", "/slipway/v1/alerts/silences/of-" + team, "{'path':'/" + team + "','seconds':3600}");
         Await.until("the output of a task of " + team, () -> {
             tasks.put(
                     team,

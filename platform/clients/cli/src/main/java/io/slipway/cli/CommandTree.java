@@ -1,5 +1,6 @@
 package io.slipway.cli;
 
+import io.slipway.cli.alert.AlertCommand;
 import io.slipway.cli.app.AppCommand;
 import io.slipway.cli.auth.AuthCommand;
 import io.slipway.cli.backup.BackupCommand;
@@ -93,6 +94,7 @@ public final class CommandTree {
         nouns.put("capacity", CapacityCommand.class);
         nouns.put("history", HistoryCommand.class);
         nouns.put("health", HealthCommand.class);
+        nouns.put("alert", AlertCommand.class);
         nouns.put("events", EventsCommand.class);
         nouns.put("diagnose", DiagnoseCommand.class);
         nouns.put(APP, AppCommand.class);

@@ -131,6 +131,11 @@ public final class SlipwayClient {
         return new Nodes(api);
     }
 
+    /** Receivers of alerts, and silences. */
+    public Alerts alerts() {
+        return new Alerts(api);
+    }
+
     /** Teams with their members, quotas and names. */
     public Teams teams() {
         return new Teams(api);

@@ -24,6 +24,7 @@ const PAGES = {
   packages: { name: 'Catalogue', menu: 'Run', load: () => import('./pages/packages.js') },
   pipelines: { name: 'Pipelines', menu: 'Run', load: () => import('./pages/pipelines.js') },
   builds: { name: 'Build agents', menu: 'Run', load: () => import('./pages/builds.js') },
+  alerts: { name: 'Alerts', menu: 'Cluster', load: () => import('./pages/alerts.js') },
   nodes: { name: 'Nodes', menu: 'Cluster', load: () => import('./pages/nodes.js') },
   capacity: { name: 'Capacity', menu: 'Cluster', load: () => import('./pages/capacity.js') },
   networking: { name: 'Networking', menu: 'Cluster', load: () => import('./pages/networking.js') },

@@ -6,6 +6,7 @@ import io.slipway.access.secrets.Secrets;
 import io.slipway.access.teamsetup.TeamParts;
 import io.slipway.access.teamsetup.TeamsApi;
 import io.slipway.admission.JoinApi;
+import io.slipway.alerts.http.AlertsApi;
 import io.slipway.autoscale.AutoscaleApi;
 import io.slipway.autoscale.Autoscaler;
 import io.slipway.backups.BackupsApi;
@@ -71,6 +72,7 @@ import io.slipway.scheduler.Scheduler;
 import io.slipway.scheduler.analysis.Probes;
 import io.slipway.scheduler.http.MarathonApi;
 import io.slipway.services.http.ServicesApi;
+import io.slipway.topology.discovery.DiscoveryApi;
 import io.slipway.topology.names.NodeDns;
 import io.slipway.topology.vips.ClusterVips;
 import io.slipway.ui.UiPages;
@@ -94,6 +96,8 @@ public final class Components {
             Wiring.running(JobsApi.COMPONENT, Components::jobs),
             Wiring.serving(JobsApi.SERVICE, Components::jobsApi).withoutPrefix(),
             Wiring.running(AutoscaleApi.COMPONENT, Components::autoscaler),
+            Wiring.running(AlertsApi.COMPONENT, MonitoringWiring::alerts),
+            Wiring.serving(DiscoveryApi.COMPONENT, MonitoringWiring::discovery),
             Wiring.running(ServiceProxy.COMPONENT, Components::serviceProxy),
             Wiring.running(ServicesApi.COMPONENT, context -> context.shared().plans()),
             Wiring.running(Secrets.COMPONENT, Components::secrets),

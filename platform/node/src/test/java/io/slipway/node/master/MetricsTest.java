@@ -11,6 +11,7 @@ import io.slipway.access.sso.SingleSignOn;
 import io.slipway.access.teamsetup.TeamsApi;
 import io.slipway.admission.CertificateHealth;
 import io.slipway.agent.AgentMeters;
+import io.slipway.alerts.Alerts;
 import io.slipway.autoscale.Autoscaler;
 import io.slipway.backups.ScheduledBackups;
 import io.slipway.events.EventFile;
@@ -55,6 +56,7 @@ class MetricsTest {
                     SchedulerMeters.ALL,
                     JobsMeters.ALL,
                     ClusterMeters.ALL,
+                    Alerts.METERS,
                     Autoscaler.METERS,
                     ScheduledBackups.METERS,
                     History.METERS,

@@ -562,6 +562,37 @@ class ContainersSystemTest {
     }
 
     @Test
+    @LongTest(seconds = 40)
+    @Needs({Need.PROMETHEUS, Need.ALERTMANAGER})
+    void thePackageMonitoringRunsFromImages() {
+        TestImages.buildProgram(engine, "prom/prometheus:v3.5.0", "prometheus");
+        TestImages.buildProgram(engine, "own-alertmanager:1", "prometheus-alertmanager");
+        cli(
+                "package",
+                "install",
+                "monitoring",
+                "--wait",
+                "--set",
+                "service.images=true",
+                "--set",
+                "alertmanager.image=own-alertmanager:1",
+                "--set",
+                "prometheus.disk=50",
+                "--set",
+                "prometheus.mem=256",
+                "--set",
+                "prometheus.interval=3");
+
+        Slipway.await(
+                "Prometheus to scrape the cluster, itself and Alertmanager",
+                SOON,
+                () -> slipway.json("/service/monitoring/prometheus/api/v1/query?query=sum(up)%3E2")
+                        .at("/data/result")
+                        .get(0));
+        cli("package", "uninstall", "monitoring", "--wipe", "--yes");
+    }
+
+    @Test
     void thePackageRegistryKeepsImagesWhichTheAgentsPull() throws IOException {
         TestImages.buildRegistry(engine, "registry:2.8.3");
         cli("secret", "create", "registry-users", "--value-file", write("users", TestImages.HTPASSWD + "\n"));

@@ -98,6 +98,24 @@ final class TestImages {
                 "import", "--change", "CMD [\"/redis-server\", \"--bind\", \"127.0.0.1\"]", archive.toString(), name);
     }
 
+    /** Builds an image of BusyBox and a program of this machine, which is its entry point and does not run as root. */
+    static void buildProgram(DockerEngine engine, String name, String program) {
+        Path archive = pack(engine.folder().resolve(program + "-image"));
+        String add = """
+                ldd "/usr/bin/$2" | grep -o '/[^ ]*' | xargs tar --append --dereference --file "$1" "/usr/bin/$2"
+                tar --append --no-recursion --file "$1" /tmp
+                """;
+        Commands.run("sh", "-ec", add, "add", archive.toString(), program);
+        engine.docker(
+                "import",
+                "--change",
+                "USER web",
+                "--change",
+                "ENTRYPOINT [\"" + program + "\"]",
+                archive.toString(),
+                name);
+    }
+
     /** Builds an image of this machine's registry, with the entry point and the configuration of the official one. */
     static void buildRegistry(DockerEngine engine, String name) {
         Path folder = engine.folder().resolve("registry-image");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
+import io.slipway.testing.Ports;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -294,6 +295,44 @@ abstract class UiJourneys extends UiPart {
         ui.inspect("teams");
         fillDialog("lab", "Remove the team", "Remove", "Type lab to confirm", "lab");
         ui.sees("There are no teams");
+    }
+
+    @Test
+    void aReceiverIsAddedAndAProblemIsSilenced() {
+        send("POST", "/v2/apps", "{'id':'/noisy','cmd':'exit 3','cpus':0.01,'mem':16}");
+        ui.open("/ui/");
+        fillDialog(
+                "Alerts",
+                "Add a receiver",
+                "Add",
+                "Name",
+                "ops",
+                "URL",
+                "http://127.0.0.1:" + Ports.free() + "/s3cret",
+                "Teams",
+                "nobody");
+        ui.ask("Test");
+        ui.sees("cannot connect to it");
+        ui.confirm("Cancel");
+
+        ui.open("/ui/");
+        ui.page()
+                .locator(".problems li:has-text('/noisy') button:text-is('Silence')")
+                .click();
+        ui.fill("Reason", MARKUP);
+        ui.confirm("Silence");
+        ui.sees("Silenced, ends");
+        ui.picture("silenced");
+        ui.click("Alerts");
+        ui.sees(MARKUP);
+        ui.inspect("alerts");
+        assertThat(ui.page().content()).doesNotContain("s3cret");
+        ui.click("End");
+        ui.sees("Nothing is silenced");
+        ui.ask("Remove");
+        ui.confirm("Remove");
+        ui.sees("There are no receivers");
+        send("DELETE", "/v2/apps/noisy?force=true", "");
     }
 
     private void fillDialog(String page, String button, String confirmation, String... labelsAndValues) {

@@ -6,6 +6,7 @@ import { count, sentence, words } from '../core/format.js';
 import { links } from '../core/router.js';
 import { may } from '../core/session.js';
 import { Card, Folded, Loaded, Status, Time } from './basics.js';
+import { ALERTS, SilenceOf, WATCH_ALERTS } from './silence.js';
 
 const PROBLEMS = '/slipway/v1/problems';
 const LIVE = { every: 5000 };
@@ -27,7 +28,7 @@ function page({ id, kind, subject, path, cause }) {
   return [links.service(subject), 'Open the service'];
 }
 
-function Problem({ of }) {
+function Problem({ of, alerts }) {
   const [to, text] = page(of);
   return html`
     <li>
@@ -38,15 +39,19 @@ function Problem({ of }) {
         <small><${Folded} text=${sentence(of.cause)} /></small>
         <small>Next: <code>${of.next}</code></small>
       </div>
+      <${SilenceOf} problem=${of} alerts=${alerts} />
       <a class="button small" href=${to}>${text}</a>
     </li>`;
 }
 
-const List = ({ problems, children }) => html`
-  <${Card} title="Needs attention">
-    <ul class="problems">${problems.map(one => html`<${Problem} key=${one.id} of=${one} />`)}</ul>
-    ${children}
-  <//>`;
+function List({ problems, children }) {
+  const alerts = useData(ALERTS, WATCH_ALERTS).data;
+  return html`
+    <${Card} title="Needs attention">
+      <ul class="problems">${problems.map(one => html`<${Problem} key=${one.id} of=${one} alerts=${alerts} />`)}</ul>
+      ${children}
+    <//>`;
+}
 
 /** All problems, worst first. */
 export function Problems() {

@@ -1,0 +1,101 @@
+package io.slipway.cli.alert;
+
+import io.slipway.cli.command.CommandException;
+import io.slipway.cli.command.DurationConverter;
+import io.slipway.cli.connection.Context;
+import io.slipway.client.json.Json;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that adding and changing a receiver share. */
+final class ReceiverOptions {
+    @Option(
+            names = "--to",
+            paramLabel = "URL",
+            description = "URL of the receiver. If it contains a secret, prefer --to-file: other users of the"
+                    + " machine can see arguments.")
+    private @Nullable String to;
+
+    @Option(names = "--to-file", paramLabel = "FILE", description = "File with that URL. Use - for standard input.")
+    private @Nullable Path toFile;
+
+    @Option(
+            names = "--bearer-file",
+            paramLabel = "FILE",
+            description = "File with a bearer token for the receiver. An empty file removes it.")
+    private @Nullable Path bearerFile;
+
+    @Option(
+            names = "--ca-file",
+            paramLabel = "FILE",
+            description = "PEM file with the authority of its certificate. An empty file removes it.")
+    private @Nullable Path caFile;
+
+    @Option(names = "--team", paramLabel = "TEAM", split = ",", description = "Send only the problems of these teams.")
+    private List<String> teams = new ArrayList<>();
+
+    @Option(
+            names = "--fallback",
+            description = "Send the problems that no team's receiver gets, such as those of nodes.")
+    private boolean fallback;
+
+    @Option(names = "--all", description = "Send the problems of the cluster and of all teams. This is the default.")
+    private boolean all;
+
+    @Option(
+            names = "--severity",
+            paramLabel = "LEVEL",
+            description = "The lowest severity to send: warning (default) or critical.")
+    private @Nullable String severity;
+
+    @Option(
+            names = "--every",
+            paramLabel = "TIME",
+            converter = DurationConverter.class,
+            description = "Remind of lasting problems at this interval; 0 (default) for never. For a heartbeat its"
+                    + " interval, by default 1m.")
+    private @Nullable Duration every;
+
+    /** The fields for the options that were given. */
+    Json fields(Context context) {
+        if (to != null && toFile != null) {
+            throw CommandException.usage("--to and --to-file cannot be used together");
+        }
+        boolean selects = fallback || !teams.isEmpty();
+        if (all && selects) {
+            throw CommandException.usage("--all cannot be used with --team or --fallback");
+        }
+        Map<String, Json> fields = new LinkedHashMap<>();
+        Optional.ofNullable(to).ifPresent(url -> fields.put("url", Json.of(url)));
+        Optional.ofNullable(toFile).ifPresent(file -> fields.put("url", read(context, file)));
+        Optional.ofNullable(bearerFile).ifPresent(file -> fields.put("token", read(context, file)));
+        Optional.ofNullable(caFile).ifPresent(file -> fields.put("ca", read(context, file)));
+        Optional.ofNullable(severity).ifPresent(level -> fields.put("severity", Json.of(level)));
+        Optional.ofNullable(every).ifPresent(time -> fields.put("everySeconds", Json.of(time.toSeconds())));
+        if (all || selects) {
+            fields.put("teams", Json.texts(teams));
+            fields.put("fallback", Json.of(fallback));
+        }
+        return Json.object(fields);
+    }
+
+    private static Json read(Context context, Path file) {
+        try {
+            byte[] bytes = file.toString().equals("-") ? context.in().readAllBytes() : Files.readAllBytes(file);
+            return Json.of(new String(bytes, StandardCharsets.UTF_8).strip());
+        } catch (IOException e) {
+            throw CommandException.usage(
+                    Files.exists(file) ? "cannot read " + file + ": " + e : "there is no file " + file);
+        }
+    }
+}

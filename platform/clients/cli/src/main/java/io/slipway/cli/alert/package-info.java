@@ -1,0 +1,5 @@
+/** {@code slipway alert}: receivers of alerts, and silences. */
+@NullMarked
+package io.slipway.cli.alert;
+
+import org.jspecify.annotations.NullMarked;
