@@ -230,6 +230,7 @@ class WebInstallerBrowserTest {
                             Json.object()
                                     .with("release", "slipway-0.1.0")
                                     .with("url", "http://10.0.0.1:7070")
+                                    .with("urls", Json.array(List.of(Json.of("http://10.0.0.1:7070"))))
                                     .with("milliseconds", 12_345)
                                     .with("hosts", Json.array(List.of(result(MASTER, 9_100), result(AGENT, 7_300)))));
             around.listener().phase("postflight");

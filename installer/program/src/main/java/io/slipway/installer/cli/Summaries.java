@@ -77,6 +77,7 @@ final class Summaries {
         return login(session, Json.object())
                 .with("release", release.id().id())
                 .with("url", door(session))
+                .with("urls", Json.array(doors(session).stream().map(Json::of).toList()))
                 .with("milliseconds", time.toMillis())
                 .with(
                         "hosts",

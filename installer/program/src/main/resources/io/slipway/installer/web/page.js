@@ -570,7 +570,8 @@ function renderSummary() {
     renderFindings($("summary-checks-box"), check.findings, "Results of the cluster check", "All checks passed.");
   }
   const login = deploy.ca
-    ? "slipway cluster add " + (file.form ? file.form.clusterName : "slipway") + " " + deploy.url + " --ca " + deploy.ca
+    ? "slipway cluster add " + (file.form ? file.form.clusterName : "slipway") + " " + deploy.urls.join(",") +
+      " --ca " + deploy.ca
       + "\nslipway auth login --user " + deploy.adminUser + "\nslipway status"
     : "slipway status --url " + deploy.url;
   show($("summary-next"), el("h2", { textContent: "Next steps" }),

@@ -32,6 +32,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -455,5 +456,22 @@ class HttpAgentGatewayTest {
         time.settle();
         assertThat(gateway.session()).isEmpty();
         assertThat(gateway.doors()).containsExactly(SECOND, FIRST);
+    }
+
+    @Test
+    void onlyTheAnswerToALaterRequestConfirmsTheMaster() {
+        AgentGateway.Session session = open();
+        door(FIRST).accept();
+        time.settle();
+        AtomicInteger confirmed = new AtomicInteger();
+        session.send(new FromAgent.Pong());
+        session.confirm(confirmed::incrementAndGet);
+        time.settle();
+
+        for (int request = 0; request < 2; request++) {
+            door(FIRST).answers.get(request).complete(HttpResponse.empty(202));
+            time.settle();
+            assertThat(confirmed).hasValue(request);
+        }
     }
 }
