@@ -8,8 +8,8 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Which tasks an agent may restart by itself. It cannot tell lost masters from its own partition, so it must assume that
- * a replacement runs elsewhere. That never has the files of a persistent volume, which are on this machine only.
+ * Which tasks an agent may restart by itself. It cannot tell lost masters from its own partition, so it must assume
+ * that a replacement runs elsewhere. That never has the files of a persistent volume, which are on this machine only.
  */
 public final class RestartRule {
     /** The label with which an app or pod forbids restarts, or allows them despite host paths or a single instance. */

@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>during RUNNING, when the container has ended
  * </ul>
  *
- * <p>A task with an executor goes from PREPARING to DELEGATED, where its executor reports its states. A task that the agent restarts goes from RUNNING back to STARTING.
+ * <p>A task with an executor goes from PREPARING to DELEGATED, where its executor reports its states. A task that the
+ * agent restarts goes from RUNNING back to STARTING.
  */
 final class TaskMachine {
     /** See {@link TaskMachine}. */

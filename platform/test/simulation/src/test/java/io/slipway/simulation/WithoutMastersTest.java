@@ -32,15 +32,17 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Agents restart tasks with the real rule and timing, while real masters are lost or only cut off. */
 class WithoutMastersTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(40);
-    private static final Map<String, String> APPS = new TreeMap<>(
-            Map.of(
-                    "/web", "'instances':3",
-                    "/db",
-                            "'instances':2,'container':{'type':'MESOS','volumes':[{'containerPath':'data','mode':'RW','persistent':{'size':10}}]}",
-                    "/single",
-                            "'labels':{'MARATHON_SINGLE_INSTANCE_APP':'true'},'upgradeStrategy':{'minimumHealthCapacity':0,'maximumOverCapacity':0}",
-                    "/external",
-                            "'container':{'type':'DOCKER','docker':{'image':'db'},'volumes':[{'containerPath':'/data','mode':'RW','external':{'name':'disk','provider':'dvdi','options':{'dvdi/driver':'rexray'}}}]}"));
+    private static final Map<String, String> APPS = new TreeMap<>(Map.of(
+            "/web", "'instances':3",
+            "/db",
+                    "'instances':2,'container':{'type':'MESOS','volumes':[{'containerPath':'data','mode':'RW','persistent':{'size':10}}]}",
+            "/single",
+                    "'labels':{'MARATHON_SINGLE_INSTANCE_APP':'true'},'upgradeStrategy':{'minimumHealthCapacity':0,'maximumOverCapacity':0}",
+            "/external",
+                    "'container':{'type':'DOCKER','docker':{'image':'db'},"
+                            + "'volumes':[{'containerPath':'/data','mode':'RW',"
+                            + "'external':{'name':'disk','provider':'dvdi',"
+                            + "'options':{'dvdi/driver':'rexray'}}}]}"));
 
     private World world;
 

@@ -125,9 +125,7 @@ public final class EdgeProgram {
             for (Path other : all) {
                 if (!other.equals(folder)
                         && Files.getOwner(other, LinkOption.NOFOLLOW_LINKS).equals(Files.getOwner(folder))) {
-                    if (Files.isDirectory(other.resolve(ANSWERS)) && !Files.exists(folder.resolve(ANSWERS))) {
-                        Files.move(other.resolve(ANSWERS), folder.resolve(ANSWERS));
-                    }
+                    LastAnswers.inherit(other.resolve(ANSWERS), folder.resolve(ANSWERS));
                     FileTree.delete(other);
                 }
             }

@@ -6,6 +6,7 @@ import io.slipway.http.HttpTransport;
 import io.slipway.runtime.files.Sha256;
 import io.slipway.runtime.files.WholeFile;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
@@ -25,6 +26,18 @@ final class LastAnswers implements HttpTransport {
         this.cluster = cluster;
         this.replays = Files.isDirectory(folder);
         this.folder = Files.createDirectories(folder);
+    }
+
+    /** Copies the answers of an earlier run, if there are any. */
+    static void inherit(Path earlier, Path folder) throws IOException {
+        if (Files.isDirectory(earlier)) {
+            try (DirectoryStream<Path> files = Files.newDirectoryStream(earlier)) {
+                for (Path file : files) {
+                    WholeFile.replace(
+                            Files.createDirectories(folder).resolve(file.getFileName()), Files.readAllBytes(file));
+                }
+            }
+        }
     }
 
     /** From now on all requests go to the cluster. */

@@ -14,7 +14,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.LoggerFactory;
 
-/** Asks the members which builds they run, and where their front doors are. Nothing of it is stored in the log. Thread-safe. */
+/**
+ * Asks the members which builds they run, and where their front doors are. Nothing of it is stored in the log.
+ * Thread-safe.
+ */
 final class MemberBuilds {
     private static final long CALL_TIMEOUT_MS = 5_000;
     private static final long WAIT_MS = 1_000;

@@ -14,8 +14,8 @@ import java.util.TreeMap;
 /**
  * The identity and state of a member, which members exchange before they take part. Format, big-endian: format (1 byte,
  * 1), cluster, member, folder, stage and founders (2 bytes + UTF-8 each), then the number of folders (4 bytes) and each
- * as member and folder, then the latest level (4 bytes), the build and the front door (2 bytes + UTF-8 each), which 0.1.0
- * neither sends nor reads.
+ * as member and folder, then the latest level (4 bytes), the build and the front door (2 bytes + UTF-8 each), which
+ * 0.1.0 neither sends nor reads.
  *
  * @param cluster its cluster
  * @param member its id

@@ -17,9 +17,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Sends requests to any of the masters of a cluster. A request goes to the master that responded last, at first to a ping. It goes to the
- * next one if there is no connection, if the master knows no leader (503 with {@code Retry-After}, nothing was
- * changed), or if a GET fails. A change that may have been carried out is not sent to another master. Thread-safe.
+ * Sends requests to any of the masters of a cluster. A request goes to the master that responded last, at first to a
+ * ping. It goes to the next one if there is no connection, if the master knows no leader (503 with {@code Retry-After},
+ * nothing was changed), or if a GET fails. A change that may have been carried out is not sent to another master.
+ * Thread-safe.
  */
 public final class FailoverTransport implements HttpTransport {
     /** After so long the next master is asked too. */

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 
 /**
  * The clusters that the user has saved. They are in the folder {@code $SLIPWAY_CONFIG}, else {@code ~/.config/slipway}:
- * {@code clusters/} has a folder for each with the files {@code url}, {@code masters}, {@code ca.pem} and {@code token}, and the file
- * {@code current} names the selected one. All files have mode 0600. Not thread-safe.
+ * {@code clusters/} has a folder for each with the files {@code url}, {@code masters}, {@code ca.pem} and {@code
+ * token}, and the file {@code current} names the selected one. All files have mode 0600. Not thread-safe.
  */
 public final class SavedClusters {
     private static final String NAME = "[A-Za-z0-9][A-Za-z0-9._-]{0,63}";

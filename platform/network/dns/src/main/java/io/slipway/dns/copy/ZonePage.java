@@ -22,8 +22,8 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * The difference between two zones for agents, in the network and on disk: compressed lines of JSON, so that neither side
- * needs a tree of the whole zone.
+ * The difference between two zones for agents, in the network and on disk: compressed lines of JSON, so that neither
+ * side needs a tree of the whole zone.
  *
  * @param zone with the difference applied
  */

@@ -22,8 +22,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The names for an agent, which asks any master. While none answers, its copy of the zone and the last answers stay in use (RFC 8767), because
- * tasks keep running then. Thread-safe.
+ * The names for an agent, which asks any master. While none answers, its copy of the zone and the last answers stay in
+ * use (RFC 8767), because tasks keep running then. Thread-safe.
  */
 public final class MasterNames implements Names {
     /** Where masters answer. */
