@@ -22,6 +22,7 @@ import io.slipway.http.tls.NodeTls;
 import io.slipway.http.tls.ServerTls;
 import io.slipway.http.tls.TlsContexts;
 import io.slipway.http.tls.TlsFolder;
+import io.slipway.membership.KnownCluster;
 import io.slipway.membership.RetryResponses;
 import io.slipway.membership.TaskApiProxy;
 import io.slipway.mesosapi.agent.AgentGateway;
@@ -71,6 +72,7 @@ final class AgentPorts {
     private final Optional<SSLContext> trustedMasters;
     private final CompletableFuture<HttpHandler> api = new CompletableFuture<>();
     private final CompletableFuture<HttpHandler> taskApi = new CompletableFuture<>();
+    private final KnownCluster cluster;
     private final int port;
     private volatile Supplier<List<URI>> doors;
     private volatile Optional<CertificateRenewal> renewal = Optional.empty();
@@ -81,6 +83,7 @@ final class AgentPorts {
     AgentPorts(ProcessContext process, AgentSettings settings) {
         this.process = process;
         this.settings = settings;
+        this.cluster = new KnownCluster(settings.home().resolve("agents/0/meta/cluster"));
         this.doors = settings::masters;
         this.tls = settings.tls().map(files -> certificates(process, settings, files));
         this.trustedMasters = tls.map(certificates -> certificates.context(Set.of(Peer.Role.MASTER)));
@@ -228,13 +231,14 @@ final class AgentPorts {
         Optional<String> proof =
                 settings.joinToken().flatMap(token -> token.addTo(Headers.NONE).first("Authorization"));
         RecentTransports transports = new RecentTransports(
-                master -> new NetworkTransport(master, NAMES_LIMIT, answerLimit, trustedMasters), MASTERS_MAX);
+                master -> cluster.only(new NetworkTransport(master, NAMES_LIMIT, answerLimit, trustedMasters)),
+                MASTERS_MAX);
         return master -> proof.<HttpTransport>map(field -> new AuthorizedTransport(transports.to(master), field))
                 .orElseGet(() -> transports.to(master));
     }
 
     private HttpTransport transport(URI master, Duration answerLimit) {
-        return transport(master, answerLimit, trustedMasters);
+        return cluster.only(transport(master, answerLimit, trustedMasters));
     }
 
     private static HttpTransport transport(URI master, Duration answerLimit, Optional<SSLContext> trust) {
