@@ -7,6 +7,7 @@ import io.slipway.jobs.decision.Effect;
 import io.slipway.jobs.decision.JobPriorities;
 import io.slipway.jobs.decision.Launches;
 import io.slipway.jobs.decision.Reports;
+import io.slipway.jobs.decision.RestoredRuns;
 import io.slipway.jobs.decision.Timekeeping;
 import io.slipway.jobs.state.Attempt;
 import io.slipway.jobs.state.HistoryBudget;
@@ -22,6 +23,7 @@ import io.slipway.mesosapi.FrameworkInfo;
 import io.slipway.mesosapi.Headroom;
 import io.slipway.mesosapi.Offer;
 import io.slipway.mesosapi.SchedulerGateway;
+import io.slipway.mesosapi.Survivors;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.replication.Decision;
@@ -52,6 +54,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -91,6 +94,9 @@ final class Engine implements Shell.LeadershipListener<JobsCore>, MasterConnecti
     private Map<String, String> requested = Map.of();
     /** The roles of the subscription. */
     private Set<String> registered = Set.of();
+
+    /** Set while the state is that of a backup: nothing is due or launched then. */
+    private volatile @Nullable RestoredRuns held;
 
     private volatile boolean leading;
     private volatile Map<String, Launches.Misfit> waitReasons = Map.of();
@@ -192,12 +198,36 @@ final class Engine implements Shell.LeadershipListener<JobsCore>, MasterConnecti
         context.loop().execute(this::following);
     }
 
+    /** Before the log starts. */
+    void hold(RestoredRuns restored) {
+        held = restored;
+    }
+
+    /** Any thread. */
+    CompletableFuture<List<String>> adopt(Survivors survivors) {
+        return submit(changes -> changes.decide(Objects.requireNonNull(held).adopt(changes, survivors)));
+    }
+
+    /** Any thread. */
+    void resume() {
+        context.loop().execute(() -> {
+            held = null;
+            masterProblem = "";
+            adjust();
+        });
+    }
+
     // Leadership
 
     @Override
     public void leading(JobsCore complete) {
         leading = true;
         LOG.info("jobs: leads, with {} jobs", complete.state().jobs().size());
+        RestoredRuns restored = held;
+        if (restored != null) {
+            masterProblem = "restored from a backup; waits for the agents to report their tasks";
+            decide(restored::skipTimes);
+        }
         adjust();
     }
 
@@ -221,7 +251,9 @@ final class Engine implements Shell.LeadershipListener<JobsCore>, MasterConnecti
     // The clock
 
     private void tick() {
-        if (leading && Timekeeping.isDue(core.state(), context.clock().now())) {
+        if (leading
+                && held == null
+                && Timekeeping.isDue(core.state(), context.clock().now())) {
             decide(changes -> Timekeeping.advance(changes, this::waitReason));
         }
         adjust();
@@ -258,7 +290,7 @@ final class Engine implements Shell.LeadershipListener<JobsCore>, MasterConnecti
 
     /** Subscribes when there is work, and asks for offers only while runs can be launched. */
     private void adjust() {
-        if (!leading) {
+        if (!leading || held != null) {
             return;
         }
         if (!opened && (!core.state().jobs().isEmpty() || core.state().frameworkId() != null)) {

@@ -2,14 +2,18 @@ package io.slipway.jobs;
 
 import io.slipway.jobs.decision.Changes;
 import io.slipway.jobs.decision.Operations;
+import io.slipway.jobs.decision.RestoredRuns;
 import io.slipway.jobs.state.JobsState;
 import io.slipway.jobs.state.Run;
 import io.slipway.mesosapi.SchedulerGateway;
+import io.slipway.mesosapi.Survivors;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.replication.Decision;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.health.UnitHealth;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -78,5 +82,24 @@ public final class Jobs implements AutoCloseable {
     @Override
     public void close() {
         engine.close();
+    }
+
+    /**
+     * Starts and stops nothing until {@link #resume}. Call it before a log starts that was restored from a backup.
+     *
+     * @param repeat whether times between the backup and {@code restoredAt} count as missed, instead of being skipped
+     */
+    public void hold(Instant restoredAt, boolean repeat) {
+        engine.hold(new RestoredRuns(restoredAt, repeat));
+    }
+
+    /** Takes over the runs that agents have, while held. Returns how that differs from the backup, in sentences. */
+    public CompletableFuture<List<String>> adopt(Survivors survivors) {
+        return engine.adopt(survivors);
+    }
+
+    /** Ends {@link #hold}. */
+    public void resume() {
+        engine.resume();
     }
 }

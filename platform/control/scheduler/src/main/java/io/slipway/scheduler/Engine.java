@@ -127,6 +127,9 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
     private final ReleaseObserver observer;
     private final ReleaseLoop releaseLoop;
     private Instant subscribedAt = Instant.EPOCH;
+    /** Whether the state is that of a backup, by which later tasks would be killed or started twice. */
+    private volatile boolean held;
+
     private volatile boolean leading;
     private volatile String masterProblem = "is not yet connected to a master";
     private volatile String failure = "";
@@ -344,7 +347,26 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
         leading = true;
         reconcileLoop.run(core.everyApp());
         publish();
-        masterConnection.open(this::registration);
+        if (!held) {
+            masterConnection.open(this::registration);
+        }
+    }
+
+    /** Before the log starts. */
+    void hold() {
+        held = true;
+        masterProblem = "was restored from a backup, and waits for the agents to report their tasks";
+    }
+
+    /** Any thread. */
+    void resume() {
+        loop.execute(() -> {
+            boolean waits = held && leading;
+            held = false;
+            if (waits) {
+                leading(core);
+            }
+        });
     }
 
     @Override
@@ -495,7 +517,7 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
     }
 
     private void checkAgents() {
-        if (leading) {
+        if (leading && !held) {
             everyNode.refresh(apps -> {
                 reconcileLoop.run(apps);
                 publishing.soon();
@@ -669,6 +691,9 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
     }
 
     private DeploymentReconciler.Left reconcileRound(Set<PathId> apps, Set<String> deployments, Instant connectedAt) {
+        if (held) {
+            return DeploymentReconciler.Left.NOTHING;
+        }
         return decideNow(
                 builder -> DeploymentReconciler.round(builder, apps, deployments, connectedAt, ids),
                 DeploymentReconciler.Left.NOTHING);

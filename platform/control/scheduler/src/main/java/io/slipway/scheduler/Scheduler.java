@@ -12,6 +12,7 @@ import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.PodDefinition;
 import io.slipway.marathonapi.ReleaseRequest;
 import io.slipway.mesosapi.SchedulerGateway;
+import io.slipway.mesosapi.Survivors;
 import io.slipway.replication.Decision;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.runtime.component.ComponentContext;
@@ -29,6 +30,7 @@ import io.slipway.scheduler.operations.Operations;
 import io.slipway.scheduler.operations.Outlook;
 import io.slipway.scheduler.operations.Releases;
 import io.slipway.scheduler.snapshot.SchedulerSnapshot;
+import io.slipway.scheduler.tasks.Adoption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -158,6 +160,21 @@ public final class Scheduler implements AutoCloseable {
     @Override
     public void close() {
         engine.close();
+    }
+
+    /** Starts and stops nothing until {@link #resume}. Call it before a log starts that was restored from a backup. */
+    public void hold() {
+        engine.hold();
+    }
+
+    /** Takes over what runs on the agents. Returns how that differs from the backup, in sentences. */
+    public CompletableFuture<List<String>> adopt(Survivors survivors) {
+        return engine.submit(builder -> Adoption.decide(builder, survivors));
+    }
+
+    /** Ends {@link #hold}. */
+    public void resume() {
+        engine.resume();
     }
 
     private record EngineApi(Engine engine, Ids ids) implements SchedulerApi {

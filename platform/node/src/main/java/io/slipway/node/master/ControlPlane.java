@@ -20,6 +20,7 @@ import io.slipway.http.tls.Revocation;
 import io.slipway.master.Master;
 import io.slipway.master.MasterConfig;
 import io.slipway.master.http.AgentProof;
+import io.slipway.membership.ClusterIdentity;
 import io.slipway.membership.LeaderForwarder;
 import io.slipway.membership.MasterDoors;
 import io.slipway.node.process.Home;
@@ -61,6 +62,7 @@ public final class ControlPlane {
     private final Foundation base;
     private final SharedComponents shared;
     private final HttpHandler local;
+    private final Optional<Restoration> restoration;
 
     /**
      * The configuration of a master.
@@ -108,6 +110,7 @@ public final class ControlPlane {
             LogTls log, SSLContext masters, Function<Admission, HttpHandler> joinApi, Supplier<UnitHealth> health) {}
 
     private ControlPlane(ProcessContext process, Config config, Home home, Consumer<String> onFailure) {
+        Optional<PendingRestore> restored = PendingRestore.of(home);
         CompletableFuture<SchedulerApi> scheduling = new CompletableFuture<>();
         base = Foundation.open(
                 process,
@@ -139,6 +142,7 @@ public final class ControlPlane {
             process.closers().onClose("leadership", base.leadership()::close);
             process.closers().add("network", shared.network());
         }
+        restoration = restored.map(pending -> new Restoration(base, shared, pending));
         local = writes.inFrontOf(shared.enforcement().inFrontOf(running.router()));
     }
 
@@ -176,7 +180,7 @@ public final class ControlPlane {
                 : Optional.empty();
         ServicePaths paths = new ServicePaths(scheduler().endpoints());
         door.open(
-                paths.inFrontOf(auth().gate(namingMasters(forwarder))),
+                paths.inFrontOf(ofThisCluster(auth().gate(namingMasters(forwarder)))),
                 revocation,
                 path -> paths.find(path).isPresent());
     }
@@ -193,6 +197,12 @@ public final class ControlPlane {
                 config,
                 new NetworkTransport(
                         door, CONNECT_LIMIT, ANSWER_LIMIT, config.tls().map(Tls::masters)));
+    }
+
+    /** Agents get nothing from an empty or outdated state. */
+    private HttpHandler ofThisCluster(HttpHandler door) {
+        return ClusterIdentity.inFrontOf(
+                restoration.map(one -> one.inFrontOf(door)).orElse(door), auth()::cluster);
     }
 
     /** Without TLS, nodes identify themselves by the join token. */

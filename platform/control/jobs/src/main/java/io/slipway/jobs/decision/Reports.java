@@ -44,7 +44,7 @@ public final class Reports {
         }
     }
 
-    private static void apply(Changes changes, Run run, TaskStatus status, boolean ended) {
+    static void apply(Changes changes, Run run, TaskStatus status, boolean ended) {
         Attempt before = run.task().orElseThrow();
         Attempt task = status.reason() == TaskStatus.Reason.REASON_CONTAINER_PREEMPTED
                 ? before.preemptedBecause(message(status))

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * launch that is repeated after a failover has the same id, so it never runs twice.
  */
 final class TaskIds {
-    private static final Pattern FORM = Pattern.compile("([^_]+)_([^_.]+)\\.(\\d+)");
+    static final Pattern FORM = Pattern.compile("([^_]+)_([^_.]+)\\.(\\d+)");
 
     private TaskIds() {}
 

@@ -107,7 +107,7 @@ public final class Timekeeping {
                         others.stream().anyMatch(run -> !run.isWaiting()),
                         others.stream().anyMatch(Run::isWaiting)));
         for (DueRun one : due) {
-            String id = schedule.id() + "-" + MINUTES.format(one.nominal());
+            String id = runId(schedule, one.nominal());
             if (changes.job(job).flatMap(entry -> entry.run(id)).isPresent()) {
                 // The clock was set back, and the schedule was created again since: this time had its run already.
                 changes.record(new JobsRecord.SchedulePut(job, schedule, one.nominal()));
@@ -121,11 +121,19 @@ public final class Timekeeping {
         return changes.job(job).map(entry -> List.copyOf(entry.runs().values())).orElse(List.of());
     }
 
-    private static void create(Changes changes, String job, String id, Schedule schedule, DueRun due) {
-        Instant before = schedule.times().last(Instant.EPOCH, due.nominal().minusMillis(1), 1).stream()
+    static String runId(Schedule schedule, Instant time) {
+        return schedule.id() + "-" + MINUTES.format(time);
+    }
+
+    static Run.Nominal nominal(Schedule schedule, Instant time) {
+        Instant before = schedule.times().last(Instant.EPOCH, time.minusMillis(1), 1).stream()
                 .findFirst()
-                .orElse(due.nominal());
-        Run.Nominal nominal = new Run.Nominal(schedule.id(), due.nominal(), before);
+                .orElse(time);
+        return new Run.Nominal(schedule.id(), time, before);
+    }
+
+    private static void create(Changes changes, String job, String id, Schedule schedule, DueRun due) {
+        Run.Nominal nominal = nominal(schedule, due.nominal());
         boolean starts = due.action() == DueRun.Action.START;
         List<Run> others = runs(changes, job);
         Run run = Run.created(job, id, nominal, changes.now(), starts ? changes.now() : null);

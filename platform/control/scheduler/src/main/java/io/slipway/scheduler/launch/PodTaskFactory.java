@@ -40,6 +40,8 @@ import org.jspecify.annotations.Nullable;
  * @see <a href="https://mesosphere.github.io/marathon/docs/pods.html">Marathon: pods</a>
  */
 final class PodTaskFactory {
+    private static final String HIDDEN = ".volume-";
+
     private final PodDefinition pod;
     private final Map<String, String> digests;
 
@@ -122,9 +124,15 @@ final class PodTaskFactory {
     /** Containers see a volume where they mount it, so the first one's own link to it must not take that name. */
     private static List<PersistentVolume> hidden(List<PersistentVolume> volumes) {
         return volumes.stream()
-                .map(volume -> new PersistentVolume(
-                        volume.persistenceId(), ".volume-" + volume.containerPath(), volume.sizeMb()))
+                .map(volume ->
+                        new PersistentVolume(volume.persistenceId(), HIDDEN + volume.containerPath(), volume.sizeMb()))
                 .toList();
+    }
+
+    /** The reverse of {@link #hidden}. */
+    static PersistentVolume shown(PersistentVolume volume) {
+        return new PersistentVolume(
+                volume.persistenceId(), volume.containerPath().substring(HIDDEN.length()), volume.sizeMb());
     }
 
     /** For each endpoint the port of the host, which the agent translates, or without one that of the container. */
@@ -279,8 +287,12 @@ final class PodTaskFactory {
         return variables;
     }
 
+    static String variableName(PodContainer.Endpoint endpoint) {
+        return endpoint.name().toUpperCase(Locale.ROOT).replace('-', '_');
+    }
+
     private void putEndpoint(Map<String, String> variables, PodContainer.Endpoint endpoint, int hostPort) {
-        String name = endpoint.name().toUpperCase(Locale.ROOT).replace('-', '_');
+        String name = variableName(endpoint);
         Integer given = endpoint.containerPort();
         Integer inside =
                 pod.usesHostNetwork() || (hostPort > 0 && Integer.valueOf(0).equals(given))

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /** Creates the tasks for an app's instances. Owner thread only. */
 public final class TaskFactory {
     /** Waits for 68 years; not every sleep accepts 'infinity'. */
-    private static final String IDLE = "exec sleep 2147483647";
+    static final String IDLE = "exec sleep 2147483647";
 
     private final AppDefinition app;
     private final Map<String, String> digests;

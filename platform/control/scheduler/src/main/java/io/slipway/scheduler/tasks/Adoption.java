@@ -1,0 +1,209 @@
+package io.slipway.scheduler.tasks;
+
+import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.PodDefinition;
+import io.slipway.marathonapi.RunSpec;
+import io.slipway.marathonapi.Timestamps;
+import io.slipway.mesosapi.AgentId;
+import io.slipway.mesosapi.Survivors;
+import io.slipway.mesosapi.agent.FromAgent;
+import io.slipway.replication.Decision;
+import io.slipway.scheduler.decision.ApiEvents;
+import io.slipway.scheduler.decision.DecisionBuilder;
+import io.slipway.scheduler.decision.Effect;
+import io.slipway.scheduler.deployment.ScaleRules;
+import io.slipway.scheduler.instance.Condition;
+import io.slipway.scheduler.instance.Goal;
+import io.slipway.scheduler.instance.Instance;
+import io.slipway.scheduler.instance.InstanceId;
+import io.slipway.scheduler.instance.InstanceMachine;
+import io.slipway.scheduler.instance.VolumeLocation;
+import io.slipway.scheduler.journal.Entry;
+import io.slipway.scheduler.launch.FoundInstance;
+import io.slipway.scheduler.state.SchedulerCore;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Brings the instances and volumes of one app from a backup up to what really runs. It kills nothing and destroys no
+ * volume. Afterwards the usual rules apply: missing instances start, and tasks without an instance are stopped.
+ */
+public final class Adoption {
+    private final DecisionBuilder builder;
+    private final SchedulerCore core;
+    private final PathId id;
+    private final Map<Integer, Instance> adopted = new TreeMap<>();
+    private final List<String> notes = new ArrayList<>();
+
+    private Adoption(DecisionBuilder builder, PathId id) {
+        this.builder = builder;
+        this.core = builder.core();
+        this.id = id;
+    }
+
+    /** Adopts the tasks of all apps and pods. Replies with sentences for the operator. */
+    public static Decision<Entry, Effect, List<String>> decide(DecisionBuilder builder, Survivors survivors) {
+        Map<PathId, List<FoundInstance>> found = FoundInstance.among(
+                        survivors, builder.core().frameworkId())
+                .stream()
+                .collect(Collectors.groupingBy(one -> one.id().app()));
+        Set<PathId> apps = new TreeSet<>(builder.core().everyApp());
+        apps.addAll(found.keySet());
+        List<String> notes = new ArrayList<>();
+        int count = 0;
+        for (PathId app : apps) {
+            Adoption adoption = new Adoption(builder, app);
+            adoption.adopt(
+                    found.getOrDefault(app, List.of()), survivors.agents().keySet());
+            notes.addAll(adoption.notes);
+            count += adoption.adopted.size();
+        }
+        notes.add(0, "Running instances of apps and pods that were adopted: " + count + ".");
+        return builder.decide(notes);
+    }
+
+    private void adopt(List<FoundInstance> found, Set<AgentId> agents) {
+        Optional<RunSpec> app = core.runSpec(id);
+        boolean unknown = false;
+        for (FoundInstance one : found) {
+            if (app.isPresent() && one.isPod() == (app.get() instanceof PodDefinition)) {
+                adopt(app.get(), one);
+            } else if (core.instances().get(one.id()).isEmpty()) {
+                unknown = true;
+                one.index()
+                        .filter(any -> app.isEmpty())
+                        .ifPresent(index -> keepVolumes(one.volumes(one.run(Optional.empty()), index)));
+            }
+        }
+        if (unknown) {
+            notes.add(id + " is not in the backup: its tasks are stopped. Add it again; its volumes are kept.");
+        }
+        dropLostTasks(app.filter(RunSpec::isResident).isPresent(), found, agents);
+        app.ifPresent(this::describe);
+    }
+
+    private void adopt(RunSpec app, FoundInstance found) {
+        Optional<Instance> known = core.instances().get(found.id());
+        if (known.filter(one -> one.incarnation() > found.incarnation()).isPresent()) {
+            return; // given up before the backup
+        }
+        int index = known.map(Instance::index).or(found::index).orElse(0);
+        if (adopted.containsKey(index) && app.isResident()) {
+            notes.add(id + " has two instances with index " + index + ": that on "
+                    + found.agent().hostname() + " is stopped, and its volumes stay on the disk.");
+            return;
+        }
+        while (adopted.containsKey(index)) {
+            index++;
+        }
+        Instance instance = known.isPresent()
+                        && known.get().run() != null
+                        && known.get().incarnation() == found.incarnation()
+                        && known.get().index() == index
+                ? known.get()
+                : launched(app, found, index);
+        for (FromAgent.RunningTask task : found.tasks()) {
+            if (InstanceMachine.reported(instance, task.latest(), builder.now())
+                    instanceof InstanceMachine.Outcome.Changed changed) {
+                instance = changed.instance();
+            }
+        }
+        adopted.put(index, instance);
+        if (!known.equals(Optional.of(instance))) {
+            builder.put(instance);
+            builder.publish(ApiEvents.instanceChanged(instance, instance.condition(), builder.now()));
+            keepVolumes(found.volumes(instance.placed(), index));
+        }
+    }
+
+    /** A version that the backup lacks counts as outdated, so the next deployment replaces it. */
+    private Instance launched(RunSpec app, FoundInstance found, int index) {
+        Instant version = found.version().orElse(app.version());
+        Optional<RunSpec> own = core.trees().versions(id).stream()
+                .filter(one -> !version.isBefore(millis(one.versionInfo().lastConfigChangeAt()))
+                        && !version.isAfter(one.version()))
+                .findFirst();
+        return new Instance(
+                found.id(),
+                id,
+                version,
+                own.map(one -> one.versionInfo().lastConfigChangeAt()).orElse(version),
+                index,
+                found.isPaused() ? Goal.PAUSED : Goal.RUNNING,
+                Condition.PROVISIONED,
+                builder.now(),
+                builder.now(),
+                found.incarnation(),
+                null,
+                found.run(Optional.of(own.orElse(app))));
+    }
+
+    private static Instant millis(Instant time) {
+        return time.truncatedTo(ChronoUnit.MILLIS);
+    }
+
+    /** Records the volumes of one instance in place of those that its index had before they were replaced. */
+    private void keepVolumes(List<VolumeLocation> volumes) {
+        if (volumes.isEmpty()
+                || core.deploymentOf(id).filter(one -> one.wipe().contains(id)).isPresent()) {
+            return; // that deployment destroys all volumes on record, but was meant for those of an earlier app
+        }
+        for (VolumeLocation old : core.volumes(id)) {
+            boolean replaced = volumes.stream()
+                    .anyMatch(one -> one.index() == old.index()
+                            && !one.persistenceId().equals(old.persistenceId())
+                            && (one.containerPath().equals(old.containerPath())
+                                    || !one.agentId().equals(old.agentId())));
+            if (replaced) {
+                builder.record(new Entry.VolumeRemoved(old.persistenceId()));
+            }
+        }
+        volumes.forEach(volume -> builder.record(new Entry.VolumePut(volume)));
+    }
+
+    /** Tasks that ended long ago are no failures now, and must not outlast adopted ones when the app is scaled. */
+    private void dropLostTasks(boolean resident, List<FoundInstance> found, Set<AgentId> agents) {
+        Set<InstanceId> kept = core.runSpec(id).isEmpty()
+                ? found.stream().map(FoundInstance::id).collect(Collectors.toSet())
+                : adopted.values().stream().map(Instance::id).collect(Collectors.toSet());
+        int vacant = core.runSpec(id)
+                        .map(app -> ScaleRules.wanted(app, core.instances(id)))
+                        .orElse(0)
+                - adopted.size();
+        List<Instance> lost = core.instances(id).stream()
+                .filter(instance -> !kept.contains(instance.id()))
+                .sorted(Comparator.comparing(instance -> !mayRun(instance, agents)))
+                .toList();
+        for (Instance instance : lost) {
+            if (adopted.containsKey(instance.index()) || !instance.goal().stays() || (vacant-- <= 0 && !resident)) {
+                builder.record(new Entry.InstanceRemoved(instance.id()));
+            } else if (instance.run() != null && !mayRun(instance, agents)) {
+                builder.put(InstanceMachine.withoutTask(instance, builder.now()));
+            }
+        }
+    }
+
+    private static boolean mayRun(Instance instance, Set<AgentId> agents) {
+        return instance.run() != null && !agents.contains(instance.placed().agentId());
+    }
+
+    private void describe(RunSpec app) {
+        if (adopted.values().stream().anyMatch(instance -> instance.version().isAfter(app.version()))) {
+            notes.add(id + " was changed or restarted after the backup. Its tasks keep running, but new ones get the"
+                    + " definition of " + Timestamps.format(app.version()) + ": deploy the present one again.");
+        }
+        if (!app.isOnEveryNode() && adopted.size() != app.instances()) {
+            notes.add(id + " is scaled from " + adopted.size() + " to " + app.instances() + ", as in the backup."
+                    + (app.isResident() ? " Its volumes are kept." : ""));
+        }
+    }
+}
