@@ -249,6 +249,11 @@ public final class SlipwayClient {
         return api.get("/system/v1/about").at("features", name).flag(false);
     }
 
+    /** The id that the masters gave their log when they began it. A restore keeps it. */
+    public Optional<String> clusterId() {
+        return api.get("/metadata").get("CLUSTER_ID").text();
+    }
+
     /** Information about the scheduler, such as its version and the leader. */
     public SchedulerInfo info() {
         return new SchedulerInfo(api.get("/v2/info"));

@@ -8,10 +8,13 @@ import io.slipway.mesosapi.FrameworkInfo;
 import io.slipway.mesosapi.Offer;
 import io.slipway.mesosapi.OfferId;
 import io.slipway.mesosapi.SchedulerGateway;
+import io.slipway.mesosapi.Survivors;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.TaskStatus;
+import io.slipway.mesosapi.agent.AgentInfo;
+import io.slipway.mesosapi.agent.FromAgent;
 import io.slipway.resources.Attributes;
 import io.slipway.resources.Resources;
 import io.slipway.runtime.testing.SimulatedTime;
@@ -44,6 +47,22 @@ public final class FakeMaster implements SchedulerGateway {
     /** The running tasks in the order of their start. */
     public List<TaskInfo> running() {
         return List.copyOf(running.values());
+    }
+
+    /** The agent with its tasks. */
+    Survivors survivors() {
+        return new Survivors(
+                Map.of(AGENT, new AgentInfo(AGENT, "node-1", 5051, Resources.EMPTY, Attributes.NONE, "")),
+                running.values().stream()
+                        .map(task -> new FromAgent.RunningTask(
+                                new FrameworkId("jobs-1"),
+                                task,
+                                TaskStatus.of(
+                                        task.taskId(),
+                                        TaskState.TASK_RUNNING,
+                                        TaskStatus.Source.SOURCE_AGENT,
+                                        time.now())))
+                        .toList());
     }
 
     /** The calls of the framework. */

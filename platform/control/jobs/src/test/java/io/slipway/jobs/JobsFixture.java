@@ -28,12 +28,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** The component with its API, a log in memory, and a master whose tasks the test ends. It is 2026-01-01, 00:00 UTC. */
 public final class JobsFixture {
     private final SimulatedTime time = new SimulatedTime();
     private final FakeMaster master = new FakeMaster(time);
-    private final MemoryDisk disk = new MemoryDisk();
+    private MemoryDisk disk = new MemoryDisk();
     private MemoryLog log;
     private SimulatedLoop loop;
     private JobsApi api;
@@ -43,10 +44,10 @@ public final class JobsFixture {
     public JobsFixture() {
         log = MemoryLog.single(disk);
         loop = time.newLoop("jobs");
-        api = start();
+        api = start(any -> {});
     }
 
-    private JobsApi start() {
+    private JobsApi start(Consumer<Jobs> prepare) {
         Metrics metrics = new Metrics();
         jobs = Jobs.start(
                 new JobsConfig(
@@ -72,6 +73,7 @@ public final class JobsFixture {
                 new ComponentContext(loop, new Ids(new Random(1)), metrics),
                 log,
                 master);
+        prepare.accept(jobs);
         log.start();
         time.settle();
         return new JobsApi(jobs, metrics, "0.1.0", "http://127.0.0.1:7070");
@@ -94,7 +96,7 @@ public final class JobsFixture {
         time.advance(pause);
         log = MemoryLog.single(disk);
         loop = time.newLoop("jobs");
-        api = start();
+        api = start(any -> {});
     }
 
     /** Sends a request and returns the whole response. */
@@ -132,5 +134,26 @@ public final class JobsFixture {
         var stored = jobs.change(operations -> operations.create(job, List.of()));
         time.settle();
         assertThat(stored).isCompleted();
+    }
+
+    /** A copy of the log. */
+    public MemoryDisk backUp() {
+        return disk.copy();
+    }
+
+    /** The log is lost. Another master starts with a backup, and adopts the running tasks 10 s later. */
+    public List<String> restore(MemoryDisk backup, boolean repeat) {
+        loop.crash();
+        log.crash();
+        disk = backup;
+        log = MemoryLog.single(disk);
+        loop = time.newLoop("jobs");
+        api = start(started -> started.hold(time.now(), repeat));
+        time.advance(Duration.ofSeconds(10));
+        var notes = jobs.adopt(master.survivors());
+        jobs.resume();
+        time.advance(Duration.ofSeconds(10));
+        assertThat(notes).isDone();
+        return notes.join();
     }
 }

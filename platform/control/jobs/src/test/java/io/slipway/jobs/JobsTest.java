@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.mesosapi.Call;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.mesosapi.TaskState;
+import io.slipway.replication.memory.MemoryDisk;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -194,5 +195,48 @@ class JobsTest {
                         .filter(call -> call instanceof Call.Revive || call instanceof Call.Suppress)
                         .map(call -> call.getClass().getSimpleName()))
                 .containsExactly("Revive", "Suppress");
+    }
+
+    /** The run of 00:02 is active in the backup. That of 00:04 has finished since, and that of 00:06 still runs. */
+    private MemoryDisk outdatedBackup() {
+        create("report", ",\"restart\":{\"policy\":\"ON_FAILURE\"}", "\"cron\":\"*/2 * * * *\",\"missed\":\"ALL\"");
+        jobs.pass(Duration.ofSeconds(125));
+        MemoryDisk backup = jobs.backUp();
+        for (int i = 0; i < 2; i++) {
+            end(0, TaskState.TASK_FINISHED);
+            jobs.pass(Duration.ofMinutes(2));
+        }
+        return backup;
+    }
+
+    @Test
+    void aRestoreRepeatsNoTimeAndAdoptsTheActiveRun() {
+        List<String> notes = jobs.restore(outdatedBackup(), false);
+
+        assertThat(String.join("\n", notes))
+                .contains(
+                        "often-202601010002 is not known",
+                        "up to often-202601010004",
+                        "often-202601010006 was adopted");
+        assertThat(running()).containsExactly("report_often-202601010006.1");
+        assertThat(skipped("report")).singleElement().asString().contains("often-202601010004", "restored");
+        end(0, TaskState.TASK_FINISHED);
+        assertThat(jobs.get("/v1/jobs/report?embed=history")
+                        .at("/history/successCount")
+                        .asInt())
+                .isEqualTo(1);
+        jobs.failOver(Duration.ZERO);
+        jobs.pass(Duration.ofMinutes(2));
+        assertThat(running()).containsExactly("report_often-202601010008.1");
+    }
+
+    @Test
+    void aRestoreRunsTheTimesAfterTheLastKnownRunIfAsked() {
+        MemoryDisk backup = outdatedBackup();
+        end(0, TaskState.TASK_FINISHED);
+
+        assertThat(jobs.restore(backup, true)).isEmpty();
+
+        assertThat(running()).containsExactlyInAnyOrder("report_often-202601010004.1", "report_often-202601010006.1");
     }
 }

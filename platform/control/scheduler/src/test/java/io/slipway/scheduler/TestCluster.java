@@ -33,7 +33,7 @@ final class TestCluster {
     final SimulatedTime time = new SimulatedTime();
     final FakeMaster master = new FakeMaster(time);
     final List<ApiEvent> events = new ArrayList<>();
-    private final MemoryDisk disk = new MemoryDisk();
+    private MemoryDisk disk = new MemoryDisk();
     private final Random random;
     private SimulatedLoop loop;
     private MemoryLog log;
@@ -88,6 +88,20 @@ final class TestCluster {
         log.crash(flushed);
         loop.crash();
         master.disconnect(null);
+    }
+
+    MemoryDisk backUp() {
+        advance(Duration.ofSeconds(1));
+        return disk.copy();
+    }
+
+    /** Loses the log, and starts a scheduler with a backup, which is held. */
+    void restore(MemoryDisk backup) {
+        crash();
+        disk = backup;
+        start();
+        scheduler.hold();
+        until(() -> api().isLeading());
     }
 
     void crashAndRestart() {

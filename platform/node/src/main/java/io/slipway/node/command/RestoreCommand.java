@@ -4,6 +4,7 @@ import io.slipway.backups.file.BackupException;
 import io.slipway.backups.file.BackupFile;
 import io.slipway.backups.file.BackupKey;
 import io.slipway.backups.file.OpenedBackup;
+import io.slipway.node.master.PendingRestore;
 import io.slipway.node.process.Home;
 import io.slipway.node.process.HomeOwnership;
 import io.slipway.node.process.NodeException;
@@ -14,10 +15,13 @@ import io.slipway.replication.raft.RaftLog;
 import io.slipway.runtime.config.ConfigException;
 import io.slipway.runtime.config.Source;
 import io.slipway.runtime.files.WholeFile;
+import io.slipway.runtime.time.Clock;
 import io.slipway.settings.Role;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -50,6 +54,15 @@ import picocli.CommandLine.Spec;
             "Exit codes: 0 done, 1 failed (nothing was changed), 2 wrong options or configuration."
         })
 final class RestoreCommand implements Callable<Integer> {
+    /** How long the master waits for the next agent: one in its own process. */
+    private static final Duration OWN_AGENTS = Duration.ofSeconds(3);
+
+    /** Longer than an agent pauses between two attempts to register. */
+    private static final Duration ANY_AGENTS = Duration.ofSeconds(90);
+
+    /** Long enough to give them new settings. */
+    private static final Duration NAMED_AGENTS = Duration.ofMinutes(5);
+
     private final Map<String, String> environment;
 
     @Spec
@@ -60,6 +73,20 @@ final class RestoreCommand implements Callable<Integer> {
 
     @Option(names = "--key-file", paramLabel = "FILE", description = "Key of an encrypted backup.")
     private @Nullable Path keyFile;
+
+    @Option(
+            names = "--agents",
+            paramLabel = "HOST",
+            split = ",",
+            description =
+                    "All agents that run, also those that joined after the backup. The master waits for them before it adopts tasks. Default: those in the backup.")
+    private List<String> agents = new ArrayList<>();
+
+    @Option(
+            names = "--run-missed-jobs",
+            description =
+                    "Treat the job times since the backup as missed, although they may have run. Default: skip them.")
+    private boolean runMissedJobs;
 
     @ArgGroup(multiplicity = "1")
     private Target target = new Target();
@@ -116,6 +143,8 @@ final class RestoreCommand implements Callable<Integer> {
             MembershipSettings alone = members.restored();
             long index = RaftLog.restore(file, backup.state(), alone.log(home.resolve("log")));
             WholeFile.replace(home.resolve(MembershipSettings.RESTORED), "from " + file + ", entry " + index + "\n");
+            Duration patience = config.isEmpty() ? OWN_AGENTS : agents.isEmpty() ? ANY_AGENTS : NAMED_AGENTS;
+            new PendingRestore(Clock.system().now(), agents, patience.toSeconds(), runMissedJobs).save(home);
             success = true;
             out.println("Restored everything up to entry " + index + " into " + folder
                     + ownership.user().map(user -> ", which belongs to " + user).orElse("") + ".");

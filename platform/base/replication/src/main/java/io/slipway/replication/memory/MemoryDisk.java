@@ -34,6 +34,16 @@ public final class MemoryDisk {
         return term;
     }
 
+    /** Another disk with what this one has now, as a backup would. */
+    public synchronized MemoryDisk copy() {
+        MemoryDisk copy = new MemoryDisk();
+        copy.snapshots.putAll(snapshots);
+        copy.units.addAll(units);
+        copy.index = index;
+        copy.term = term;
+        return copy;
+    }
+
     void open(MemoryLog log) {
         if (owner != null) {
             throw new LogException("this disk is in use by another log; close or crash that one first", null);

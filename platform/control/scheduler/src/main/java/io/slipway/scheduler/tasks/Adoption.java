@@ -201,7 +201,7 @@ public final class Adoption {
             notes.add(id + " was changed or restarted after the backup. Its tasks keep running, but new ones get the"
                     + " definition of " + Timestamps.format(app.version()) + ": deploy the present one again.");
         }
-        if (!app.isOnEveryNode() && adopted.size() != app.instances()) {
+        if (!app.isOnEveryNode() && adopted.size() > app.instances()) {
             notes.add(id + " is scaled from " + adopted.size() + " to " + app.instances() + ", as in the backup."
                     + (app.isResident() ? " Its volumes are kept." : ""));
         }
