@@ -10,6 +10,7 @@ import io.slipway.installer.preflight.Finding;
 import io.slipway.installer.preflight.Preflight;
 import io.slipway.installer.preflight.Severity;
 import io.slipway.installer.release.ReleaseArchive;
+import io.slipway.installer.rollout.LostState;
 import io.slipway.installer.rollout.Postflight;
 import io.slipway.installer.rollout.Rollout;
 import io.slipway.installer.ssh.SshHosts;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import picocli.CommandLine.Option;
 
 /** A command that connects to the hosts. */
@@ -79,6 +81,11 @@ abstract class HostsCommand extends PhaseCommand {
 
     /** Checks whether the hosts are ready. @throws CommandException if there are errors, after printing them */
     final void preflight(Session session) {
+        preflight(session, host -> true);
+    }
+
+    /** @param needed the hosts whose errors end the command */
+    final void preflight(Session session, Predicate<String> needed) {
         context().listener().phase("preflight");
         Inventory inventory = session.inventory();
         Preflight.Report report = new Preflight(
@@ -90,7 +97,7 @@ abstract class HostsCommand extends PhaseCommand {
                         session.state().clusterId().orElse(""),
                         session.releases().expected().id().java());
         show("preflight", report.findings(), inventory);
-        if (!report.passed()) {
+        if (report.findings().stream().anyMatch(one -> one.severity() == Severity.ERROR && needed.test(one.host()))) {
             throw new CommandException("preflight found " + Format.count(report.count(Severity.ERROR), "error")
                     + "; nothing was changed. Fix the errors in the table, then run the command again.");
         }
@@ -116,6 +123,7 @@ abstract class HostsCommand extends PhaseCommand {
             accepted.run();
             session.saveMasters();
         });
+        new LostState(session.running()).remember();
         if (session.secured()) {
             session.firstUser()
                     .make(session.cluster().answering(session.inventory().masters()), password, Ids.secure());

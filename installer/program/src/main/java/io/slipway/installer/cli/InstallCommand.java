@@ -23,6 +23,7 @@ import picocli.CommandLine.Option;
             RemoveNodeCommand.class,
             ReplaceMasterCommand.class,
             PatchCommand.class,
+            RestoreCommand.class,
             UpgradeCommand.class,
             RollbackCommand.class,
             FinalizeCommand.class,

@@ -52,6 +52,19 @@ final class Releases {
         return saved(CURRENT).orElseGet(offered);
     }
 
+    /** Whether the archive of the current release is missing, as in a folder that came from a backup. */
+    boolean isLost() {
+        return file(CURRENT).filter(file -> !Files.isReadable(file)).isPresent();
+    }
+
+    /** Makes the release of a restore the current one. */
+    void restoring(ReleaseArchive release) {
+        state.write(CURRENT, text(release));
+        if (file(PREVIOUS).filter(file -> !Files.isReadable(file)).isPresent()) {
+            state.write(PREVIOUS, "");
+        }
+    }
+
     /** Saves the release of the first deployment. */
     void deploying(ReleaseArchive release) {
         if (file(CURRENT).isEmpty()) {

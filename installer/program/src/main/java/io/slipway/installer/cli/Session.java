@@ -17,9 +17,11 @@ import io.slipway.installer.plan.Secrets;
 import io.slipway.installer.preflight.Facts;
 import io.slipway.installer.release.Archives;
 import io.slipway.installer.release.ReleaseArchive;
+import io.slipway.installer.rollout.LostState;
 import io.slipway.installer.rollout.MasterGrowth;
 import io.slipway.installer.rollout.MasterHistory;
 import io.slipway.installer.rollout.MasterReplacement;
+import io.slipway.installer.rollout.MasterRestore;
 import io.slipway.installer.rollout.Members;
 import io.slipway.installer.rollout.Rollout;
 import io.slipway.installer.rollout.RolloutException;
@@ -132,11 +134,13 @@ final class Session implements AutoCloseable {
     /** @param stopAtFirst whether to stop at the first agent that fails */
     Rollout rollout(ReleaseArchive release, boolean stopAtFirst) {
         checkMasters();
+        new LostState(running()).check();
         return unchecked(release, stopAtFirst);
     }
 
     /** A rollout in which the masters change to those in {@code cluster.yaml}. */
     Rollout replacing(ReleaseArchive release) {
+        checkNoRestore();
         if (releases().isUpgrading()) {
             throw new CommandException(
                     "an upgrade is not finished, and masters of different releases cannot join each other: run"
@@ -171,6 +175,17 @@ final class Session implements AutoCloseable {
         return new MasterReplacement.Setting(fleet, inventory, state, cluster, context.clock(), this::note);
     }
 
+    /** A rollout that builds the masters in {@code cluster.yaml} from a backup. */
+    Rollout restoring(ReleaseArchive release) {
+        return unchecked(release, false);
+    }
+
+    private void checkNoRestore() {
+        if (MasterRestore.isPending(state)) {
+            throw new CommandException("a restore was interrupted; finish it first: slipway install restore FILE");
+        }
+    }
+
     private Rollout unchecked(ReleaseArchive release, boolean stopAtFirst) {
         boolean tls = secured();
         return new Rollout(new Rollout.Setting(
@@ -191,6 +206,7 @@ final class Session implements AutoCloseable {
      * The masters keep the log together, so members can only be changed by the masters themselves, not by new settings.
      */
     void checkMasters() {
+        checkNoRestore();
         MasterReplacement.pending(state).ifPresent(host -> {
             throw new CommandException("master " + host
                     + " is rejoining, which was interrupted; finish this first: slipway install replace-master " + host
@@ -211,7 +227,8 @@ final class Session implements AutoCloseable {
                         ? "to add the new ones: slipway install deploy"
                         : "restore the list; 'slipway install replace-master' replaces masters one at a time";
         throw CommandException.usage("the masters of the cluster are " + String.join(", ", before)
-                + ", but cluster.yaml has " + String.join(", ", named) + "; " + way);
+                + ", but cluster.yaml has " + String.join(", ", named) + "; " + way
+                + (gone.size() * 2 > before.size() ? "\nIf the masters are lost: slipway install restore FILE" : ""));
     }
 
     /** The masters of the last deployment; empty before the first one. */

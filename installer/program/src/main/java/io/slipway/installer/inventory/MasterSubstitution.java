@@ -34,6 +34,26 @@ public final class MasterSubstitution {
         return roles(changed).equals(expected(roles(text), old, fresh, gone)) ? Optional.of(changed) : Optional.empty();
     }
 
+    /** The text with another list of masters. Hosts that it has already keep their settings. */
+    public static String all(String text, List<String> masters) {
+        List<HostSpec> known =
+                lists(text).hosts().stream().filter(HostSpec::isMaster).toList();
+        if (known.stream().map(HostSpec::address).toList().equals(masters)) {
+            return text;
+        }
+        return YamlText.replaced(
+                text,
+                Key.MASTERS,
+                masters.stream()
+                        .map(name -> "\n  - "
+                                + YamlText.host(
+                                        name,
+                                        known.stream()
+                                                .filter(host -> host.address().equals(name))
+                                                .findFirst()))
+                        .collect(Collectors.joining()));
+    }
+
     private static Map<String, Set<Role>> roles(String text) {
         return lists(text).hosts().stream()
                 .collect(Collectors.toMap(HostSpec::address, HostSpec::roles, (one, other) -> one, TreeMap::new));

@@ -311,7 +311,10 @@ final class Checks {
                 "earlier cluster",
                 facts.installed().orElse("none"),
                 cluster.isEmpty() ? "none" : "none, or " + cluster,
-                "uninstall it with its own cluster.yaml: slipway install uninstall");
+                "uninstall it with its own cluster.yaml: slipway install uninstall"
+                        + (cluster.isEmpty()
+                                ? "; if its masters or folder are lost: slipway install restore FILE"
+                                : ""));
         for (String unit : facts.all("unit")) {
             boolean firewall = Set.of("firewalld", "ufw").contains(unit);
             add(

@@ -32,13 +32,22 @@ final class AgentRestarts {
 
     /** @throws RolloutException if an agent failed and the remaining ones are not changed */
     void run(Map<Node, List<Step>> made) {
+        run(made, false);
+    }
+
+    /** Restarts running agents in parallel too: with their present settings they have no master anyway. */
+    void runTogether(Map<Node, List<Step>> made) {
+        run(made, true);
+    }
+
+    private void run(Map<Node, List<Step>> made, boolean together) {
         boolean changed = admission(made)
                 .map(admission -> admission.stopRemoved(agents(made.keySet()), work::fail))
                 .orElse(false);
         Map<Node, List<Step>> plan = changed ? planner.apply(List.copyOf(made.keySet())) : made;
         List<Node> agents = agents(plan.keySet());
         List<Node> running = agents.stream()
-                .filter(node -> Restart.isDue(Objects.requireNonNull(plan.get(node)), "agent"))
+                .filter(node -> !together && Restart.isDue(Objects.requireNonNull(plan.get(node)), "agent"))
                 .toList();
         List<Node> others =
                 agents.stream().filter(node -> !running.contains(node)).toList();

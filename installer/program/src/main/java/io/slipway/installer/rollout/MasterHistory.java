@@ -44,6 +44,11 @@ public final class MasterHistory {
         }
     }
 
+    /** After a restore, all masters but the first one join. */
+    void restored(List<HostSpec> joining) {
+        state.write(JOINED, joining.stream().map(HostSpec::address).sorted().collect(Collectors.joining("\n")));
+    }
+
     /** Hosts that may still have files of a master. */
     public List<Former> former() {
         return state.read(FORMER).stream()

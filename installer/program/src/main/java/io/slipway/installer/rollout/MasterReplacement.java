@@ -34,7 +34,7 @@ public final class MasterReplacement {
 
     private static final int REFUSED = 409;
     private static final long SILENCE_MAX_MS = 5_000;
-    private static final String EMPTIED = "master-emptied";
+    static final String EMPTIED = "master-emptied";
 
     private final Setting setting;
     private final HostSpec old;
@@ -111,9 +111,9 @@ public final class MasterReplacement {
                 ? Optional.of("it is the only master")
                 : MasterRestarts.needed(masters().list(), memberId(old));
         needed.ifPresent(why -> {
-            throw new RolloutException(
-                    "master " + old.address() + " was not changed, because the others have no majority without it: "
-                            + why + ". Without a majority, restore the cluster from a backup: docs/cluster/masters.md");
+            throw new RolloutException("master " + old.address()
+                    + " was not changed, because the others have no majority without it: " + why
+                    + ". Without a majority, restore the cluster from a backup: slipway install restore FILE");
         });
     }
 

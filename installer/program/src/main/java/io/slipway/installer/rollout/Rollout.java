@@ -315,4 +315,12 @@ public final class Rollout {
     public ReleaseChange releaseChange() {
         return new ReleaseChange(setting);
     }
+
+    Setting setting() {
+        return setting;
+    }
+
+    StepRunner work() {
+        return work;
+    }
 }

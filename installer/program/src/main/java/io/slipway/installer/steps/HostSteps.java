@@ -297,7 +297,7 @@ public final class HostSteps {
         return Layout.unit(role) + " " + Layout.settings(role) + " " + Layout.unitFile(role);
     }
 
-    private static HostException failed(String what, Result result) {
+    static HostException failed(String what, Result result) {
         String found = what + " failed: " + result.text();
         if (result.text()
                 .contains("No space left")) { // the system's message with LC_ALL=C; there is no exit code for it

@@ -44,7 +44,8 @@ public record Ownership(String clusterName, Optional<String> clusterId) {
         }
     }
 
-    private boolean hasSameName(String id) {
+    /** Whether the cluster with this id has the name of this one. */
+    public boolean hasSameName(String id) {
         int dash = id.lastIndexOf('-');
         return dash > 0 && id.substring(0, dash).equals(clusterName.toLowerCase(Locale.ROOT));
     }

@@ -2,15 +2,22 @@ package io.slipway.installer.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.backups.file.BackupFile;
+import io.slipway.backups.file.BackupKey;
+import io.slipway.backups.file.InstallerFiles;
 import io.slipway.cli.terminal.Terminal;
 import io.slipway.installer.ssh.Prompts;
+import io.slipway.runtime.files.Sha256;
 import io.slipway.runtime.time.Clock;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -179,5 +186,36 @@ class InstallerCommandsTest {
                 .isEqualTo(2);
         assertThat(run("install", "firewall", "10.0.0.2", "--network", "10.0.0.0/33"))
                 .isEqualTo(2);
+    }
+
+    @Test
+    void restoreWritesNothingFromABackupThatItRefuses() throws IOException {
+        BackupKey key = BackupKey.generate();
+        key.write(folder.resolve("right.key"));
+        BackupKey.generate().write(folder.resolve("wrong.key"));
+        ByteArrayOutputStream plain = new ByteArrayOutputStream();
+        plain.writeBytes("SLWPBKUP\0\0\0\1\0\7plant-1".getBytes(StandardCharsets.US_ASCII));
+        plain.writeBytes(Sha256.digest().digest(plain.toByteArray()));
+        InstallerFiles files = new InstallerFiles(
+                Map.of("cluster.yaml", new byte[1], ".slipway-install/plant/join-token", new byte[1]));
+        byte[] backup = new BackupFile(
+                        key.sealing(), Instant.EPOCH, plain.toByteArray(), Optional.of(files.seal(key.sealing())))
+                .bytes();
+        Files.write(folder.resolve("whole"), backup);
+        Files.write(folder.resolve("cut"), Arrays.copyOf(backup, backup.length - 1));
+        Files.write(folder.resolve("plain"), plain.toByteArray());
+
+        assertThat(run("install", "restore", "whole", "--key-file", "wrong.key"))
+                .isEqualTo(1);
+        assertThat(run("install", "restore", "cut", "--key-file", "right.key")).isEqualTo(1);
+        assertThat(run("install", "restore", "plain")).isEqualTo(1);
+        assertThat(folder.resolve("cluster.yaml")).doesNotExist();
+        Files.writeString(folder.resolve("cluster.yaml"), "cluster-name: other\nmasters: [m1.invalid]\n");
+        assertThat(run("install", "restore", "whole", "--key-file", "right.key"))
+                .isEqualTo(1);
+
+        assertThat(err.toString())
+                .containsSubsequence("key", "damaged", "has the installer's files", "this folder belongs to other");
+        assertThat(folder.resolve(".slipway-install")).doesNotExist();
     }
 }

@@ -32,6 +32,9 @@ final class ScriptedMaster implements Cluster {
     /** The definitions of apps, as JSON. */
     String apps = "";
 
+    /** The id of its log. */
+    String log = "first";
+
     private final Map<String, String> agents = new LinkedHashMap<>();
     private final List<String> members = new ArrayList<>();
     private final Set<String> away = new HashSet<>();
@@ -87,6 +90,7 @@ final class ScriptedMaster implements Cluster {
                                 ? HttpResponse.json(200, masters())
                                 : exchange(Json.parse(new String(request.body(), StandardCharsets.UTF_8)));
                     case "/system/v1/backup" -> HttpResponse.text(200, "the state");
+                    case "/metadata" -> HttpResponse.json(200, "{\"CLUSTER_ID\": \"" + log + "\"}");
                     case "/v2/apps" -> HttpResponse.json(200, "{\"apps\": [" + apps + "]}");
                     case "/v2/pods/::status" -> HttpResponse.json(200, "[]");
                     case "/mesos/slaves" -> HttpResponse.json(200, slaves());

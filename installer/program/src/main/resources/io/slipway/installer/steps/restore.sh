@@ -1,0 +1,43 @@
+# shellcheck shell=sh
+# Functions for restoring masters. Requires steps.sh. A home that a restore has prepared has the TOKEN of that restore.
+home=$R/var/lib/slipway/master
+
+survey() {
+  echo "cluster=$(installed_cluster)"
+  echo "token=$(cat "$home/restore-token" 2>/dev/null)"
+  if [ -f "$home/log/format" ] && ! grep -qx new "$home/log/format"; then echo log=yes; fi
+  if [ "$(systemctl is-active slipway-master.service 2>/dev/null)" = active ]; then echo active=yes; fi
+  if [ -f "$R/var/lib/slipway/agent/agents/0/meta/agent.json" ]; then echo agent=yes; fi
+}
+
+set_aside() { # TOKEN: the master must not start by itself with an empty home
+  if [ -f "$R/etc/systemd/system/slipway-master.service" ]; then
+    systemctl disable slipway-master.service && systemctl stop slipway-master.service || return 1
+  fi
+  # Within the home, which may be a mount. Backups and bundles stay where the next master finds them.
+  for name in restore-token restored restoring.json restore-report.txt log; do
+    [ ! -e "$home/$name" ] || { mkdir -p "$home/before-$1" && mv "$home/$name" "$home/before-$1/"; } || return 1
+  done
+}
+
+receive_backup() { # <BACKUP
+  (umask 077; cat >"$home.backup")
+}
+
+restore_backup() { # TOKEN RELEASE JAVA_HOME OPTION...
+  token=$1 program=$R$2/bin/slipway java=$3
+  shift 3
+  JAVA_HOME=$java "$program" restore "$home.backup" --config "$R/etc/slipway/master.conf" "$@"
+  status=$?
+  rm -f "$home.backup"
+  [ $status = 0 ] && echo "$token" >"$home/restore-token" && sync "$home/restore-token"
+}
+
+restore_report() {
+  [ -e "$home/restoring.json" ] || cat "$home/restore-report.txt"
+}
+
+listens() { # ADDRESS PORT
+  # shellcheck disable=SC2016
+  if timeout 3 bash -c ': <"/dev/tcp/$0/$1"' "$1" "$2" 2>/dev/null; then echo yes; fi
+}
