@@ -101,7 +101,7 @@ class RestoredClusterTest {
                 .as("outdated routes")
                 .isEqualTo(503);
         startAgent("127.0.0.3", 31200);
-await(() -> master.send(HttpRequest.get("/net/v1/endpoints")).join().status() == 200);
+        await(() -> master.send(HttpRequest.get("/net/v1/endpoints")).join().status() == 200);
 
         await(() -> get("/mesos/tasks").path("tasks").findValuesAsText("state").contains("TASK_KILLED"));
         send("POST", "/v2/apps", "{'id':'later'," + SLEEPS + VOLUME + "}");
