@@ -112,13 +112,12 @@ final class CgroupV1 implements Cgroup {
             return null;
         }
         long kills = CgroupFiles.keyed(memory.resolve("memory.oom_control"), "oom_kill");
-        return kills == 0
-                ? null
-                : new OutOfMemory(
-                        CgroupFiles.number(memory.resolve("memory.limit_in_bytes")),
-                        CgroupFiles.number(memory.resolve("memory.max_usage_in_bytes")),
-                        kills,
-                        CgroupFiles.number(memory.resolve("memory.failcnt")) == 0);
+        long limit = CgroupFiles.number(memory.resolve("memory.limit_in_bytes"));
+        long peak = CgroupFiles.number(memory.resolve("memory.max_usage_in_bytes"));
+        // The limit with swap is hit first. It has its own counter, which some kernels never raise.
+        long hits = CgroupFiles.number(memory.resolve("memory.failcnt"))
+                + CgroupFiles.number(memory.resolve("memory.memsw.failcnt"));
+        return kills == 0 ? null : new OutOfMemory(limit, peak, kills, hits == 0 && peak < limit);
     }
 
     @Override

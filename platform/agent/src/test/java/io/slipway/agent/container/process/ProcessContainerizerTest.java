@@ -251,6 +251,7 @@ class ProcessContainerizerTest {
         assertThat(exit.outOfMemory()).isNotNull();
         assertThat(exit.outOfMemory().limitBytes()).isEqualTo(32 << 20);
         assertThat(exit.outOfMemory().kills()).isPositive();
+        assertThat(exit.outOfMemory().ofMachine()).isFalse();
     }
 
     @Test
