@@ -5,20 +5,22 @@ import io.slipway.runtime.collections.PersistentMap;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Counts the requests to all tasks, for the history. They are no {@link Watch}: a proxy reports on those up to five
- * times a second, and on all tasks only every few seconds. Thread-safe.
+ * times a second, and on all tasks only every few seconds. The id of an app stands for its requests that found no
+ * task. Thread-safe.
  */
 public final class TrafficLedger {
     /** A little less than the pause between the reports of an idle proxy. */
@@ -30,7 +32,7 @@ public final class TrafficLedger {
     private static final long FORGET_NANOS = Duration.ofSeconds(30).toNanos();
 
     /** Keeps a report far below the limit for the body of a request. */
-    private static final int TASKS_MAX = 20_000;
+    private static final int TASKS_MAX = 30_000;
 
     private static final int NEW_TASKS_MAX = 200;
 
@@ -40,13 +42,15 @@ public final class TrafficLedger {
     private final ArrayDeque<Increase> pending = new ArrayDeque<>();
     private Supplier<PersistentMap<PathId, AppEndpoints>> feed = PersistentMap::of;
     private PersistentMap<PathId, AppEndpoints> apps = PersistentMap.of();
+    private long takenNanos;
 
     /**
      * The requests of one period.
      *
      * @param reporting the kinds of proxies that report; behind the others, requests are not known
+     * @param seconds for how long they were counted; 0 if none reports
      */
-    public record Period(Map<String, Counts> byTask, Set<ProxyKind> reporting) {}
+    public record Period(Map<String, Counts> byTask, Set<ProxyKind> reporting, long seconds) {}
 
     private record Reading(Counts counts, long nanos) {}
 
@@ -61,6 +65,7 @@ public final class TrafficLedger {
         private final Map<String, Reading> readings = new HashMap<>();
         private long askedNanos;
         private long heardNanos;
+        private OptionalLong countingNanos = OptionalLong.empty();
 
         Reporter(ProxyKind kind, Set<String> running, Set<String> reported, long now) {
             this.kind = kind;
@@ -73,6 +78,7 @@ public final class TrafficLedger {
     /** @param nanos a monotonic clock */
     public TrafficLedger(LongSupplier nanos) {
         this.nanos = nanos;
+        takenNanos = nanos.getAsLong();
     }
 
     /** From now on, proxies are asked about the tasks of these apps. */
@@ -100,9 +106,10 @@ public final class TrafficLedger {
             return;
         }
         for (AppEndpoints.Version version : app.versions()) {
-            ProxyKind.of(version.app()).stream()
-                    .filter(ProxyKind::counts)
-                    .forEach(kind -> version.endpoints().forEach(one -> action.accept(kind, one.taskId())));
+            ProxyKind.of(version.app()).stream().filter(ProxyKind::counts).forEach(kind -> {
+                action.accept(kind, version.app().id().toString());
+                version.endpoints().forEach(one -> action.accept(kind, one.taskId()));
+            });
         }
     }
 
@@ -118,6 +125,9 @@ public final class TrafficLedger {
         Reporter reporter =
                 reporters.computeIfAbsent(proxy, any -> new Reporter(kind, tasks(kind), report.keySet(), now));
         reporter.heardNanos = now;
+        if (reporter.countingNanos.isEmpty() && !report.isEmpty()) {
+            reporter.countingNanos = OptionalLong.of(now);
+        }
         Map<String, TaskTraffic> rest = new HashMap<>();
         report.forEach((task, traffic) -> {
             if (!traffic.equals(TaskTraffic.NONE)) {
@@ -195,8 +205,21 @@ public final class TrafficLedger {
                 pending.add(new Increase(one.task(), one.counts().since(part), end, one.toNanos()));
             }
         }
-        return new Period(
-                taken, reporters.values().stream().map(one -> one.kind).collect(Collectors.toSet()));
+        return period(taken, end);
+    }
+
+    private Period period(Map<String, Counts> taken, long end) {
+        Set<ProxyKind> kinds = EnumSet.noneOf(ProxyKind.class);
+        long longest = 0;
+        for (Reporter reporter : reporters.values()) {
+            long seconds = Math.round(Math.min(end - takenNanos, end - reporter.countingNanos.orElse(end)) / 1e9);
+            if (seconds > 1) { // rounding would distort a shorter time
+                kinds.add(reporter.kind);
+                longest = Math.max(longest, seconds);
+            }
+        }
+        takenNanos = end;
+        return new Period(longest == 0 ? Map.of() : taken, kinds, longest);
     }
 
     private static Counts part(Counts all, double share) {

@@ -78,12 +78,21 @@ class TrafficLedgerTest {
     void quickReportsStaySmallAndStopsSeeOnlyWhatTheyWatch() {
         assertThat(report(ProxyKind.EDGE, "a", 1)).isEmpty();
         assertThat(report(ProxyKind.EDGE, "a", 1, "a")).containsKey("a");
-        assertThat(ledger.ask("EDGE")).containsExactly("a");
+        assertThat(ledger.ask("EDGE")).containsExactlyInAnyOrder("a", "/web");
+        report(ProxyKind.EDGE, "/web", 0);
         run("a", "b");
         assertThat(ledger.ask("EDGE")).containsExactly("b");
         seconds += 5;
-        assertThat(ledger.ask("EDGE")).containsExactlyInAnyOrder("a", "b");
-        assertThat(ledger.take().reporting()).containsExactly(ProxyKind.EDGE);
+        assertThat(ledger.ask("EDGE")).containsExactlyInAnyOrder("a", "b", "/web");
+    }
+
+    @Test
+    void requestsAreUnknownBeforeAProxyCountsAndAfterItHasGone() {
+        seconds += 100;
+        report(ProxyKind.EDGE, "a", 1);
+        assertThat(ledger.take().reporting()).isEmpty();
+        seconds += 10;
+        assertThat(ledger.take()).isEqualTo(new TrafficLedger.Period(Map.of(), Set.of(ProxyKind.EDGE), 4));
         seconds += 30;
         assertThat(ledger.take().reporting()).isEmpty();
     }

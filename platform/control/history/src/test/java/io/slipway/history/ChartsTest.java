@@ -108,6 +108,15 @@ class ChartsTest {
     }
 
     @Test
+    void aServiceThatIsDownHasErrors() throws IOException {
+        cluster.instances.clear();
+        cluster.requests.put("/shop/web", new Counts(30, 30, 0));
+        cluster.round();
+        assertThat(at(WEB, "/series/errorsPerSecond")).isEqualTo("[null,3]");
+        assertThat(at("cluster", "/series/errorPercent")).isEqualTo("[null,100]");
+    }
+
+    @Test
     void aRemovedServiceKeepsItsHistory() throws IOException {
         cluster.versions.clear();
         cluster.instances.clear();

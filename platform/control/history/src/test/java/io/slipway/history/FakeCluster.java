@@ -159,7 +159,7 @@ final class FakeCluster {
     }
 
     private TrafficLedger.Period traffic() {
-        return new TrafficLedger.Period(Map.copyOf(requests), Set.of(ProxyKind.FRONT_DOOR));
+        return new TrafficLedger.Period(Map.copyOf(requests), Set.of(ProxyKind.FRONT_DOOR), Span.ROUND_SECONDS);
     }
 
     /** As an agent of 0.1.0 answers. Each task uses half a CPU and 1 MiB. */

@@ -181,6 +181,19 @@ class StoredHistoryTest {
     }
 
     @Test
+    void readsAFileOfTheFirstFormat() throws IOException {
+        Span span = new Span(179_862_690, Span.FIVE_MINUTES);
+        String name = span.start() + "-30.v1";
+        Files.copy(Path.of("src/test/resources", name), folder.resolve(name));
+        Row row = open("").read(List.of(Row.service("/shop/leak")), span, span.length())
+                .rows()
+                .get(0);
+        assertThat(row.marks()).extracting(Mark::kind).containsExactly("deployment", "out-of-memory");
+        assertThat(row.points().values()).extracting(Figure.TASK_LIMIT::of).containsExactly(64.0 * MIB);
+        assertThat(row.points().values()).extracting(Figure.RESTARTS::of).containsExactly(1.0);
+    }
+
+    @Test
     void aCrashLoopHidesNoDeployment() {
         List<Mark> marks = IntStream.range(0, 500)
                 .mapToObj(i -> new Mark(Span.time(i), i == 77 ? "deployment" : "failure", "/web", ""))

@@ -1,6 +1,7 @@
 package io.slipway.routing;
 
 import io.slipway.endpoints.AppEndpoints;
+import io.slipway.endpoints.Counts;
 import io.slipway.endpoints.EndpointFeed;
 import io.slipway.endpoints.TaskTraffic;
 import io.slipway.marathonapi.AppDefinition;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +48,7 @@ final class RouteTable implements EndpointFeed.Listener {
     /** A service, with the load of its backends. */
     final class Service {
         private final Balancer balancer = new Balancer(clock);
+        private final AtomicLong unserved = new AtomicLong();
         private final String name;
         private volatile AppEndpoints app;
         private volatile @Nullable Computed computed;
@@ -57,6 +60,11 @@ final class RouteTable implements EndpointFeed.Listener {
 
         Balancer balancer() {
             return balancer;
+        }
+
+        /** Counts a request that found no instance. */
+        void countUnserved() {
+            unserved.incrementAndGet();
         }
 
         /** Where the next request of a client goes. */
@@ -143,14 +151,19 @@ final class RouteTable implements EndpointFeed.Listener {
         return services.isEmpty();
     }
 
-    /** What it knows of some tasks. */
+    /** What it knows of some tasks. The id of an app stands for its requests that found no instance. */
     Map<String, TaskTraffic> traffic(Set<String> tasks) {
         Map<String, TaskTraffic> known = new HashMap<>();
         ended.removeIf(Balancer::isIdle);
         ended.forEach(balancer -> known.putAll(balancer.traffic(List.of(), tasks)));
-        services.values()
-                .forEach(
-                        service -> known.putAll(service.balancer().traffic(Route.backendsOf(service.routes()), tasks)));
+        for (Service service : services.values()) {
+            known.putAll(service.balancer().traffic(Route.backendsOf(service.routes()), tasks));
+            String app = service.app.app().id().toString();
+            if (tasks.contains(app)) {
+                long unserved = service.unserved.get();
+                known.merge(app, new TaskTraffic(1, 0, new Counts(unserved, unserved, 0)), TaskTraffic::plus);
+            }
+        }
         return known;
     }
 

@@ -90,10 +90,12 @@ public final class ServiceProxy implements HttpHandler {
                             "Location", route.prefix() + "/" + request.query().written()),
                     new byte[0]);
         }
-        return route.backends().isEmpty()
-                ? HttpResponse.message(
-                        503, "no instance of the service '" + route.labels().name() + "' is ready now")
-                : relay(request, service, route, ((ServiceAccess.Decision.Allowed) decision).fields());
+        if (route.backends().isEmpty()) {
+            service.countUnserved();
+            return HttpResponse.message(
+                    503, "no instance of the service '" + route.labels().name() + "' is ready now");
+        }
+        return relay(request, service, route, ((ServiceAccess.Decision.Allowed) decision).fields());
     }
 
     private static boolean reads(HttpRequest request) {

@@ -3,6 +3,7 @@ package io.slipway.routing;
 import static io.slipway.routing.TestFeed.ready;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.endpoints.Counts;
 import io.slipway.http.DoorProof;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpHandler;
@@ -126,6 +127,9 @@ class ServiceProxyTest {
         HttpResponse.Full none = (HttpResponse.Full) ask("GET", "/service/web/");
         assertThat(none.status()).isEqualTo(503);
         assertThat(none.text()).contains("no instance of the service 'web' is ready now");
+        String id = app().id().toString();
+        assertThat(services.source("p", "h").traffic().apply(Set.of(id)).get(id).counts())
+                .isEqualTo(new Counts(1, 1, 0));
     }
 
     private URI backendOf(String client, String forwardedFor) {

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
@@ -236,6 +237,10 @@ class MastersSystemTest {
     void theLeaderIsKilled() {
         int leader = fleet.awaitLeader();
         int through = fleet.other(leader);
+        long measured = Slipway.await(
+                "a round of the history",
+                SOON,
+                () -> measuredTimes(through).stream().findFirst().orElse(null));
         fleet.master(leader).kill();
 
         double seconds = secondsUntilAWrite(through);
@@ -243,6 +248,16 @@ class MastersSystemTest {
         assertNothingIsLost("kill -9 of the leader", "a write through a follower waited", seconds);
         tasksStillReachTheApi();
         fleet.master(leader).start();
+        Slipway.await(
+                "the old leader's history", SOON, () -> measuredTimes(through).contains(measured) ? measured : null);
+    }
+
+    private List<Long> measuredTimes(int master) {
+        JsonNode chart = fleet.frontDoor(master).json("/slipway/v1/history/services/web");
+        return IntStream.range(0, chart.path("times").size())
+                .filter(i -> chart.at("/series/ready/" + i).isNumber())
+                .mapToObj(i -> chart.path("times").path(i).asLong())
+                .toList();
     }
 
     private void tasksStillReachTheApi() {

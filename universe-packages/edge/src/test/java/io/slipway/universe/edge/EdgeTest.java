@@ -164,6 +164,8 @@ class EdgeTest {
         assertThat(get(port, "any", "/")).endsWith("raw / null");
         assertThat(get(http, "inner.example", "/")).startsWith("HTTP/1.1 403");
         assertThat(get(http, "none.example", "/")).startsWith("HTTP/1.1 503");
+        assertThat(edge.traffic().get("/none").errors()).isEqualTo(1);
+        assertThat(edge.traffic().get("/web").requests()).isZero();
         assertThat(get(http, "other.example", "/")).startsWith("HTTP/1.1 404");
         assertThat(get(http, "safe.example", "/a?b")).contains("location: https://safe.example:" + https + "/a?b");
     }

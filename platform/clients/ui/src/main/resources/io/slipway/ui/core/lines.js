@@ -37,7 +37,7 @@ export const chartsOf = ({ id, series: of }) => charts([
   ['Latency', MILLIS, line('Mean', of.latencyMs), line('Slowest 10 s', of.latencyPeakMs, PEAK)],
   ['Instances', COUNT, line('Ready', of.ready, { stepped: true }), line('Running', of.running, { stepped: true, thin: true }),
     line('Wanted', of.wanted, BOUND),
-    line('Not measured', of.unmeasured?.map(value => value || null), { stepped: true, peak: true, colour: 'wait' })],
+    line('Not measured', of.unmeasured?.map(value => value || null), { stepped: true, colour: 'wait' })],
   ['Restarts', COUNT, line('Tasks', of.restarts, { bars: true, colour: 'bad' })],
 ]);
 

@@ -70,9 +70,11 @@ export function Dashboard() {
           .map(resource => html`<${Capacity} resource=${resource} of=${summary.capacity} />`)}
       </div>
       <div class="columns">
-        <${Card} title="Deployments"><${Deployments} all=${summary.deployments} /><//>
+        <div class="stack">
+          <${Card} title="Deployments"><${Deployments} all=${summary.deployments} /><//>
+          <${History} of="cluster" />
+        </div>
         <${Card} title="Events" aside=${html`<a href="/ui/system/events">All events</a>`}><${LastEvents} /><//>
-      </div>
-      <${History} of="cluster" />`}
+      </div>`}
     <//>`;
 }

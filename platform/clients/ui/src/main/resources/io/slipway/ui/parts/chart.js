@@ -4,6 +4,8 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { timeOfDay } from '../core/format.js';
 
 const HEIGHT = 150;
+const MARK_LINES_MAX = 25;
+const TIME_STEPS = [10, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 10800, 21600, 43200, 86400];
 const BINARY_STEPS = Array.from({ length: 40 }, (_, i) => 2 ** (i + 14));
 const WHOLE_STEPS = [1, 10, 100, 1e3, 1e4, 1e5].flatMap(power => [power, 2 * power, 5 * power]);
 
@@ -26,10 +28,11 @@ function colour(frame, name) {
   return getComputedStyle(frame).color;
 }
 
-/** Only deployments get a line, so that a crash loop does not cover the chart. */
+/** Only deployments get a line, and only while they are few, so that marks do not cover the chart. */
 function drawMarks(plot, frame, marks) {
   const { ctx, bbox } = plot;
   const size = 4 * devicePixelRatio;
+  const few = marks.filter(mark => mark.kind === 'deployment').length <= MARK_LINES_MAX;
   ctx.save();
   ctx.lineWidth = devicePixelRatio;
   ctx.setLineDash([size / 2, size / 2]);
@@ -37,7 +40,7 @@ function drawMarks(plot, frame, marks) {
     const x = Math.round(plot.valToPos(Date.parse(mark.time) / 1000, 'x', true));
     ctx.fillStyle = ctx.strokeStyle = colour(frame, markColour(mark));
     ctx.fill(new Path2D(`M${x} ${bbox.top}l${size} ${-1.6 * size}h${-2 * size}z`));
-    if (mark.kind === 'deployment') ctx.stroke(new Path2D(`M${x} ${bbox.top}v${bbox.height}`));
+    if (few && mark.kind === 'deployment') ctx.stroke(new Path2D(`M${x} ${bbox.top}v${bbox.height}`));
   }
   ctx.restore();
 }
@@ -75,7 +78,7 @@ function options(Plot, frame, latest, setCursor) {
   return {
     width: frame.clientWidth,
     height: HEIGHT,
-    padding: [10, 18, 0, 0],
+    padding: [10, 26, 0, 0],
     legend: { show: false },
     cursor: {
       y: false,
@@ -88,7 +91,7 @@ function options(Plot, frame, latest, setCursor) {
       y: { range: (plot, least, most) => [0, 1.08 * Math.max(most ?? 0, unit.least)] },
     },
     axes: [
-      { ...axis, size: 24, space: 64, values: clock },
+      { ...axis, size: 24, space: 60, incrs: TIME_STEPS, values: clock },
       {
         ...axis, size: 62, space: 24, values: (plot, ticks) => ticks.map(unit.text),
         ...(unit.steps ? { incrs: unit.steps === 'binary' ? BINARY_STEPS : WHOLE_STEPS } : {}),

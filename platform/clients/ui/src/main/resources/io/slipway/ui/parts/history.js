@@ -47,7 +47,7 @@ function Charts({ history, listed }) {
 /** @param of the path below the API; `listed` adds a list of the marks; `service` is one of a release */
 export function History({ of, title = 'History', listed = false, service, children }) {
   const { since = service ? '' : '1h', until } = route.use().query;
-  const every = last => (until ? 60000 : 1000 * Math.min(60, last?.stepSeconds ?? 60));
+  const every = last => (until ? 60000 : 1000 * Math.min(60, last?.stepSeconds ?? 10));
   const { data, error } = useData(withQuery(`/slipway/v1/history/${of}`, { since, until, service }), { every, keep: true });
   const ranges = Object.entries(service ? { '': 'Whole release', '15m': RANGES['15m'] } : RANGES)
     .map(([id, name]) => ({ id, name, to: here({ since: id, until: '' }) }));

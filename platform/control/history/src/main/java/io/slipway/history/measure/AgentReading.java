@@ -16,10 +16,11 @@ public record AgentReading(
             @JsonProperty("cpus_system_time_secs") double systemSeconds,
             @JsonProperty("mem_rss_bytes") long residentBytes,
             @JsonProperty("mem_shared_bytes") long sharedBytes,
-            @JsonProperty("mem_limit_bytes") long limitBytes) {
+            @JsonProperty("mem_limit_bytes") long limitBytes,
+            int processes) {
         /** An engine that fails gives zeros, which must not count as idle. */
         boolean isReal() {
-            return residentBytes > 0 || cpuSeconds() > 0;
+            return residentBytes > 0 || processes > 0;
         }
 
         double cpuSeconds() {

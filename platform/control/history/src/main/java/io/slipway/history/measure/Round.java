@@ -134,7 +134,7 @@ public final class Round {
         for (Tally tally : List.of(ofService(spec.id()), tally(Row.CLUSTER))) {
             tally.add(Field.WANTED, now.scheduler().wanted(spec));
             if (counted) {
-                tally.traffic(0, 0, 0, seconds);
+                count(tally, Counts.NONE);
             }
         }
         List<Failure> failures =
@@ -167,7 +167,7 @@ public final class Round {
                 tally.silent();
             }
             if (counted) {
-                tally.traffic(0, 0, 0, seconds);
+                count(tally, Counts.NONE);
             }
         }
     }
@@ -233,19 +233,32 @@ public final class Round {
         }
     }
 
-    /** Requests are reported late, so their task may have ended. */
-    private void requests(String task, Counts counts) {
-        InstanceId.Ref ref = InstanceId.ofTask(new TaskId(task)).orElse(null);
-        if (ref == null || before == null) {
-            return;
+    private void count(Tally tally, Counts counts) {
+        tally.traffic(
+                counts.requests(),
+                counts.errors(),
+                counts.millis(),
+                now.traffic().seconds());
+    }
+
+    /** @param target a task, or an app that had none for these requests */
+    private void requests(String target, Counts counts) {
+        if (before != null) {
+            List<Tally> concerned = target.startsWith("/")
+                    ? List.of(ofService(PathId.absolute(target)), tally(Row.CLUSTER))
+                    : InstanceId.ofTask(new TaskId(target)).map(this::ofTask).orElse(List.of());
+            concerned.forEach(tally -> count(tally, counts));
         }
-        List<Tally> concerned = Stream.of(present, earlier)
-                .flatMap(known -> Stream.ofNullable(known.get(ref.instance())))
-                .filter(instance -> instance.incarnation() == ref.incarnation())
+    }
+
+    /** Requests are reported late, so their task may have ended. */
+    private List<Tally> ofTask(InstanceId.Ref task) {
+        return Stream.of(present, earlier)
+                .flatMap(known -> Stream.ofNullable(known.get(task.instance())))
+                .filter(instance -> instance.incarnation() == task.incarnation())
                 .findFirst()
                 .map(this::all)
-                .orElseGet(() -> List.of(ofService(ref.instance().app()), tally(Row.CLUSTER)));
-        concerned.forEach(tally -> tally.traffic(counts.requests(), counts.errors(), counts.millis(), seconds));
+                .orElseGet(() -> List.of(ofService(task.instance().app()), tally(Row.CLUSTER)));
     }
 
     private void markVersions(PathId service) {

@@ -22,7 +22,8 @@ public final class Tally {
     private double cpus;
     private long memoryBytes;
     private double fullness;
-    private boolean measured;
+    private int tasks;
+    private int withoutCpus;
     private boolean silent;
 
     /** Adds to a count. */
@@ -47,11 +48,15 @@ public final class Tally {
     /**
      * Adds a task.
      *
-     * @param usedCpus NaN makes the sum unknown
+     * @param usedCpus NaN if unknown. With more than one such task in twenty, so is the sum
      */
     public void task(double usedCpus, long bytes, long limitBytes) {
-        measured = true;
-        cpus += usedCpus;
+        tasks++;
+        if (Double.isNaN(usedCpus)) {
+            withoutCpus++;
+        } else {
+            cpus += usedCpus;
+        }
         memoryBytes += bytes;
         double share = (double) bytes / Math.max(1, limitBytes);
         if (share > fullness) {
@@ -90,11 +95,11 @@ public final class Tally {
 
     /** The result. */
     public Row row(String key, long round) {
-        if (measured || !silent) {
+        if (tasks > 0 || !silent) {
             point.set(Field.MEMORY_ROUNDS, 1)
                     .set(Field.MEMORY, units(memoryBytes))
                     .set(Field.MEMORY_PEAK, units(memoryBytes));
-            if (!Double.isNaN(cpus)) {
+            if (withoutCpus * 20 <= tasks) {
                 long milli = Math.round(cpus * 1000);
                 point.set(Field.CPU_ROUNDS, 1).set(Field.CPU, milli).set(Field.CPU_PEAK, milli);
             }

@@ -42,11 +42,11 @@ public enum Figure {
         return switch (this) {
             case CPUS -> per(point, Field.CPU, Field.CPU_ROUNDS) / 1000;
             case CPUS_PEAK -> given(point, Field.CPU_PEAK, Field.CPU_ROUNDS) / 1000;
-            case CPUS_BOOKED -> point.get(Field.CPU_BOOKED) / 1000.0;
+            case CPUS_BOOKED -> given(point, Field.CPU_BOOKED, Field.MEMORY_ROUNDS) / 1000;
             case CPUS_TOTAL -> given(point, Field.CPU_TOTAL, Field.CPU_TOTAL) / 1000;
             case MEMORY -> bytes(per(point, Field.MEMORY, Field.MEMORY_ROUNDS));
             case MEMORY_PEAK -> bytes(given(point, Field.MEMORY_PEAK, Field.MEMORY_ROUNDS));
-            case MEMORY_BOOKED -> bytes((double) point.get(Field.MEMORY_BOOKED));
+            case MEMORY_BOOKED -> bytes(given(point, Field.MEMORY_BOOKED, Field.MEMORY_ROUNDS));
             case MEMORY_TOTAL -> bytes(given(point, Field.MEMORY_TOTAL, Field.MEMORY_TOTAL));
             case TASK_MEMORY -> bytes(given(point, Field.TASK_MEMORY, Field.TASK_MEMORY));
             case TASK_LIMIT -> bytes(given(point, Field.TASK_LIMIT, Field.TASK_LIMIT));

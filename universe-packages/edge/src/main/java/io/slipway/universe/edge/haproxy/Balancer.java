@@ -22,6 +22,7 @@ public final class Balancer {
     private final HaProxy haproxy;
     private Map<String, Slots> slots = Map.of();
     private Set<Integer> ports = Set.of();
+    private UnservedCounter unserved = new UnservedCounter(List.of());
 
     /** The last figures of each {@code backend/server}. */
     private final Map<String, ServerCounter> figures = new HashMap<>();
@@ -74,6 +75,7 @@ public final class Balancer {
                 route -> Objects.requireNonNull(fresh.get(route.name())).lines()));
         slots = fresh;
         figures.clear();
+        unserved = new UnservedCounter(routes);
         structure = next;
         ports = routes.stream().map(Route::port).collect(Collectors.toSet());
         LOG.info(
@@ -84,7 +86,7 @@ public final class Balancer {
 
     private void rememberConnections() {
         try {
-            Map<String, Traffic> present = slots.isEmpty() ? Map.of() : measured();
+            Map<String, Traffic> present = slots.isEmpty() ? Map.of() : measured(haproxy.statistics());
             long until = Clock.system().nanoTime() + ConfigText.KEEP_ALIVE.toNanos();
             present.forEach((task, traffic) -> {
                 beforeReload.put(task, traffic.open());
@@ -97,9 +99,11 @@ public final class Balancer {
         }
     }
 
-    /** The figures of all tasks that have or last had a slot. */
+    /** The figures of all tasks that have or last had a slot, and by its id what a service had no task for. */
     public Map<String, Traffic> traffic() throws IOException {
-        Map<String, Traffic> all = measured();
+        List<Map<String, String>> rows = haproxy.statistics();
+        Map<String, Traffic> all = measured(rows);
+        all.putAll(unserved.read(rows));
         reachableUntil.values().removeIf(until -> until - Clock.system().nanoTime() < 0);
         reachableUntil
                 .keySet()
@@ -110,7 +114,7 @@ public final class Balancer {
         return all;
     }
 
-    private Map<String, Traffic> measured() throws IOException {
+    private Map<String, Traffic> measured(List<Map<String, String>> rows) throws IOException {
         Map<String, Route.Server> tasks = new HashMap<>();
         slots.values().forEach(own -> tasks.putAll(own.tasks()));
         if (!haproxy.hasOldWorkers()) {
@@ -119,7 +123,7 @@ public final class Balancer {
         }
         Map<String, Traffic> all = new HashMap<>();
         beforeReload.forEach((task, open) -> all.put(task, new Traffic(0, open, 0, 0, 0)));
-        for (Map<String, String> row : haproxy.statistics()) {
+        for (Map<String, String> row : rows) {
             String server = row.get("pxname") + "/" + row.get("svname");
             Route.Server task = tasks.get(server);
             if (task != null) {

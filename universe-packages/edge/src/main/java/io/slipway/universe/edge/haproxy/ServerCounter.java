@@ -53,7 +53,7 @@ final class ServerCounter {
         return new Traffic(weight, open, known + missing, failed + missing + number(row, "hrsp_5xx"), millis);
     }
 
-    private static long number(Map<String, String> row, String column) {
+    static long number(Map<String, String> row, String column) {
         String cell = row.getOrDefault(column, "");
         return cell.isEmpty() ? 0 : Long.parseLong(cell);
     }
