@@ -30,6 +30,9 @@ final class HostPatch {
     /** After the deadline the scheduler has this long to stop its tasks gently; then the master kills what is left. */
     private static final Duration GENTLE_STOP = Duration.ofMinutes(1);
 
+    /** How long the problems of a reboot may stay listed after it. */
+    private static final Duration SETTLING = Duration.ofMinutes(1);
+
     private static final int LINES_SHOWN = 15;
 
     private final MasterReplacement.Setting setting;
@@ -38,6 +41,7 @@ final class HostPatch {
     private final HostSpec host;
     private final PatchedCluster cluster;
     private final String address;
+    private boolean silenced;
 
     HostPatch(MasterReplacement.Setting setting, PatchOrder order, PatchJournal journal, HostSpec host) {
         this.setting = setting;
@@ -50,6 +54,16 @@ final class HostPatch {
 
     /** @param attempts makes a new name for a run of the command */
     void run(Supplier<String> attempts) {
+        try {
+            steps(attempts);
+        } finally {
+            if (silenced) {
+                cluster.silence(host, SETTLING);
+            }
+        }
+    }
+
+    private void steps(Supplier<String> attempts) {
         if (journal.turn(host).filter(turn -> turn.stage() == Stage.PATCHED).isEmpty()) {
             if (!isStillOutOfUse()) {
                 takeOutOfUse(attempts);
@@ -200,6 +214,8 @@ final class HostPatch {
 
     private void reboot() {
         awaitQuorum();
+        cluster.silence(host, order.waitLimit().plus(SETTLING));
+        silenced = true;
         cluster.note(host, "rebooting");
         cluster.await(
                 host,

@@ -4,12 +4,15 @@ import io.slipway.client.ClientException;
 import io.slipway.client.Master;
 import io.slipway.client.Node;
 import io.slipway.client.SlipwayClient;
+import io.slipway.client.json.Json;
+import io.slipway.installer.host.HostException;
 import io.slipway.installer.inventory.HostSpec;
 import io.slipway.installer.rollout.KnownAddresses;
 import io.slipway.installer.rollout.MasterReplacement;
 import io.slipway.installer.rollout.Members;
 import io.slipway.installer.rollout.Poller;
 import io.slipway.installer.rollout.RolloutException;
+import io.slipway.runtime.files.Sha256;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,6 +93,20 @@ final class PatchedCluster {
                 .findFirst();
     }
 
+    /** Holds back the alerts about a host for this time from now. A patch does not depend on it. */
+    void silence(HostSpec host, Duration time) {
+        Json fields = Json.object()
+                .with("subject", address(host))
+                .with("seconds", time.toSeconds())
+                .with("reason", "slipway install patch");
+        try {
+            var unused = client().alerts()
+                    .silence("patch-" + Sha256.of(address(host)).substring(0, 8), fields);
+        } catch (ClientException | HostException e) {
+            setting.state().log(host.address(), "patch: its alerts were not silenced: " + e.getMessage());
+        }
+    }
+
     boolean leads(HostSpec host) {
         return host.isMaster()
                 && ask(host, client -> client.masters().leader())
@@ -140,7 +157,8 @@ final class PatchedCluster {
 
     /** Why the apps of a host have not recovered. */
     Optional<String> unrecovered(HostSpec host, PatchJournal.Turn turn) {
-        return Workloads.of(client())
+        SlipwayClient masters = client();
+        return new Workloads(masters.apps().list(), List.of(), masters.pods().list())
                 .missing(turn.serving())
                 .or(() -> turn.services().stream()
                         .flatMap(app ->

@@ -25,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -51,6 +52,7 @@ class PatchTest {
     private StateFolder state;
     private Fleet fleet;
     private final Map<String, String> drains = new HashMap<>();
+    private final List<String> silences = new ArrayList<>();
     private String drainEnds = "DRAINED";
     private String silent = "";
     private List<String> needed = List.of();
@@ -97,6 +99,10 @@ class PatchTest {
 
     private Json answer(HttpRequest request) {
         Json body = request.body().length == 0 ? Json.MISSING : Json.parse(request.body());
+        if (request.path().contains("/silences/")) {
+            silences.add(
+                    body.get("subject").text("") + " " + body.get("seconds").number(0));
+        }
         return switch (request.path()) {
             case "/system/v1/masters" ->
                 Json.object()
@@ -180,6 +186,8 @@ class PatchTest {
                 .startsWith(Status.PATCHED, Status.FAILED, Status.PENDING);
         assertThat(results.get(1).notes()).containsExactly("the command ended with exit code 1", "  no such package");
         assertThat(happened()).isEqualTo("drain a1, kill [db.0], run a1, reboot a1, reactivate a1, drain a2, run a2");
+
+        assertThat(silences).containsExactly("a1 180", "a1 60");
 
         Files.delete(failure);
         patch("mend", true, LONG, LONG).run(INVENTORY.hosts());

@@ -36,6 +36,10 @@ class AgentAdmissionTest {
         assertThat(AgentAdmission.reason(certificate, "10.0.0.4", now.plus(Duration.ofDays(91)))
                         .orElseThrow())
                 .contains("expired");
+        assertThat(AgentAdmission.hasExpired(certificate, now.plus(Duration.ofDays(89))))
+                .isFalse();
+        assertThat(AgentAdmission.hasExpired(certificate, now.plus(Duration.ofDays(91))))
+                .isTrue();
         assertThat(AgentAdmission.reason(certificate, "10.0.0.5", now).orElseThrow())
                 .contains("is for 10.0.0.4");
     }

@@ -352,4 +352,11 @@ class ServicesApiTest {
                         .anyMatch(answer -> answer.contains("db-1: 2 partitions are not in sync")))
                 .isTrue();
     }
+
+    @Test
+    void nodesThatShareAHostDoNotStopTogetherUnasked() {
+        service.oneHost = true;
+        assertThat(gate("may-stop")).contains("3 of its nodes share the host");
+        assertThat(gate("may-stop?allow_unavailable=true")).contains("\"yes\":true");
+    }
 }

@@ -62,6 +62,8 @@ public final class FakeService implements SchedulerView {
     /** How many of its last nodes have no task. */
     public int missing;
 
+    public boolean oneHost;
+
     String deployment = "";
     boolean questions = true;
     boolean deleted;
@@ -195,7 +197,7 @@ public final class FakeService implements SchedulerView {
         Task task = new Task(
                 task(i),
                 app,
-                "10.0.0." + i,
+                "10.0.0." + (oneHost ? 1 : i),
                 lost.containsKey(i) ? "TASK_UNREACHABLE" : "TASK_RUNNING",
                 "*",
                 List.of(9000 + i),
