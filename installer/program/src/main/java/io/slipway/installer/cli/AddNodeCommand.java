@@ -32,9 +32,8 @@ final class AddNodeCommand extends HostsCommand {
         try (Session session = session()) {
             for (HostSpec host : session.named(names)) {
                 if (host.isMaster()) {
-                    throw CommandException.usage(
-                            host.address()
-                                    + " is a master; 'slipway install' adds masters, and 'slipway install replace-master' replaces one");
+                    throw CommandException.usage(host.address() + " is a master; 'slipway install' adds masters,"
+                            + " and 'slipway install replace-master' replaces one");
                 }
             }
             preflight(session);

@@ -106,10 +106,8 @@ final class PatchCommand extends HostsCommand {
             List<Patch.HostResult> results = dryRun ? patch.preview(hosts) : patch.run(hosts);
             print(results);
             patch.outOfUse()
-                    .forEach(
-                            host -> session.note(
-                                    host
-                                            + " was left drained. It gets tasks again when it is patched, or by 'slipway node activate'."));
+                    .forEach(host -> session.note(host + " was left drained. It gets tasks again"
+                            + " when it is patched, or by 'slipway node activate'."));
             for (Patch.HostResult result : results) {
                 if (result.status() == Patch.Status.FAILED) {
                     throw new CommandException("the patch stopped at " + result.host()

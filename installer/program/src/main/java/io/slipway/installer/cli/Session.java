@@ -165,6 +165,7 @@ final class Session implements AutoCloseable {
     void grow(ReleaseArchive release) {
         List<HostSpec> added = addedMasters();
         if (!added.isEmpty()) {
+            new LostState(running()).check();
             new MasterGrowth(running(), added).run(replacing(release));
             saveMasters();
         }

@@ -15,6 +15,7 @@ patch_run() { # ID <BASE64: starts it once; prints "running", "lost", or its exi
     sync "$patch/id" || return 1
   (
     flock 8 && cd / || exit 1
+    # shellcheck source=/dev/null
     if [ -f "$R/etc/slipway/proxy.env" ]; then set -a; . "$R/etc/slipway/proxy.env"; set +a; fi
     # shellcheck disable=SC2016
     setsid sh -c 'sh "$1/command" 8>&-; echo $? >"$1/status"; sync "$1/status"' sh "$patch" </dev/null >"$patch/output" 2>&1 &

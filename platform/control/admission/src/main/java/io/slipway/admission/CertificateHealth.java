@@ -103,7 +103,8 @@ public final class CertificateHealth {
                                             now,
                                             name,
                                             "the authority " + name,
-                                            ", with all that it has issued; create new authorities as docs/cluster/security.md describes",
+                                            ", with all that it has issued; create new authorities"
+                                                    + " as docs/cluster/security.md describes",
                                             "slipway backup slipway.backup")
                                     .ifPresent(problems::add));
         }

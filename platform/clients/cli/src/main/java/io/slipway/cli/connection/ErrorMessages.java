@@ -62,7 +62,8 @@ public final class ErrorMessages {
     public static Optional<String> expired(ClientException failure, String url) {
         return Expiry.in(failure)
                 .map(date -> "the certificate of " + url + " expired on " + date
-                        + ".\nRun 'slipway install deploy' to renew it; if it is your own, replace the file of tls-certificate"
+                        + ".\nRun 'slipway install deploy' to renew it;"
+                        + " if it is your own, replace the file of tls-certificate"
                         + " first. Without the installer, replace node.pem in the master's tls-folder.");
     }
 

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ServicePaths {
     private static final Pattern PATH = Pattern.compile(
-            "/+service/+(.+)"
-                    + "(/v1/(?:plans|pod|hosts|endpoints|configurations|show|health|debug|state)(?:/.*)?|/v2/debug/offers)",
+            "/+service/+(.+)" + "(/v1/(?:plans|pod|hosts|endpoints|configurations|show|health|debug|state)(?:/.*)?"
+                    + "|/v2/debug/offers)",
             Pattern.DOTALL);
 
     private final EndpointFeed feed;

@@ -50,9 +50,8 @@ public final class HostGates {
         }
         if (here.stream().filter(HostGates::answers).count() > 1 && !allowUnavailable) {
             // Each of them would agree, because it counts on the others.
-            obstacles.add(
-                    here.size()
-                            + " of its nodes share the host and would stop together. Move one, or ask with allow_unavailable=true");
+            obstacles.add(here.size() + " of its nodes share the host and would stop together."
+                    + " Move one, or ask with allow_unavailable=true");
         }
         return obstacles.isEmpty()
                 ? ask(
