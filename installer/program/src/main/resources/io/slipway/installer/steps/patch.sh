@@ -1,3 +1,4 @@
+# shellcheck shell=sh
 # Functions for 'slipway install patch'. The command runs in a session of its own, so that it outlives the connection,
 # and leaves its result in files, so that an installer that continues does not run it twice. ID names one attempt.
 patch=$R/var/lib/slipway/patch
