@@ -92,6 +92,7 @@ public final class Agent {
     private final HttpHandler handler;
     private final ExecutorApi executorApi;
     private final ExecSessions execs;
+    private final AgentLogs logs;
 
     private Agent(
             AgentConfig config,
@@ -99,6 +100,7 @@ public final class Agent {
             WorkFolder work,
             WorkerThreads threads,
             TaskServices services,
+            AgentLogs logs,
             AgentInfo known) {
         this.loop = services.loop();
         this.work = work;
@@ -107,6 +109,8 @@ public final class Agent {
         this.identity = new AgentIdentity(known, services.checkpoints(), services.blocking());
         this.events = new AgentEvents(services.events(), identity, config.hostname());
         this.tasks = new TaskRegistry(services, this::send, this::confirm);
+        this.logs = logs;
+        logs.follow(tasks);
         TaskOrders orders = new TaskOrders(tasks, services, this::send);
         VolumeDeletion volumes = new VolumeDeletion(tasks, services);
         MachineReader machine = MachineReader.of(config.work());
@@ -119,7 +123,8 @@ public final class Agent {
                 tasks,
                 orders,
                 machine,
-                new SandboxCollector(services.sandboxes().root(), config.sandboxMaxAge(), config.sandboxMaxNumber()));
+                new SandboxCollector(services.sandboxes().root(), config.sandboxMaxAge(), config.sandboxMaxNumber()),
+                logs.outputs()::prune);
         this.connection = new MasterConnection(
                 gateway,
                 loop,
@@ -130,12 +135,16 @@ public final class Agent {
         this.executorApi = new ExecutorApi(
                 loop, tasks.executors(), services.executorPort(), identity::info, config.executorTokens());
         this.execs = new ExecSessions(loop, services.ids());
-        AgentSnapshots snapshots =
-                new AgentSnapshots(identity, loop.clock().now(), connection, services, tasks, pressure, spaces);
+        this.handler = api(config, machine);
+    }
+
+    private HttpHandler api(AgentConfig config, MachineReader machine) {
+        AgentSnapshots snapshots = new AgentSnapshots(
+                identity, loop.clock().now(), connection, services, tasks, pressure, spaces, logs.forwarding()::health);
         FolderSizes sizes = new FolderSizes(loop.clock());
         DcosMetrics usage = new DcosMetrics(snapshots, machine, sizes, threads.executor(), loop.clock());
         DiskApi disk = new DiskApi(services.sandboxes().root(), services.volumes(), sizes, threads.executor());
-        this.handler = new AgentApi(
+        return new AgentApi(
                         snapshots,
                         new FilesApi(services.sandboxes(), config.log(), identity::id),
                         execs,
@@ -144,6 +153,7 @@ public final class Agent {
                         services.metrics())
                 .handler(List.of(
                         usage::register,
+                        logs.search()::register,
                         disk::register,
                         new ImagePullApi(tasks, loop)::register,
                         new JavaApi(services.jdks(), services.fetcher().java(), threads.executor())::register,
@@ -196,10 +206,11 @@ public final class Agent {
                     containers.describe(
                             jdks.describe(fetcher.java().isPresent() ? jdks.withFetchable(attributes) : attributes)),
                     config.version());
+            AgentLogs logs = AgentLogs.of(config, context);
             TaskServices services = new TaskServices(
                     loop,
                     threads.retrying(loop),
-                    containers.open(work.name(), loop, threads.executor()),
+                    containers.open(work.name(), logs.outputs(), loop, threads.executor()),
                     fetcher,
                     checkpoints,
                     new Sandboxes(config.work()),
@@ -213,7 +224,7 @@ public final class Agent {
                     config.hostname(),
                     environment,
                     new ExecutorPort(checkpoints, context.ids()));
-            Agent agent = new Agent(config, gateway, work, threads, services, info);
+            Agent agent = new Agent(config, gateway, work, threads, services, logs, info);
             LOG.info(
                     "agent {} in {} offers {}; {}; {}",
                     config.hostname(),
@@ -275,6 +286,7 @@ public final class Agent {
         execs.close();
         services.executorPort().close();
         services.containerizers().close();
+        logs.close();
         threads.close();
         work.close();
     }
@@ -302,6 +314,7 @@ public final class Agent {
         }
         connection.open();
         services.executorPort().serve(executorApi);
+        logs.forwarding().start();
         cleanup.start();
         pressure.start();
         usageMonitor.start();

@@ -1,6 +1,7 @@
 package io.slipway.agent;
 
 import io.slipway.agent.lending.Lender;
+import io.slipway.agent.logs.forward.ForwardSettings;
 import io.slipway.resources.Attributes;
 import io.slipway.resources.Resources;
 import io.slipway.runtime.config.Problems;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param docker how tasks with images are run
  * @param executorTokens whether executors must show their token
  * @param lending whether and when it lends idle resources
+ * @param forwarding where the output of tasks is sent
  */
 public record AgentConfig(
         Path work,
@@ -39,7 +41,8 @@ public record AgentConfig(
         int sandboxMaxNumber,
         Docker docker,
         boolean executorTokens,
-        Lender.Settings lending) {
+        Lender.Settings lending,
+        ForwardSettings forwarding) {
     /** A week, as in Mesos ({@code --gc_delay}). */
     public static final Duration DEFAULT_SANDBOX_MAX_AGE = Duration.ofDays(7);
 
@@ -117,6 +120,7 @@ public record AgentConfig(
                 DEFAULT_SANDBOX_MAX_NUMBER,
                 Docker.NONE,
                 false,
-                Lender.Settings.DEFAULT);
+                Lender.Settings.DEFAULT,
+                ForwardSettings.NONE);
     }
 }

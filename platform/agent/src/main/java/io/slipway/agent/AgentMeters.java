@@ -39,6 +39,10 @@ public final class AgentMeters {
             Meter.counter("agent.checkpoint.damaged", "Damaged checkpoints that the agent found at its start."),
             Meter.counter("agent.sandboxes.deleted", "Sandboxes of ended tasks that were deleted."),
             Meter.counter("agent.cache.deleted", "Files that were deleted from the artefact cache."),
+            Meter.counter("agent.logs.forwarded", "Lines of tasks that a receiver has taken.", "protocol"),
+            Meter.gauge("agent.logs.waiting.bytes", "Output of tasks that has not been forwarded yet.", "protocol"),
+            Meter.counter(
+                    "agent.logs.lost.bytes", "Output that was deleted before it was sent, or rejected.", "protocol"),
             Meter.counter("agent.reboots", "Starts of the agent after a restart of the machine."),
             Meter.counter("agent.gone", "How often a master declared this agent gone."));
 

@@ -11,6 +11,7 @@ import io.slipway.agent.container.process.ProcessSettings;
 import io.slipway.agent.container.process.TaskIsolation;
 import io.slipway.agent.jdk.Jdk;
 import io.slipway.agent.jdk.Jdks;
+import io.slipway.agent.logs.TaskOutputs;
 import io.slipway.agent.volume.Volumes;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.resources.Attributes;
@@ -67,7 +68,7 @@ record ContainerSetup(
      *
      * @param name of the agent; unique on the machine
      */
-    Containerizers open(String name, EventLoop loop, Executor blocking) throws IOException {
+    Containerizers open(String name, TaskOutputs outputs, EventLoop loop, Executor blocking) throws IOException {
         AgentConfig.Containment containment = config.containers();
         ProcessSettings settings = new ProcessSettings(
                 config.work(),
@@ -100,6 +101,6 @@ record ContainerSetup(
                 ContainerKind.PROCESS,
                 processes,
                 ContainerKind.DOCKER,
-                new DockerContainerizer(docker, loop, processes)));
+                new DockerContainerizer(docker, loop, processes, outputs)));
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slipway.agent.lending.Lender;
+import io.slipway.agent.logs.forward.ForwardSettings;
 import io.slipway.resources.Attributes;
 import io.slipway.runtime.config.ConfigException;
 import java.nio.file.Path;
@@ -37,7 +38,8 @@ class AgentConfigTest {
                         -1,
                         AgentConfig.Docker.NONE,
                         false,
-                        Lender.Settings.DEFAULT))
+                        Lender.Settings.DEFAULT,
+                        ForwardSettings.NONE))
                 .isInstanceOfSatisfying(
                         ConfigException.class, e -> assertThat(e.problems()).hasSize(7));
     }

@@ -3,6 +3,7 @@ package io.slipway.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.agent.lending.Lender;
+import io.slipway.agent.logs.forward.ForwardSettings;
 import io.slipway.agent.testing.RecordingMaster;
 import io.slipway.agent.testing.SwitchedFetcher;
 import io.slipway.agent.testing.TestTasks;
@@ -68,7 +69,8 @@ class AgentSecretsTest {
                 10,
                 AgentConfig.Docker.NONE,
                 false,
-                Lender.Settings.DEFAULT);
+                Lender.Settings.DEFAULT,
+                ForwardSettings.NONE);
         agent = Agent.start(
                 config,
                 new ComponentContext(loop, Ids.secure(), new Metrics()),

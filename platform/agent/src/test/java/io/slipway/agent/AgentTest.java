@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import io.slipway.agent.lending.Lender;
+import io.slipway.agent.logs.forward.ForwardSettings;
 import io.slipway.agent.testing.RecordingMaster;
 import io.slipway.agent.testing.SwitchedFetcher;
 import io.slipway.agent.testing.TestTasks;
@@ -79,7 +80,8 @@ class AgentTest {
                 10,
                 AgentConfig.Docker.NONE,
                 false,
-                new Lender.Settings(true, Duration.ofHours(1)));
+                new Lender.Settings(true, Duration.ofHours(1)),
+                ForwardSettings.NONE);
         agent = Agent.start(
                 config,
                 new ComponentContext(

@@ -24,21 +24,27 @@ public final class DiskCleanup {
     private final TaskOrders orders;
     private final MachineReader machine;
     private final SandboxCollector collector;
+    private final Runnable afterwards;
     private final CleanupSchedule schedule;
     private EventLoop.@Nullable Timer timer;
 
-    /** @param orders counts the tasks */
+    /**
+     * @param orders counts the tasks
+     * @param afterwards deletes what belongs to deleted sandboxes; may block
+     */
     public DiskCleanup(
             TaskServices services,
             TaskRegistry tasks,
             TaskOrders orders,
             MachineReader machine,
-            SandboxCollector collector) {
+            SandboxCollector collector,
+            Runnable afterwards) {
         this.services = services;
         this.tasks = tasks;
         this.orders = orders;
         this.machine = machine;
         this.collector = collector;
+        this.afterwards = afterwards;
         this.schedule = new CleanupSchedule(collector.maxNumber());
     }
 
@@ -71,6 +77,7 @@ public final class DiskCleanup {
             LongSupplier missing = () -> PressureGauge.diskMissing(machine.read());
             services.metrics().count("agent.cache.deleted", services.fetcher().prune(missing));
             services.metrics().count("agent.sandboxes.deleted", collector.collect(inUse, now, missing));
+            afterwards.run();
         });
     }
 }

@@ -7,11 +7,13 @@ import io.slipway.agent.registration.MasterConnection;
 import io.slipway.agent.task.TaskRegistry;
 import io.slipway.agent.task.TaskRun;
 import io.slipway.agent.task.TaskServices;
+import io.slipway.runtime.health.UnitHealth;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Takes snapshots of an agent for its API. Thread-safe: they are taken on the agent's loop.
@@ -25,7 +27,8 @@ public record AgentSnapshots(
         TaskServices services,
         TaskRegistry tasks,
         PressureMonitor pressure,
-        SpaceWatch spaces)
+        SpaceWatch spaces,
+        Supplier<List<UnitHealth>> moreUnits)
         implements Supplier<CompletableFuture<AgentSnapshot>> {
     @Override
     public CompletableFuture<AgentSnapshot> get() {
@@ -45,7 +48,11 @@ public record AgentSnapshots(
                 connection.describe(),
                 services.containerizers().isolation(),
                 services.jdks(),
-                AgentUnits.of(services, connection, pressure.pressures(), spaces.spaces(), all.size()),
+                Stream.concat(
+                                AgentUnits.of(services, connection, pressure.pressures(), spaces.spaces(), all.size())
+                                        .stream(),
+                                moreUnits.get().stream())
+                        .toList(),
                 all);
     }
 }

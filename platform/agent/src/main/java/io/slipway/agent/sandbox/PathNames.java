@@ -1,7 +1,9 @@
 package io.slipway.agent.sandbox;
 
 import io.slipway.runtime.files.Sha256;
+import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 
 /** Converts ids that others choose to names of folders. */
 public final class PathNames {
@@ -44,6 +46,13 @@ public final class PathNames {
         }
         String hash = Sha256.of(name).substring(0, HASH_LENGTH);
         return name.substring(0, MAX_BYTES - CUT.length() - hash.length()) + CUT + hash;
+    }
+
+    /** The text of a name; empty if it was shortened. */
+    static Optional<String> decode(String name) {
+        return name.matches(".*%(?![0-9A-F]{2}).*")
+                ? Optional.empty()
+                : Optional.of(URLDecoder.decode(name.replace("+", "%2B"), StandardCharsets.UTF_8));
     }
 
     private static String escaped(String text) {

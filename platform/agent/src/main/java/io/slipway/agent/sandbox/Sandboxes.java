@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,13 @@ public record Sandboxes(Path work) {
                 .flatMap(framework -> folders(framework.resolve("executors")))
                 .flatMap(task -> folders(task.resolve("runs")))
                 .toList();
+    }
+
+    /** The id of the task of a sandbox; empty for the folder of a group, and for a name that was shortened. */
+    public static Optional<String> taskOf(Path sandbox) {
+        return sandbox.endsWith(GROUP)
+                ? Optional.empty()
+                : PathNames.decode(sandbox.getName(sandbox.getNameCount() - 3).toString());
     }
 
     /** None if the parent has just been cleaned up. */

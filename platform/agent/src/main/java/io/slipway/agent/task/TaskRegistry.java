@@ -40,6 +40,7 @@ public final class TaskRegistry {
     private final TaskGroups groups;
     private final TaskExecutors executors;
     private final List<Runnable> endListeners = new ArrayList<>();
+    private Runnable onChange = () -> {};
     private @Nullable Runnable onIdle;
 
     private boolean closing;
@@ -81,6 +82,7 @@ public final class TaskRegistry {
         TaskRun run =
                 new TaskRun(record, agentId, reports, services, new Outlet(), master, contact, new RunEvents(key));
         tasks.put(key, run);
+        onChange.run();
         if (record.task().runsExecutor() && run.active()) {
             executors.add(run);
         }
@@ -163,6 +165,11 @@ public final class TaskRegistry {
         endListeners.add(listener);
     }
 
+    /** Runs {@code listener} whenever a task has been added or has ended. There is only one. */
+    public void onChange(Runnable listener) {
+        onChange = listener;
+    }
+
     /** Whether the agent accepts no more tasks. */
     public boolean isClosing() {
         return closing;
@@ -207,6 +214,7 @@ public final class TaskRegistry {
             }
         }
         endListeners.forEach(Runnable::run);
+        onChange.run();
         checkIdle();
     }
 

@@ -58,7 +58,8 @@ class DiskCleanupTest {
                 tasks,
                 orders,
                 MachineReader.of(work),
-                new SandboxCollector(services.sandboxes().root(), Duration.ofDays(7), 20));
+                new SandboxCollector(services.sandboxes().root(), Duration.ofDays(7), 20),
+                () -> {});
         cleanup.start();
         assertThat(cache.prunes).isEqualTo(1);
         time.advance(Duration.ofMinutes(61));

@@ -63,6 +63,7 @@ public final class TestDoor {
             .serves("", "/mesos/api/v1/agent", Need.NODE, "")
             .serves("POST", "/mesos/api/v1", Need.CALL, "")
             .serves("POST", "/mesos/**", Need.OPERATE, "")
+            .serves("GET POST", "/slipway/v1/logs", Need.FILES, "output of tasks")
             .serves("GET", "/agent/*/files/*", Need.FILES, "")
             .serves("GET", "/agent/*/**", Need.VIEW, "")
             .serves("POST", "/system/v1/masters", Need.OPERATE, "")

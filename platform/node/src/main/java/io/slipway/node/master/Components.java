@@ -51,7 +51,9 @@ import io.slipway.node.settings.MembershipSettings;
 import io.slipway.output.DiagnosticsApi;
 import io.slipway.output.LogsApi;
 import io.slipway.output.MasterLog;
+import io.slipway.output.MasterLogsApi;
 import io.slipway.output.NestedContainers;
+import io.slipway.output.search.LogSearchApi;
 import io.slipway.overview.OverviewApi;
 import io.slipway.overview.Sources;
 import io.slipway.overview.capacity.CapacityApi;
@@ -124,6 +126,8 @@ public final class Components {
                             new NestedContainers(),
                             context.shared().master()::taskGroup)),
             Wiring.serving(LogsApi.COMPONENT, Components::logs),
+            Wiring.serving(MasterLogsApi.COMPONENT, Components::masterLogs),
+            Wiring.serving(LogSearchApi.COMPONENT, Components::logSearch),
             Wiring.running(MesosDnsApi.COMPONENT, Components::dns).withoutPrefix(),
             Wiring.serving(
                     NodesApi.COMPONENT, context -> new NodesApi(context.shared().names()::zone)),
@@ -366,6 +370,19 @@ public final class Components {
                 context.shared().master(),
                 context.agents()::find,
                 masterLog(context).files(),
+                context.base().process().clock());
+    }
+
+    private static HttpHandler masterLogs(Wiring.Context context) {
+        Foundation base = context.base();
+        return new MasterLogsApi(
+                base.config().membership().self(), masterLog(context).files(), base::toMaster);
+    }
+
+    private static HttpHandler logSearch(Wiring.Context context) {
+        return new LogSearchApi(
+                context.shared().master()::view,
+                context.agents()::find,
                 context.base().process().clock());
     }
 

@@ -187,7 +187,10 @@ public final class ProcessContext implements AutoCloseable {
     private HttpHandler measured(HttpHandler safe, OverloadLimits limits) {
         HttpHandler limited = new Admission(safe, limits.requests(), metrics);
         return new MeasuredHandler(
-                new RequestIds(limited, ids, RequestRoutes::isProtocol), metrics, clock, RequestRoutes.names(paths));
+                new RequestIds(limited, ids, request -> RequestRoutes.isProtocol(paths, request)),
+                metrics,
+                clock,
+                RequestRoutes.names(paths));
     }
 
     /** Writes process id and URL into {@code home}, for commands that look for a running process there. */

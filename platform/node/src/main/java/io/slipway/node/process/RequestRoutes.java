@@ -1,17 +1,22 @@
 package io.slipway.node.process;
 
+import io.slipway.agent.logs.search.SearchApi;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.RouteNames;
+import io.slipway.http.paths.Need;
 import io.slipway.http.paths.PathTable;
 import io.slipway.routing.ServiceProxy;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The routes by which the requests of a process are counted and logged. */
 public final class RequestRoutes {
     /** What an agent serves at its own address. */
     private static final List<String> OF_AGENT =
-            List.of("/state", "/containers", "/monitor/statistics", "/files", "/health");
+            List.of("/state", "/containers", "/monitor/statistics", "/files", "/health", SearchApi.PATH);
+
+    private static final Set<Need> UNLOGGED = Set.of(Need.NODE, Need.BALANCER, Need.FILES);
 
     private RequestRoutes() {}
 
@@ -21,9 +26,11 @@ public final class RequestRoutes {
                 Stream.concat(paths.routes().stream(), OF_AGENT.stream()).toList());
     }
 
-    /** Whether a request is a message of an agent, a framework or a service. There are too many of those to log. */
-    static boolean isProtocol(HttpRequest request) {
-        return ServiceProxy.serves(request.path())
+    /** Whether programs send a request all the time: nodes, frameworks, load balancers, and followers of output. */
+    static boolean isProtocol(PathTable paths, HttpRequest request) {
+        return UNLOGGED.contains(paths.need(request))
+                || request.path().equals(SearchApi.PATH)
+                || ServiceProxy.serves(request.path())
                 || request.path().endsWith("/api/v1/agent")
                 || request.path().endsWith("/api/v1/scheduler");
     }

@@ -2,6 +2,7 @@ package io.slipway.node.settings;
 
 import io.slipway.agent.AgentConfig;
 import io.slipway.agent.lending.Lender;
+import io.slipway.agent.logs.forward.ForwardSettings;
 import io.slipway.artifacts.cache.CacheLimits;
 import io.slipway.http.BearerToken;
 import io.slipway.node.process.Home;
@@ -15,6 +16,7 @@ import io.slipway.runtime.jdk.JavaSource;
 import io.slipway.runtime.version.Build;
 import io.slipway.settings.AgentKeys;
 import io.slipway.settings.DnsKeys;
+import io.slipway.settings.LogKeys;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -114,7 +116,12 @@ public record AgentSettings(
                 values.get(AgentKeys.SANDBOX_MAX_NUMBER),
                 docker(),
                 tls.isPresent(),
-                new Lender.Settings(values.get(AgentKeys.LEND), values.get(AgentKeys.LEND_AFTER)));
+                new Lender.Settings(values.get(AgentKeys.LEND), values.get(AgentKeys.LEND_AFTER)),
+                new ForwardSettings(
+                        values.get(LogKeys.SYSLOG),
+                        values.get(LogKeys.OTLP),
+                        values.get(LogKeys.OTLP_HEADERS),
+                        values.get(LogKeys.AUTHORITIES)));
     }
 
     private AgentConfig.Docker docker() {

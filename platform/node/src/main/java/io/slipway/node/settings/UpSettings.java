@@ -2,6 +2,7 @@ package io.slipway.node.settings;
 
 import io.slipway.agent.AgentConfig;
 import io.slipway.agent.lending.Lender;
+import io.slipway.agent.logs.forward.ForwardSettings;
 import io.slipway.http.CrossOrigin;
 import io.slipway.node.process.Home;
 import io.slipway.node.process.Logging;
@@ -209,6 +210,7 @@ public record UpSettings(
                 AgentConfig.DEFAULT_SANDBOX_MAX_NUMBER,
                 AgentConfig.Docker.DEFAULT,
                 auth,
-                Lender.Settings.DEFAULT);
+                Lender.Settings.DEFAULT,
+                ForwardSettings.NONE);
     }
 }

@@ -317,6 +317,7 @@ class DependencyRulesTest {
         onlyIn("org.bouncycastle..", "io.slipway.certificates..", "io.slipway.universe.edge..");
         onlyIn("org.apache.sshd..", "io.slipway.installer.ssh..");
         onlyIn("org.eclipse.jetty..", "io.slipway.http.jetty..", "io.slipway.universe.controller..");
+        onlyIn("com.google.re2j..", "io.slipway.agent.logs.search..");
         onlyIn("com.github.dockerjava..", "io.slipway.agent.container.docker..");
         onlyIn("picocli..", "io.slipway.cli..", "io.slipway.node.command..", "io.slipway.installer.cli..");
         onlyIn("com.github.mustachejava..", "io.slipway.packages.render..");

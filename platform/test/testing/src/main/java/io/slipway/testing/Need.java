@@ -46,6 +46,7 @@ public enum Need {
     PYSPARK(
             "PySpark (micromamba create -p ~/.cache/pyspark-4.1.2 --override-channels -c conda-forge pyspark=4.1.2)",
             "[ -x \"$HOME/.cache/pyspark-4.1.2/bin/spark-submit\" ]"),
+    RSYSLOG("rsyslog (apt-get install rsyslog)", programs("/usr/sbin/rsyslogd")),
     SSH("OpenSSH's client (apt-get install openssh-client)", programs("ssh", "ssh-keygen", "ssh-agent"));
 
     private static final Map<Need, Boolean> PROBED = new ConcurrentHashMap<>();

@@ -2,6 +2,9 @@ package io.slipway.agent.container.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.agent.logs.Mark;
+import io.slipway.agent.logs.StreamIndex;
+import io.slipway.agent.logs.TaskOutput;
 import io.slipway.json.Json;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -10,6 +13,8 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,13 +33,11 @@ final class ContainerOutput {
     private final Stream err;
     private boolean warned;
 
-    ContainerOutput(Path sandbox, DockerSettings.Limits limits, ContainerRecords records) throws IOException {
+    ContainerOutput(TaskOutput output, DockerSettings.Limits limits, ContainerRecords records) throws IOException {
         this.records = records;
         JsonNode saved = records.output().orElseGet(Json::object);
-        out = new Stream(
-                new OutputFile(sandbox.resolve("stdout"), limits.logBytes(), limits.logFiles()), saved.path("out"));
-        err = new Stream(
-                new OutputFile(sandbox.resolve("stderr"), limits.logBytes(), limits.logFiles()), saved.path("err"));
+        out = new Stream(output.sandbox(), output.streams().get(0), limits, saved.path("out"));
+        err = new Stream(output.sandbox(), output.streams().get(1), limits, saved.path("err"));
     }
 
     /** Creates the files of a container that has not started yet. */
@@ -88,11 +91,15 @@ final class ContainerOutput {
         } finally {
             out.buffer.reset();
             err.buffer.reset();
+            out.marks.clear();
+            err.marks.clear();
         }
     }
 
     private static final class Stream {
         private final OutputFile file;
+        private final StreamIndex index;
+        private final List<Mark> marks = new ArrayList<>();
         private final ByteArrayOutputStream buffer = new ByteArrayOutputStream();
 
         /** The time of the last piece, and how many pieces have had this time. */
@@ -105,8 +112,9 @@ final class ContainerOutput {
 
         private int repeated;
 
-        Stream(OutputFile file, JsonNode position) {
-            this.file = file;
+        Stream(Path sandbox, StreamIndex index, DockerSettings.Limits limits, JsonNode position) {
+            this.file = new OutputFile(sandbox.resolve(index.name()), limits.logBytes(), limits.logFiles());
+            this.index = index;
             this.last = Instant.ofEpochSecond(
                     position.path("second").asLong(), position.path("nano").asLong());
             this.countAtLast = position.path("count").asInt();
@@ -133,12 +141,17 @@ final class ContainerOutput {
             countAtLast = at.equals(last) ? countAtLast + 1 : 1;
             last = at;
             buffer.write(piece, start, piece.length - start);
+            Instant time = Instant.ofEpochMilli(at.toEpochMilli());
+            if (!marks.isEmpty() && marks.get(marks.size() - 1).time().equals(time)) {
+                marks.remove(marks.size() - 1);
+            }
+            marks.add(new Mark(buffer.size(), time, false));
             return true;
         }
 
         void write() throws IOException {
             if (buffer.size() > 0) {
-                file.append(buffer.toByteArray());
+                index.write(() -> file.append(buffer.toByteArray()), marks);
             }
         }
 

@@ -14,6 +14,7 @@ import io.slipway.agent.container.LaunchException;
 import io.slipway.agent.container.Owner;
 import io.slipway.agent.container.process.CpuWeights;
 import io.slipway.agent.container.process.ProcessContainerizer;
+import io.slipway.agent.logs.TaskOutputs;
 import io.slipway.artifacts.image.ImageName;
 import io.slipway.json.Json;
 import io.slipway.mesosapi.Confinement;
@@ -50,6 +51,7 @@ public final class DockerContainerizer implements Containerizer {
     private final DockerSettings settings;
     private final EventLoop loop;
     private final Containerizer processes;
+    private final TaskOutputs outputs;
     private final Engine engine;
     private final Images images;
     private final EngineCleanup cleanup;
@@ -71,11 +73,13 @@ public final class DockerContainerizer implements Containerizer {
      * @param loop for timers
      * @param processes knows the users and the cgroups of this machine
      */
-    public DockerContainerizer(DockerSettings settings, EventLoop loop, ProcessContainerizer processes)
+    public DockerContainerizer(
+            DockerSettings settings, EventLoop loop, ProcessContainerizer processes, TaskOutputs outputs)
             throws IOException {
         this.settings = settings;
         this.loop = loop;
         this.processes = processes;
+        this.outputs = outputs;
         this.engine = new Engine(settings.socket());
         ImageRecords records = new ImageRecords(settings.state().resolve("images.json"));
         this.images = new Images(engine, settings, loop.clock(), records);
@@ -84,6 +88,11 @@ public final class DockerContainerizer implements Containerizer {
         this.gpus = new Gpus(engine);
         this.canIdle = processes.cpuWeights().filter(CpuWeights::reachesEngine).isPresent();
         this.weights = processes.cpuWeights().map(machine -> new ContainerWeights(machine, engine, loop));
+    }
+
+    private ContainerOutput output(ContainerSpec spec, ContainerRecords records) throws IOException {
+        return new ContainerOutput(
+                outputs.of(image(spec).task().value(), spec.sandbox(), Instant.EPOCH), settings.limits(), records);
     }
 
     private static ImageSpec image(ContainerSpec spec) {
@@ -156,7 +165,7 @@ public final class DockerContainerizer implements Containerizer {
             requests.join(request, running.path("Id").asText());
         }
         ContainerRecords records = new ContainerRecords(spec.records());
-        ContainerOutput output = new ContainerOutput(spec.sandbox(), settings.limits(), records);
+        ContainerOutput output = output(spec, records);
         output.create();
         records.saveCreating();
         String name = ContainerRequest.name(spec.id());
@@ -276,11 +285,7 @@ public final class DockerContainerizer implements Containerizer {
         }
         return started.isEmpty()
                 ? Optional.empty()
-                : Optional.of(watch(
-                        spec,
-                        started.get(),
-                        new ContainerOutput(spec.sandbox(), settings.limits(), records),
-                        Optional.empty()));
+                : Optional.of(watch(spec, started.get(), output(spec, records), Optional.empty()));
     }
 
     @Override

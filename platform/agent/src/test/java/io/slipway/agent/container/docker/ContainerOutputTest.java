@@ -3,6 +3,12 @@ package io.slipway.agent.container.docker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slipway.agent.logs.Line;
+import io.slipway.agent.logs.StreamReader;
+import io.slipway.agent.logs.TaskOutput;
+import io.slipway.agent.logs.TaskOutputs;
+import io.slipway.agent.sandbox.Sandboxes;
+import io.slipway.runtime.time.Clock;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
@@ -12,7 +18,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,9 +31,13 @@ class ContainerOutputTest {
     @TempDir
     Path records;
 
+    private TaskOutput task() {
+        return new TaskOutputs(new Sandboxes(records), 2, Clock.system()).of("task", sandbox, Instant.EPOCH);
+    }
+
     private ContainerOutput output(long logBytes) throws IOException {
         return new ContainerOutput(
-                sandbox, new DockerSettings.Limits(true, false, 1, logBytes, 2), new ContainerRecords(records));
+                task(), new DockerSettings.Limits(true, false, 1, logBytes, 2), new ContainerRecords(records));
     }
 
     /** Each piece is the stream, the seconds and the text. */
@@ -70,6 +82,19 @@ class ContainerOutputTest {
     void keepsLinesAfterTheClockWasSetBack() throws IOException {
         copy(output(1024), frames("1 30 before\n", "1 10 after\n"));
         assertThat(Files.readString(sandbox.resolve("stdout"))).isEqualTo("before\nafter\n");
+    }
+
+    @Test
+    void linesHaveTheTimesOfTheEngineHoweverLateTheyAreCopied() throws IOException {
+        copy(output(8), frames("1 01 one\n", "1 02.5 two\n"));
+        copy(output(8), frames("1 02.5 two\n", "1 03 three\n", "1 04 four\n"));
+        List<String> lines = new ArrayList<>();
+        try (StreamReader reader = task().streams().get(0).read(true)) {
+            for (Line line : reader.after(0)) {
+                lines.add(reader.timeAt(line.end()).time().toString().substring(17) + " " + line.text());
+            }
+        }
+        assertThat(lines).containsExactly("01Z one", "02.500Z two", "03Z three", "04Z four");
     }
 
     @Test

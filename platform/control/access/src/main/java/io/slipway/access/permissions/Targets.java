@@ -2,9 +2,11 @@ package io.slipway.access.permissions;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.http.HttpRequest;
+import io.slipway.http.Query;
 import io.slipway.http.paths.PathSegments;
 import io.slipway.marathonapi.AppRequests;
 import io.slipway.marathonapi.PathId;
+import io.slipway.mesosapi.TaskOwner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -16,19 +18,7 @@ import java.util.regex.Pattern;
  * the enclosing group. The job {@code reports.daily} has the path {@code /reports/daily}.
  */
 public final class Targets {
-    /** A task id of the scheduler: {@code <app id with / as _>.instance-<uuid>}, optionally with {@code ._app.<n>}. */
-    private static final Pattern TASK = Pattern.compile("(.+)\\.(?:instance-|marathon-)[^.]+(?:\\..*)?");
-
-    /** Its complete form, read from the end, because names of apps and containers can look like its parts. */
-    private static final Pattern NUMBERED_TASK =
-            Pattern.compile("(.+)\\.(?:instance-|marathon-)[^.]+\\.[^.]+\\.[0-9]+");
-
-    /** A task id of a job: {@code <job>_<run>.<attempt>}, where the run has its time or that of the schedule. */
-    private static final Pattern JOB_TASK =
-            Pattern.compile("([a-z0-9.-]+)_(?:[0-9]{14}[A-Za-z0-9]{5}|[a-z0-9-]+-[0-9]{12})\\.[0-9]+");
-
-    /** A task id with which another framework names its path: {@code shop_spark@driver-1}. */
-    private static final Pattern NAMED_TASK = Pattern.compile("([a-z0-9][a-z0-9._-]*)@[^/]*");
+    private static final List<String> LOG_SEARCH = List.of("slipway", "v1", "logs");
 
     private static final Pattern VIRTUAL = Pattern.compile("/framework/[^/]+/executor/([^/]+)/latest(?:/.*)?");
     private static final Pattern SANDBOX = Pattern.compile(".*?/frameworks/[^/]+/executors/([^/]+)(?:/.*)?");
@@ -196,22 +186,21 @@ public final class Targets {
 
     /** The app or job of a task; the root for tasks of other frameworks that name no path. */
     public static PathId ofTask(String task) {
-        Matcher ofJob = JOB_TASK.matcher(task);
-        if (ofJob.matches()) {
-            return job(ofJob.group(1));
-        }
-        for (Pattern form : List.of(NAMED_TASK, NUMBERED_TASK, TASK)) {
-            Matcher matcher = form.matcher(task);
-            if (matcher.matches()) {
-                return PathId.fromSafe(matcher.group(1));
-            }
-        }
-        return PathId.ROOT;
+        return TaskOwner.ofTask(task)
+                .map(owner -> PathId.absolute(owner.path()))
+                .orElse(PathId.ROOT);
     }
 
     /** The app whose files a request reads; the root for files of no app, such as the agent's log. */
     public static PathId ofFile(HttpRequest request) {
         List<String> segments = PathSegments.canonical(request.path());
+        if (segments.equals(LOG_SEARCH)) {
+            Query query = request.query();
+            return query.first("app")
+                    .map(PathId::absolute)
+                    .or(() -> query.first("job").map(Targets::job))
+                    .orElseGet(() -> ofTask(query.first("task").orElse("")));
+        }
         if (segments.size() > LOG_OF_TASK.size()
                 && segments.subList(0, LOG_OF_TASK.size()).equals(LOG_OF_TASK)) {
             return ofTask(segments.get(LOG_OF_TASK.size()));

@@ -247,6 +247,25 @@ class GateTest {
     }
 
     @Test
+    void searchesFollowThePathOfTheirAppOrJob() {
+        String dev = door.userWith("dev", "developer /team");
+        for (String method : List.of("GET", "POST")) {
+            for (String own : List.of("app=/team/a", "job=team.report", "task=team_a.instance-1._app.1&agent=S0")) {
+                assertThat(status(dev, method, "/slipway/v1/logs?" + own, ""))
+                        .as(own)
+                        .isEqualTo(200);
+            }
+            for (String other :
+                    List.of("app=/b", "app=/team/../b", "job=b", "app=b&task=team_a.instance-1", "agent=S0")) {
+                assertThat(status(dev, method, "/slipway/v1/logs?" + other, ""))
+                        .as(other)
+                        .isEqualTo(403);
+            }
+        }
+        assertThat(status(dev, "POST", "/agent/S0/logs/search", "")).isEqualTo(403);
+    }
+
+    @Test
     void filesFollowThePathOfTheirApp() {
         String dev = door.userWith("dev", "developer /team");
         String viewer = door.userWith("ann", "viewer");

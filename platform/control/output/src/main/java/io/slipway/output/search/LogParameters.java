@@ -1,0 +1,66 @@
+package io.slipway.output.search;
+
+import io.slipway.agent.logs.search.LineFilter;
+import io.slipway.agent.logs.search.LogQuery;
+import io.slipway.http.Query;
+import io.slipway.mesosapi.TaskOwner;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads the parameters of a search. Pure. */
+final class LogParameters {
+    private static final int LINES_DEFAULT = 1000;
+    private static final Pattern AGO = Pattern.compile("(\\d{1,9})([smhd])");
+
+    private LogParameters() {}
+
+    /** @throws IllegalArgumentException with a message for users */
+    static LogQuery read(Query query, Instant now) {
+        Optional<TaskOwner> app = query.first("app").map(TaskOwner::ofApp);
+        Optional<TaskOwner> job = query.first("job").map(TaskOwner::ofJob);
+        String task = query.first("task").orElse("");
+        boolean noTasks = app.isEmpty() && job.isEmpty() && task.isEmpty();
+        if (noTasks ? query.first("agent").isEmpty() : app.isPresent() && job.isPresent()) {
+            throw new IllegalArgumentException(
+                    "expected either app=ID (also for pods) or job=ID, or task=ID, or agent=ID");
+        }
+        if (noTasks && query.first("since").or(() -> query.first("until")).isPresent()) {
+            throw new IllegalArgumentException("since and until are for tasks; use grep for a time in an agent's log");
+        }
+        String limit = query.first("limit").orElse(String.valueOf(LINES_DEFAULT));
+        if (!limit.matches("\\d{1,9}")) {
+            throw new IllegalArgumentException("limit '" + limit + "': expected 0 to " + LogQuery.LINES_MAX + " lines");
+        }
+        LineFilter filter = new LineFilter(
+                query.first("grep").orElse(""), query.flag("fixed", false), query.flag("ignoreCase", false));
+        filter.compile();
+        return new LogQuery(
+                new LogQuery.Tasks(
+                        app.or(() -> job), task, query.first("container").orElse("")),
+                query.first("stream").orElse(""),
+                query.first("since").map(text -> time("since", text, now)),
+                query.first("until").map(text -> time("until", text, now)),
+                filter,
+                Integer.parseInt(limit),
+                Optional.empty());
+    }
+
+    private static Instant time(String name, String text, Instant now) {
+        Matcher ago = AGO.matcher(text);
+        try {
+            return ago.matches()
+                    ? now.minus(Duration.parse((ago.group(2).equals("d") ? "P" : "PT") + text))
+                    : OffsetDateTime.parse(text).toInstant();
+        } catch (DateTimeParseException e) {
+            throw new IllegalArgumentException(
+                    name + " '" + text
+                            + "': expected a time span such as 90s, 15m, 2h or 7d, or a time such as 2026-06-01T14:30:00Z",
+                    e);
+        }
+    }
+}
