@@ -161,7 +161,7 @@ class JobTest {
     void showsTheOutputOfTheLatestRun() {
         door.on("GET /agent/a1/files/read", request -> {
             assertThat(request.query().first("path"))
-                    .hasValueSatisfying(path -> assertThat(path).startsWith("/framework/f/executor/t1/latest/stdout"));
+                    .hasValueSatisfying(path -> assertThat(path).startsWith("/framework/f/executor/t1/latest/std"));
             boolean rotated = request.query().first("path").orElse("").endsWith(".1");
             boolean size = request.query().first("offset").isEmpty();
             return rotated

@@ -11,9 +11,16 @@ public final class Files {
     public static final int MAX_PIECE = 65_536;
 
     private final ApiClient api;
+    private final String nodes;
 
-    Files(ApiClient api) {
+    Files(ApiClient api, String nodes) {
+        this.nodes = nodes;
         this.api = api;
+    }
+
+    /** Reads from masters instead, by their ids. Their only file is {@code /master/log}. */
+    public Files ofMasters() {
+        return new Files(api, "/system/v1/master-logs/");
     }
 
     /** A file or folder. */
@@ -69,7 +76,7 @@ public final class Files {
         return done;
     }
 
-    private static String url(String agentId, String verb, String path) {
-        return "/agent/" + Paths.segment(agentId) + "/files/" + verb + "?path=" + Paths.value(path);
+    private String url(String agentId, String verb, String path) {
+        return nodes + Paths.segment(agentId) + "/files/" + verb + "?path=" + Paths.value(path);
     }
 }

@@ -239,9 +239,14 @@ public final class SlipwayClient {
         return TaskCommand.start(api, task.agentId(), task.id(), command, terminal, Optional.of(user));
     }
 
+    /** The output of tasks, as lines with times. */
+    public Logs logs() {
+        return new Logs(api);
+    }
+
     /** The files in the sandboxes of tasks. */
     public Files files() {
-        return new Files(api);
+        return new Files(api, "/agent/");
     }
 
     /** Whether the cluster has a feature, such as {@code auth} or {@code tls}. */

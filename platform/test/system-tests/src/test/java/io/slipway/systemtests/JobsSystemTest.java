@@ -68,6 +68,9 @@ class JobsSystemTest {
         assertThat(run.exitCode()).isEqualTo(1);
         assertThat(run.err()).contains("failed: ");
         assertThat(slipway.cli("job", "log", "hello").out()).isEqualTo("hello\n");
+        assertThat(slipway.cli("job", "log", "hello", "--since", "1h", "--grep", "^hel+o")
+                        .out())
+                .endsWith(" stdout | hello\n");
     }
 
     private static void refusesAScheduleThatNeverFires(Slipway slipway) {

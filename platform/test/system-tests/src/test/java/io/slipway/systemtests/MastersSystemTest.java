@@ -122,6 +122,19 @@ class MastersSystemTest {
         int follower = fleet.other(leader);
         String address = fleet.url(leader);
 
+        for (JsonNode master :
+                fleet.frontDoor(follower).json("/system/v1/masters").path("masters")) {
+            String id = master.path("id").asText();
+            Slipway.await(
+                    "the log of " + id,
+                    Duration.ofSeconds(60),
+                    () -> fleet.frontDoor(follower)
+                                            .get("/system/v1/master-logs/" + id + "/files/read?path=/master/log")
+                                            .statusCode()
+                                    == 200
+                            ? id
+                            : null);
+        }
         HttpResponse<String> read = fleet.frontDoor(follower).get("/v2/apps/web");
         assertThat(read.statusCode()).isEqualTo(200);
         assertThat(read.headers().firstValue("X-Marathon-Leader")).contains(address);

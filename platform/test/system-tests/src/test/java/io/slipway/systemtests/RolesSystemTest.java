@@ -91,6 +91,10 @@ class RolesSystemTest {
                         "cpus:1;mem:256;disk:256;" + ports));
     }
 
+    private JsonNode search() {
+        return cluster.json("/slipway/v1/logs?app=spread&grep=hello");
+    }
+
     @Test
     void tasksSurviveRestartsAndSigtermStopsEachProcess() {
         master.start();
@@ -105,7 +109,14 @@ class RolesSystemTest {
         agentsAnswerThroughTheFrontDoor();
         assertThat(cluster.cli("node", "log", "127.0.0.2").out()).contains("agent ready at ");
 
+        assertThat(cluster.cli("node", "log", "127.0.0.1", "-n", "1000").out()).contains("is the leader");
+        JsonNode lines = Slipway.await("a line of each task", SOON, () -> {
+            JsonNode found = search().path("lines");
+            return found.size() == 2 ? found : null;
+        });
+
         first.kill();
+        assertThat(search().path("unsearched").findValuesAsText("node")).containsExactly("127.0.0.2");
         first.start();
         awaitAgents(2);
         assertThat(TaskProcesses.of(cluster.awaitRunning("spread", 2, SOON))).isEqualTo(before);
@@ -114,6 +125,8 @@ class RolesSystemTest {
         master.start();
         awaitAgents(2);
         assertThat(TaskProcesses.of(cluster.awaitRunning("spread", 2, SOON))).isEqualTo(before);
+
+        assertThat(search().path("lines")).as("with the same times").isEqualTo(lines);
 
         assertThat(second.terminate()).as(second.output()).isZero();
         awaitAgents(1);

@@ -62,8 +62,7 @@ abstract class UiJourneys extends UiPart {
         lines.nth(lines.count() + 4).waitFor();
         assertThat(ui.page().locator(".log .c2").first().textContent()).isEqualTo("served");
         ui.inspect("service-logs");
-        ui.field("Times").check();
-        PlaywrightAssertions.assertThat(ui.page().locator(".log .time").first()).hasText("earlier");
+
         PlaywrightAssertions.assertThat(ui.page().locator(".log"))
                 .containsText(Pattern.compile("\\d\\d:\\d\\d:\\d\\d\\d?served"));
         ui.fill("Search the log", "ORDER 2 ");

@@ -31,7 +31,7 @@ abstract class UiPagesAndLimits extends UiPart {
         send(
                 "POST",
                 "/v2/apps",
-                "{'id':'/db','cmd':'head -c 3145728 /dev/urandom >data/rows; echo written; sleep 3600','cpus':0.5,'mem':512,"
+                "{'id':'/db','cmd':'head -c 3145728 /dev/urandom >data/rows; echo ERROR needle; seq 30000; echo slow disk >&2; echo written; sleep 3600','cpus':0.5,'mem':512,"
                         + "'env':{'P':{'secret':'p'}},'secrets':{'p':{'source':'shop/db-password'}},"
                         + "'container':{'type':'MESOS','volumes':[{'containerPath':'data','mode':'RW','persistent':{'size':100}}]}}");
         send(
@@ -40,6 +40,14 @@ abstract class UiPagesAndLimits extends UiPart {
                 "{'id':'/shop/search','containers':[{'name':'index','exec':{'command':{'shell':'echo indexed; sleep 3600'}},'resources':{'cpus':0.1,'mem':32}}]}");
         ui.open("/ui/service/db/-/logs");
         ui.sees("written");
+        ui.sees("The newest 1,000 lines of 1 task");
+        ui.fill("Search the log", "error");
+        ui.sees("ERROR needle");
+        ui.field("Regular expression").check();
+        ui.fill("Search the log", "needle|disk$");
+        ui.page().locator(".log > .stderr").waitFor();
+        ui.sees("2 lines of 1 task");
+        ui.inspect("service-logs-search");
         String pages = """
                 dashboard | | Read the log
                 services | services | Group with 4 services

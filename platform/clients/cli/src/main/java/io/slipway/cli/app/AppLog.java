@@ -4,14 +4,15 @@ import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.App;
+import io.slipway.client.Logs;
 import io.slipway.client.TaskFailure;
-import io.slipway.client.json.Json;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -19,11 +20,15 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "log",
         aliases = "logs",
-        description = "Shows the latest output of an app's tasks, or of its last failed task if none is left.",
+        description = {
+            "Shows the latest output of an app's tasks, or of its last failed task if none is left.",
+            "--since, --until and --grep search all its tasks, also ended ones, and their rotated files."
+        },
         footer = {
             "%nExamples:",
             "  slipway app log /shop/cart",
             "  slipway app log /shop/cart -f --stderr",
+            "  slipway app log /shop/cart --since 2h --grep 'ERROR|timed out'",
             "  slipway app log /shop/cart --task shop_cart.instance-5e5c... -n 200"
         })
 final class AppLog extends ApiCommand {
@@ -31,25 +36,14 @@ final class AppLog extends ApiCommand {
     private String id = "";
 
     @Option(
-            names = {"-f", "--follow"},
-            description = "Keep showing new output, also of new tasks, until interrupted.")
-    private boolean follow;
-
-    @Option(names = "--stderr", description = "Show standard error instead of standard output.")
-    private boolean stderr;
-
-    @Option(
             names = "--task",
             paramLabel = "TASK",
-            description = "Only show this task. The beginning of its id is enough.")
+            description =
+                    "Only show this task. The beginning of its id is enough, or its instance as the lines name it.")
     private @Nullable String task;
 
-    @Option(
-            names = {"-n", "--lines"},
-            paramLabel = "N",
-            defaultValue = "20",
-            description = "Number of lines to start with, for each task. Default: ${DEFAULT-VALUE}.")
-    private int lines;
+    @Mixin
+    private OutputOptions options = new OutputOptions();
 
     AppLog(Context context) {
         super(context);
@@ -57,49 +51,41 @@ final class AppLog extends ApiCommand {
 
     @Override
     protected void run() {
-        LogOptions.check(lines);
-        App app = Apps.get(client(), id);
-        Map<String, LogTail> tails = new LinkedHashMap<>();
-        add(app, tails);
-        if (tails.isEmpty() && !follow) {
-            String wanted = task == null ? "" : " '" + task + "'";
-            throw new CommandException("there is no task" + wanted + " of " + app.id()
-                    + " to show; 'slipway app status " + app.id() + "' shows its state.");
-        }
-        if (json()) {
-            terminal().json(json(tails));
+        OutputView view = new OutputView(context(), client(), options, 20);
+        if (options.searches()) {
+            view.search(Logs.Search.ofApp(id).with("task", idStart()), json(), () -> Apps.get(client(), id));
             return;
         }
-        tails.values().forEach(tail -> print(tail, tail.last(lines), tails.size() > 1));
-        if (follow) {
-            LogOptions.poll(context(), () -> {
-                client().apps().find(app.id()).ifPresent(now -> add(now, tails));
-                tails.values().forEach(tail -> print(tail, tail.newLines(), tails.size() > 1));
-            });
+        App app = Apps.get(client(), id);
+        List<OutputView.Source> sources = sources(app);
+        if (sources.isEmpty() && !options.follows()) {
+            String wanted = task == null ? "" : " '" + task + "'";
+            throw new CommandException(
+                    "there is no task" + wanted + " of " + app.id() + " to show; 'slipway app status " + app.id()
+                            + "' shows its state, and --since 1d searches ended tasks.");
+        }
+        if (json()) {
+            terminal().json(view.json(sources));
+        } else {
+            view.show(
+                    sources,
+                    () -> client().apps().find(app.id()).map(this::sources).orElse(List.of()));
         }
     }
 
-    private void add(App app, Map<String, LogTail> tails) {
-        for (Source source : sources(app)) {
-            if (task == null || source.taskId.startsWith(task)) {
-                tails.computeIfAbsent(
-                        source.taskId,
-                        taskId -> new LogTail(client(), source.agentId, taskId, stderr ? "stderr" : "stdout"));
-            }
-        }
+    private String idStart() {
+        return task == null ? "" : OutputView.idStart(id, task);
     }
-
-    private record Source(String taskId, String agentId) {}
 
     /**
      * The current tasks. Also the last failed one if there is none, or all failed ones that are known if one is
      * selected.
      */
-    private List<Source> sources(App app) {
-        List<Source> sources = new ArrayList<>();
+    private List<OutputView.Source> sources(App app) {
+        Map<String, OutputView.Source> sources = new LinkedHashMap<>();
         app.tasks().stream()
                 .filter(one -> !one.agentId().isEmpty())
-                .forEach(one -> sources.add(new Source(one.id(), one.agentId())));
+                .forEach(one -> sources.put(one.id(), new OutputView.Source(one.agentId(), one.id(), "", false)));
         if (sources.isEmpty() || task != null) {
             List<TaskFailure> failures = new ArrayList<>();
             app.lastFailure().ifPresent(failures::add);
@@ -107,20 +93,12 @@ final class AppLog extends ApiCommand {
             failures.stream()
                     .filter(failure -> !failure.agentId().isEmpty())
                     .limit(task == null ? 1 : Integer.MAX_VALUE)
-                    .forEach(failure -> sources.add(new Source(failure.taskId(), failure.agentId())));
+                    .forEach(failure -> sources.putIfAbsent(
+                            failure.taskId(),
+                            new OutputView.Source(failure.agentId(), failure.taskId(), "", !options.follows())));
         }
-        return sources;
-    }
-
-    private void print(LogTail tail, List<String> text, boolean named) {
-        text.forEach(line -> terminal().line(named ? tail.name() + " | " + line : line));
-    }
-
-    private Json json(Map<String, LogTail> tails) {
-        List<Json> all = new ArrayList<>();
-        tails.values()
-                .forEach(tail ->
-                        all.add(Json.object().with("taskId", tail.name()).with("lines", Json.texts(tail.last(lines)))));
-        return Json.array(all);
+        return sources.values().stream()
+                .filter(source -> source.taskId().startsWith(idStart()))
+                .toList();
     }
 }

@@ -22,7 +22,7 @@ public final class LogTail {
     /** Enough lines to find some that are not blank. */
     private static final int MANY = 200;
 
-    private final SlipwayClient client;
+    private final Files files;
     private final String agentId;
     private final Supplier<Optional<String>> find;
     private final String name;
@@ -47,7 +47,12 @@ public final class LogTail {
      * @param find its path; empty while it does not exist
      */
     public LogTail(SlipwayClient client, String agentId, String name, Supplier<Optional<String>> find) {
-        this.client = client;
+        this(client.files(), agentId, name, find);
+    }
+
+    /** The same for a file that is not on an agent. */
+    public LogTail(Files files, String agentId, String name, Supplier<Optional<String>> find) {
+        this.files = files;
         this.agentId = agentId;
         this.name = name;
         this.find = find;
@@ -64,7 +69,7 @@ public final class LogTail {
             return List.of();
         }
         try {
-            offset = client.files().size(agentId, path);
+            offset = files.size(agentId, path);
             before = size(path + ".1");
             Deque<byte[]> chunks = new ArrayDeque<>();
             String file = path;
@@ -79,7 +84,7 @@ public final class LogTail {
                     }
                 }
                 long start = Math.max(0, end - Files.MAX_PIECE);
-                byte[] data = client.files().read(agentId, file, start, (int) (end - start));
+                byte[] data = files.read(agentId, file, start, (int) (end - start));
                 int skipped = start == 0 ? 0 : beginOfCharacter(data);
                 chunks.addFirst(Arrays.copyOfRange(data, skipped, data.length));
                 lines += lineEnds(data);
@@ -144,7 +149,7 @@ public final class LogTail {
             offset = Math.max(0, offset);
             List<String> lines = new ArrayList<>();
             long full = size(path + ".1");
-            if (client.files().size(agentId, path) < offset || full != before) {
+            if (files.size(agentId, path) < offset || full != before) {
                 lines.addAll(read(path + ".1")); // the rest of the file that was rotated
                 offset = 0;
                 before = full;
@@ -159,7 +164,7 @@ public final class LogTail {
     private List<String> read(String file) {
         List<String> lines = new ArrayList<>();
         while (true) {
-            byte[] piece = client.files().read(agentId, file, offset, Files.MAX_PIECE);
+            byte[] piece = files.read(agentId, file, offset, Files.MAX_PIECE);
             if (piece.length == 0) {
                 return lines;
             }
@@ -174,7 +179,7 @@ public final class LogTail {
     /** 0 if the file does not exist. */
     private long size(String file) {
         try {
-            return client.files().size(agentId, file);
+            return files.size(agentId, file);
         } catch (ClientException e) {
             if (e.status() == 404) {
                 return 0;

@@ -1,31 +1,34 @@
 package io.slipway.cli.job;
 
-import io.slipway.cli.app.LogOptions;
-import io.slipway.cli.app.LogTail;
+import io.slipway.cli.app.OutputOptions;
+import io.slipway.cli.app.OutputView;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.Job;
 import io.slipway.client.JobRun;
+import io.slipway.client.Logs;
 import io.slipway.client.json.Json;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Shows the output of a run. */
 @Command(
         name = "log",
         aliases = "logs",
-        description = "Shows the output of a run. Agents keep it for a while after the end.",
+        description = {
+            "Shows the output of a run. Agents keep it for a while after the end.",
+            "--since, --until and --grep search all runs, or all attempts of the given one."
+        },
         footer = {
             "%nExamples:",
             "  slipway job log report                           of the latest run",
             "  slipway job log report nightly-202606010030      of this run",
-            "  slipway job log report -f --stderr"
+            "  slipway job log report -f --stderr",
+            "  slipway job log report --since 7d --grep ERROR"
         })
 final class JobLog extends ApiCommand {
     @Parameters(index = "0", paramLabel = "JOB", description = "Id of the job.")
@@ -38,11 +41,8 @@ final class JobLog extends ApiCommand {
             description = "Id of the run. Default: the latest one that has started.")
     private @Nullable String run;
 
-    @Option(names = "--stderr", description = "Show standard error instead of standard output.")
-    private boolean stderr;
-
     @Mixin
-    private LogOptions options = new LogOptions();
+    private OutputOptions options = new OutputOptions();
 
     JobLog(Context context) {
         super(context);
@@ -50,7 +50,14 @@ final class JobLog extends ApiCommand {
 
     @Override
     protected void run() {
-        int lines = options.lines();
+        OutputView view = new OutputView(context(), client(), options, 50);
+        if (options.searches()) {
+            view.search(
+                    Logs.Search.ofJob(id).with("task", run == null ? "" : id + "_" + run + "."),
+                    json(),
+                    () -> client().jobs().get(id));
+            return;
+        }
         JobRun chosen = run == null ? latest() : client().jobs().run(id, run);
         if (chosen.tasks().isEmpty()) {
             throw new CommandException(
@@ -58,16 +65,16 @@ final class JobLog extends ApiCommand {
                             + (chosen.reason().isEmpty() ? "." : ": " + chosen.reason() + "."));
         }
         Json task = chosen.tasks().get(chosen.tasks().size() - 1);
-        String file = task.get("sandbox").text("") + "/" + (stderr ? "stderr" : "stdout");
-        LogTail tail = new LogTail(
-                client(), task.get("agentId").text(""), task.get("id").text(""), () -> Optional.of(file));
-        List<String> last = chosen.hasEnded() ? tail.end(lines) : tail.last(lines);
+        OutputView.Source source = new OutputView.Source(
+                task.get("agentId").text(""),
+                task.get("id").text(""),
+                task.get("sandbox").text(""),
+                chosen.hasEnded());
         if (json()) {
-            terminal().json(Json.object().with("run", chosen.id()).with("lines", Json.texts(last)));
-            return;
+            terminal().json(view.json(Json.object().with("run", chosen.id()), source));
+        } else {
+            view.show(List.of(source), List::of);
         }
-        last.forEach(terminal()::line);
-        options.follow(context(), () -> tail.newLines().forEach(terminal()::line));
     }
 
     private JobRun latest() {

@@ -1,18 +1,19 @@
 package io.slipway.cli.pod;
 
-import io.slipway.cli.app.LogOptions;
-import io.slipway.cli.app.LogTail;
+import io.slipway.cli.app.OutputOptions;
+import io.slipway.cli.app.OutputView;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
+import io.slipway.client.Logs;
 import io.slipway.client.Pod;
 import io.slipway.client.PodInstance;
-import io.slipway.client.json.Json;
 import io.slipway.runtime.text.EscapedText;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -23,8 +24,16 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "log",
         aliases = "logs",
-        description = {"Shows the latest output of a pod's containers, or of the last failed one if none is left."},
-        footer = {"%nExamples:", "  slipway pod log /shop/cart", "  slipway pod log /shop/cart web -f --stderr"})
+        description = {
+            "Shows the latest output of a pod's containers, or of the last failed one if none is left.",
+            "--since, --until and --grep search all its containers, also ended ones, and their rotated files."
+        },
+        footer = {
+            "%nExamples:",
+            "  slipway pod log /shop/cart",
+            "  slipway pod log /shop/cart web -f --stderr",
+            "  slipway pod log /shop/cart --since 2h --grep ERROR"
+        })
 final class PodLog extends ApiCommand {
     @Parameters(index = "0", paramLabel = "POD", description = "Id of the pod.")
     private String id = "";
@@ -38,14 +47,8 @@ final class PodLog extends ApiCommand {
             description = "Only show this instance. The beginning of its id is enough.")
     private String instance = "";
 
-    @Option(names = "--stderr", description = "Show standard error instead of standard output.")
-    private boolean stderr;
-
     @Mixin
-    private LogOptions options = new LogOptions();
-
-    /** By the id of the task. */
-    private final Map<String, LogTail> tails = new LinkedHashMap<>();
+    private OutputOptions options = new OutputOptions();
 
     PodLog(Context context) {
         super(context);
@@ -53,7 +56,37 @@ final class PodLog extends ApiCommand {
 
     @Override
     protected void run() {
-        int lines = options.lines();
+        OutputView view = new OutputView(context(), client(), options, 50);
+        instance = OutputView.idStart(id, instance);
+        if (options.searches()) {
+            view.search(
+                    Logs.Search.ofApp(id).with("task", instance).with("container", Objects.toString(container, "")),
+                    json(),
+                    this::pod);
+            return;
+        }
+        Pod pod = pod();
+        List<OutputView.Source> sources = sources(pod);
+        if (sources.isEmpty()) {
+            pod.lastFailure()
+                    .filter(failure -> !failure.agentId().isEmpty() && isWanted(failure.taskId()))
+                    .ifPresent(failure -> sources.add(
+                            new OutputView.Source(failure.agentId(), failure.taskId(), "", !options.follows())));
+        }
+        if (sources.isEmpty() && !options.follows()) {
+            throw new CommandException("there is no container of " + pod.id() + " to show; 'slipway pod show "
+                    + pod.id() + "' shows its state.");
+        }
+        if (json()) {
+            terminal().json(view.json(sources));
+        } else {
+            view.show(
+                    sources,
+                    () -> client().pods().find(pod.id()).map(this::sources).orElse(List.of()));
+        }
+    }
+
+    private Pod pod() {
         Pod pod = PodLookup.get(client(), id);
         List<String> names = pod.definition().get("containers").items().stream()
                 .map(one -> one.get("name").text(""))
@@ -62,50 +95,26 @@ final class PodLog extends ApiCommand {
             throw CommandException.usage(pod.id() + " has no container '" + EscapedText.line(container) + "'; it has "
                     + String.join(", ", names) + ".");
         }
-        add(pod);
-        if (tails.isEmpty()) {
-            pod.lastFailure().ifPresent(failure -> add(failure.agentId(), failure.taskId()));
-        }
-        if (tails.isEmpty() && !options.follows()) {
-            throw new CommandException("there is no container of " + pod.id() + " to show; 'slipway pod show "
-                    + pod.id() + "' shows its state.");
-        }
-        if (json()) {
-            terminal()
-                    .json(Json.array(tails.values().stream()
-                            .map(tail -> Json.object()
-                                    .with("taskId", tail.name())
-                                    .with("lines", Json.texts(tail.last(lines))))
-                            .toList()));
-            return;
-        }
-        tails.values().forEach(tail -> print(tail, tail.last(lines)));
-        options.follow(context(), () -> {
-            client().pods().find(pod.id()).ifPresent(this::add);
-            tails.values().forEach(tail -> print(tail, tail.newLines()));
-        });
+        return pod;
     }
 
     /** The id of a task is that of its instance, the name of its container and a number; only agents tell it. */
-    private void add(Pod pod) {
+    private List<OutputView.Source> sources(Pod pod) {
+        List<OutputView.Source> sources = new ArrayList<>();
         Map<String, List<String>> byAgent = new HashMap<>();
         for (PodInstance one : pod.instanceList()) {
             if (!one.agentId().isEmpty() && one.id().startsWith(instance)) {
                 byAgent.computeIfAbsent(one.agentId(), client().nodes()::taskIds).stream()
-                        .filter(task -> task.startsWith(one.id() + "."))
-                        .forEach(task -> add(one.agentId(), task));
+                        .filter(task -> task.startsWith(one.id() + ".") && isWanted(task))
+                        .distinct()
+                        .forEach(task -> sources.add(new OutputView.Source(one.agentId(), task, "", false)));
             }
         }
+        return sources;
     }
 
-    private void add(String agentId, String task) {
-        boolean wanted = container == null || task.replaceFirst("\\.\\d+$", "").endsWith("." + container);
-        if (wanted && !agentId.isEmpty() && task.startsWith(instance)) {
-            tails.computeIfAbsent(task, key -> new LogTail(client(), agentId, task, stderr ? "stderr" : "stdout"));
-        }
-    }
-
-    private void print(LogTail tail, List<String> text) {
-        text.forEach(line -> terminal().line(tails.size() > 1 ? tail.name() + " | " + line : line));
+    private boolean isWanted(String task) {
+        return task.startsWith(instance)
+                && (container == null || task.replaceFirst("\\.\\d+$", "").endsWith("." + container));
     }
 }

@@ -10,6 +10,7 @@ import { DocumentEditor } from '../forms/document.js';
 import { jobSections } from '../forms/sections.js';
 import { Action } from '../parts/actions.js';
 import { announce, Card, Facts, Folded, Heading, Loaded, Status, Time } from '../parts/basics.js';
+import { Log } from '../parts/log.js';
 import { List, Table, useList } from '../parts/table.js';
 
 const CRUMBS = [['Jobs', '/ui/jobs']];
@@ -116,6 +117,7 @@ function Job({ id }) {
   const remove = () => send('DELETE', `${api(id)}?stopCurrentJobRuns=true`).then(() => go('/ui/jobs'));
   return html`
     <${Heading} title=${id} crumbs=${CRUMBS}>
+      ${may.readFiles(pathOf(id)) && html`<a class="button" data-key="l" href="${links.job(id)}/-/logs">Output of all runs</a>`}
       ${state.data && may.change(pathOf(id)) && html`
         <${Action} label="Delete" title="Delete ${id}" kind="danger" run=${remove} done="Deleted ${id}.">
           <p>Its active runs are stopped. Its schedules and history are removed.</p>
@@ -124,6 +126,10 @@ function Job({ id }) {
     <//>
     <${Loaded} state=${state}>${job => html`<${Details} job=${job} />`}<//>`;
 }
+
+const Output = ({ id }) => html`
+  <${Heading} title="Output of ${id}" crumbs=${[...CRUMBS, [id, links.job(id)]]} />
+  <${Card}><${Log} of=${{ job: id }} /><//>`;
 
 /** Without an `id` it creates a job. */
 function Form({ id }) {
@@ -151,5 +157,6 @@ export function Page({ parts }) {
   const [id] = parts;
   if (parts.at(-1) === 'create' && id === '-') return html`<${Form} />`;
   if (parts[2] === 'edit' && may.change(pathOf(id))) return html`<${Form} id=${id} />`;
+  if (parts[2] === 'logs') return html`<${Output} id=${id} />`;
   return id ? html`<${Job} id=${id} />` : html`<${Jobs} />`;
 }

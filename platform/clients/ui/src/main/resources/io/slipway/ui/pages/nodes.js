@@ -185,7 +185,7 @@ function Node({ id, tab }) {
       ${node.reason && html`<${Note} kind="wait">${sentence(node.reason)}<//>`}
       <${Tabs} of=${tabs} current=${tab} />
       ${tab === 'history' && html`<${History} of="nodes/${encodeURIComponent(node.id)}" listed />`}
-      ${tab === 'log' ? html`<${Card}><${Log} tasks=${[{ agent: node.id }]} /><//>` : tab !== 'history' && html`
+      ${tab === 'log' ? html`<${Card}><${Log} of=${{ agent: node.id }} /><//>` : tab !== 'history' && html`
         <${Tasks} node=${node} />
         <div class="columns">
           <div class="stack"><${About} node=${node} /><${Card} title="Events"><${LastEvents} about=${node.id} /><//></div>

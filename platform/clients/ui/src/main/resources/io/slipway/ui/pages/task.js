@@ -12,6 +12,6 @@ export function Page({ query: { agent = '', framework = '', task = '', tab = '',
     <${Heading} title=${task || 'Task'} crumbs=${[['Nodes', '/ui/nodes'], ['Its node', links.node(agent)]]} />
     <${Tabs} of=${tabs} current=${tab} />
     <${Card}>
-      ${tab === 'files' ? html`<${Files} task=${ids} folder=${folder} />` : html`<${Log} key=${task} tasks=${[ids]} />`}
+      ${tab === 'files' ? html`<${Files} task=${ids} folder=${folder} />` : html`<${Log} key=${task} of=${ids} />`}
     <//>`;
 }

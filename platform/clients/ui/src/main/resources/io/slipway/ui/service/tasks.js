@@ -9,9 +9,6 @@ import { Files } from '../parts/files.js';
 import { Log } from '../parts/log.js';
 import { Terminal } from '../parts/terminal.js';
 
-/** How many tasks are merged in one log. Each costs two requests in a second. */
-const MERGED_MAX = 5;
-
 /** Calls its child with the `running` tasks, newest first, and those that have `failed`. */
 function WithTasks({ service, children }) {
   const path = withQuery(`${OVERVIEW}/instances`, { service: service.id, sort: '-since', limit: 200 });
@@ -21,7 +18,7 @@ function WithTasks({ service, children }) {
     return { task, framework, agent: instance.agent, name, text: `Instance ${name} on ${instance.host}` };
   });
   const failed = service.failures.filter(failure => failure.agent).map(({ task, agent, time, message }) =>
-    ({ task, framework, agent, ended: true, name: 'ended', text: `Ended ${moment(time)}: ${message.slice(0, 60)}` }));
+    ({ task, framework, agent, text: `Ended ${moment(time)}: ${message.slice(0, 60)}` }));
   return html`
     <${Card}>
       <${Loaded} state=${useData(path, { watch: { services: service.id } })}>
@@ -39,12 +36,9 @@ const Choice = ({ tasks, value, first }) => html`
 export const LogsTab = ({ service, query }) => html`
   <${WithTasks} service=${service}>${({ running, failed }) => {
     const chosen = [...running, ...failed].find(one => one.task === query.task);
-    const broken = service.status === 'failing' || running.length === 0;
-    const newest = [...(broken ? failed.slice(0, 1) : []), ...running.slice(0, MERGED_MAX)];
-    const choice = html`
-      <${Choice} tasks=${[...running, ...failed]} value=${chosen?.task ?? ''}
-        first=${running.length > MERGED_MAX ? `The ${MERGED_MAX} newest instances` : 'All instances'} />`;
-    return html`<${Log} key=${chosen?.task ?? ''} tasks=${chosen ? [chosen] : newest} tools=${choice} />`;
+    const names = Object.fromEntries(running.map(one => [one.task, one.name]));
+    const choice = html`<${Choice} tasks=${[...running, ...failed]} value=${chosen?.task ?? ''} first="All instances" />`;
+    return html`<${Log} of=${chosen ?? { app: service.id }} names=${names} tools=${choice} />`;
   }}<//>`;
 
 export const FilesTab = ({ service, query }) => html`
