@@ -331,6 +331,9 @@ class ContainersSystemTest {
         cli("job", "add", "page", "--image", "nginx:1.9.14", "--cmd", "cat /www/index.html", "--cpus", "0.1");
         cli("job", "run", "page", "--wait");
         assertThat(cli("job", "log", "page")).contains("in the image");
+        assertThat(cli("job", "log", "page", "--since", "1h", "--grep", "in the image"))
+                .contains(" stdout | ")
+                .doesNotContain("~");
     }
 
     @Test

@@ -4,6 +4,7 @@ import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import io.slipway.runtime.text.EscapedText;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
 
@@ -24,13 +25,15 @@ public record LineFilter(String grep, boolean fixed, boolean ignoreCase) {
                     "grep has " + grep.length() + " characters; expected at most " + LENGTH_MAX);
         }
         Predicate<String> test =
-                fixed || grep.chars().noneMatch(c -> "\\.+*?()|[]{}^$".indexOf(c) >= 0) ? text() : expression();
+                fixed || grep.chars().noneMatch(c -> "\\.+*?()[]{}^$".indexOf(c) >= 0) ? text() : expression();
         return line -> grep.isEmpty() || test.test(line.indexOf('\u001b') < 0 ? line : EscapedText.output(line));
     }
 
+    /** Also for words with {@code |} between them, which the library needs many times as long for. */
     private Predicate<String> text() {
-        String lower = grep.toLowerCase(Locale.ROOT);
-        return line -> ignoreCase ? line.toLowerCase(Locale.ROOT).contains(lower) : line.contains(grep);
+        String wanted = ignoreCase ? grep.toLowerCase(Locale.ROOT) : grep;
+        List<String> words = fixed ? List.of(wanted) : List.of(wanted.split("\\|", -1));
+        return line -> words.stream().anyMatch((ignoreCase ? line.toLowerCase(Locale.ROOT) : line)::contains);
     }
 
     private Predicate<String> expression() {

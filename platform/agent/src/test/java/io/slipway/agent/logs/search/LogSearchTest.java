@@ -246,6 +246,10 @@ class LogSearchTest {
         assertThat(new LineFilter("(\\d{1,3}\\.){3}\\d{1,3} [a-f]{4}", false, true).compile())
                 .accepts("10.0.0.1 CAFE")
                 .rejects("10.0.1 cafe");
+        assertThat(new LineFilter("a|b", false, false).compile())
+                .accepts("a", "cb")
+                .rejects("A|");
+        assertThat(new LineFilter("a|b", true, false).compile()).accepts("a|b").rejects("a");
         assertThat(new LineFilter("größe (", true, true).compile())
                 .accepts("GRÖßE (1)")
                 .rejects("größe");

@@ -129,7 +129,7 @@ public final class OutputView {
             note("these are the newest " + first.lines().size()
                     + " lines; for older ones raise --lines, or use --until "
                     + first.lines().get(0).time().orElseThrow().plusMillis(1));
-        } else if (first.lines().isEmpty() && !first.more() && !options.follow) {
+        } else if (first.lines().isEmpty() && !first.more() && !options.follow && !incomplete) {
             note("no line matches in " + first.tasks() + (first.tasks() == 1 ? " task" : " tasks"));
         }
         AtomicReference<Logs.Page> page = new AtomicReference<>(first);
