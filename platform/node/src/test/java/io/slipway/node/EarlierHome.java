@@ -34,7 +34,6 @@ import io.slipway.replication.ReplicatedLog;
 import io.slipway.replication.raft.RaftLog;
 import io.slipway.replication.raft.RaftLogConfig;
 import io.slipway.runtime.component.ComponentContext;
-import io.slipway.runtime.events.EventLog;
 import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.lifecycle.Closers;
 import io.slipway.runtime.loop.EventLoop;
@@ -57,7 +56,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -175,7 +173,7 @@ record EarlierHome(
                 AuthConfig.of(true, "0.1.0", "localhost", Optional.empty()).withPaths(Components.PATHS),
                 context,
                 log,
-                new Auth.AuditLog(EventLog.NONE, last -> CompletableFuture.completedFuture(List.of())));
+                Auth.AuditLog.NONE);
     }
 
     private static Jobs jobs(ComponentContext node, ReplicatedLog log, Master master) {

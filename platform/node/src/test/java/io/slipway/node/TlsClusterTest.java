@@ -193,6 +193,22 @@ class TlsClusterTest extends TlsCluster {
     }
 
     @Test
+    void theAuditLogHasWhatEachMasterRefused() throws IOException {
+        for (URI door : doors) {
+            send(door, node("a2").context(MASTERS), HttpRequest.json("DELETE", "/v2/apps/audited", ""));
+        }
+        await(
+                () -> json(ask(doors.get(0), user, HttpRequest.get("/system/v1/audit?outcome=refused")))
+                        .findParents("path")
+                        .stream()
+                        .filter(line -> line.path("path").asText().equals("/v2/apps/audited"))
+                        .map(line -> line.path("master").asText())
+                        .sorted()
+                        .toList()
+                        .equals(List.of("m1", "m2", "m3")));
+    }
+
+    @Test
     void anAgentAnswersOnlyMasters() {
         HttpRequest state = HttpRequest.get("/state");
 

@@ -2,6 +2,7 @@ package io.slipway.cli;
 
 import io.slipway.cli.alert.AlertCommand;
 import io.slipway.cli.app.AppCommand;
+import io.slipway.cli.auth.AuditCommand;
 import io.slipway.cli.auth.AuthCommand;
 import io.slipway.cli.backup.BackupCommand;
 import io.slipway.cli.bundle.BundleCommand;
@@ -119,6 +120,7 @@ public final class CommandTree {
         nouns.put("policy", PolicyCommand.class);
         nouns.put("secret", SecretCommand.class);
         nouns.put("auth", AuthCommand.class);
+        nouns.put("audit", AuditCommand.class);
         nouns.put("cluster", ClusterCommand.class);
         nouns.put("backup", BackupCommand.class);
         nouns.put("version", VersionCommand.class);

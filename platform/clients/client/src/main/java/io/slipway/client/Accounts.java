@@ -5,7 +5,9 @@ import io.slipway.http.HttpRequest;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Users, service accounts, logins and tokens: {@code /acs/api/v1}. Thread-safe. */
 public final class Accounts {
@@ -149,9 +151,18 @@ public final class Accounts {
         api.send("DELETE", TOKENS + "/" + Paths.segment(id), Json.MISSING);
     }
 
-    /** The last lines of the leader's audit log, at most 1000, oldest first. For admins only. */
+    /** The last lines of the audit log, at most 1000, oldest first. For admins only. */
     public List<Json> audit(int last) {
-        return api.get("/system/v1/audit?last=" + last).get("audit").items();
+        return audit(last, Map.of());
+    }
+
+    /** @param filters by {@code who}, {@code outcome}, {@code since} and {@code until} */
+    public List<Json> audit(int last, Map<String, String> filters) {
+        String query = filters.entrySet().stream()
+                .map(filter ->
+                        "&" + filter.getKey() + "=" + URLEncoder.encode(filter.getValue(), StandardCharsets.UTF_8))
+                .collect(Collectors.joining());
+        return api.get("/system/v1/audit?last=" + last + query).get("audit").items();
     }
 
     /** The certificate of the cluster's authority (PEM); empty if the cluster has none. */

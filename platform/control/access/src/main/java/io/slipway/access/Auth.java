@@ -1,8 +1,6 @@
 package io.slipway.access;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.access.audit.Audit;
-import io.slipway.access.audit.AuditApi;
 import io.slipway.access.http.Audited;
 import io.slipway.access.http.AuthApi;
 import io.slipway.access.http.Callers;
@@ -20,6 +18,7 @@ import io.slipway.access.tokens.Tokens;
 import io.slipway.access.users.Directory;
 import io.slipway.access.users.SigningKey;
 import io.slipway.http.HttpHandler;
+import io.slipway.http.Router;
 import io.slipway.marathonapi.PathId;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.runtime.component.ComponentContext;
@@ -29,7 +28,6 @@ import io.slipway.runtime.loop.Daemons;
 import io.slipway.runtime.loop.EventLoop;
 import io.slipway.runtime.metrics.Metrics;
 import java.time.Instant;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -37,7 +35,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
-import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 
 /** Authentication and authorization at the front door of a master. Thread-safe. */
@@ -65,9 +62,12 @@ public final class Auth implements AutoCloseable {
      * The audit log.
      *
      * @param lines appends a line
-     * @param last reads the given number of lines from the end
+     * @param api serves {@code /system/v1/audit}
      */
-    public record AuditLog(EventLog lines, IntFunction<CompletableFuture<List<JsonNode>>> last) {}
+    public record AuditLog(EventLog lines, HttpHandler api) {
+        /** For a master without logins. */
+        public static final AuditLog NONE = new AuditLog(EventLog.NONE, new Router());
+    }
 
     private Auth(
             AuthConfig config,
@@ -122,7 +122,7 @@ public final class Auth implements AutoCloseable {
                         passwords,
                         cryptoExecutor,
                         loop.clock(),
-                        new AuditApi(auditLog.last()),
+                        auditLog.api(),
                         new SingleSignOn(directory, context, providerThreads, sessions))
                 : routes.routesWithoutLogin(cluster);
     }

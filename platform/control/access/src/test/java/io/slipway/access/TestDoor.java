@@ -140,7 +140,7 @@ public final class TestDoor {
                             line.addAll(List.of(fields));
                             audit.add(line);
                         },
-                        last -> CompletableFuture.completedFuture(List.of())));
+                        request -> CompletableFuture.completedFuture(HttpResponse.json(200, "{\"audit\":[]}"))));
         door = auth.gate(auth.audited(request -> {
             boolean own = AuthApi.COMPONENT.prefixes().stream().anyMatch(request.path()::startsWith);
             if (own) {

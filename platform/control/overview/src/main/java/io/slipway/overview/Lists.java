@@ -83,7 +83,7 @@ final class Lists {
         from("routes", "id", "/net/v1/endpoints", json -> JsonRows.of(json.path("apps"), "id"));
         from("roles", "id", "/mesos/roles", json -> JsonRows.of(json.path("roles"), "name"));
         from("users", "id", "/acs/api/v1/users", json -> JsonRows.of(json.path("array"), "uid"));
-        from("audit", "-id", "/system/v1/audit?last=1000", json -> JsonRows.of(json.path("audit")));
+        from("audit", "-time", "/system/v1/audit?last=1000", json -> JsonRows.of(json.path("audit")));
         add(
                 "secrets",
                 "id",

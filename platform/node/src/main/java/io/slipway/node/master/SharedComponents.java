@@ -2,6 +2,7 @@ package io.slipway.node.master;
 
 import io.slipway.access.Auth;
 import io.slipway.access.AuthConfig;
+import io.slipway.access.audit.ClusterAudit;
 import io.slipway.access.enforcement.Enforcement;
 import io.slipway.access.enforcement.LaunchPolicy;
 import io.slipway.access.names.NameGuard;
@@ -11,7 +12,6 @@ import io.slipway.access.teams.Teams;
 import io.slipway.access.visibility.Sights;
 import io.slipway.admission.Admission;
 import io.slipway.endpoints.UsageFeed;
-import io.slipway.events.EventFile;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpTransport;
 import io.slipway.http.LoopbackTransport;
@@ -22,12 +22,11 @@ import io.slipway.master.Master;
 import io.slipway.master.MasterConfig;
 import io.slipway.membership.MissingLeader;
 import io.slipway.node.process.Distribution;
-import io.slipway.node.process.Home;
 import io.slipway.node.process.ProcessContext;
 import io.slipway.problems.ClusterProblems;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.runtime.component.ComponentContext;
-import io.slipway.runtime.events.EventLog;
+import io.slipway.runtime.lifecycle.Closers;
 import io.slipway.scheduler.Scheduler;
 import io.slipway.scheduler.SchedulerConfig;
 import io.slipway.scheduler.SchedulerMeters;
@@ -40,7 +39,6 @@ import io.slipway.topology.NodeNetwork;
 import io.slipway.topology.names.ClusterNames;
 import java.net.URI;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * The components of a master that others use. All the rest start in their entry of {@link Components#ALL}.
@@ -86,7 +84,7 @@ record SharedComponents(
                 .withSights(new Sights(teams::view, policies::state))
                 .withAwaited(() -> MissingLeader.describe(base.leadership(), base.raft()))
                 .withPaths(Components.PATHS);
-        Auth auth = auth(process, authConfig, base.home(), log, base.events());
+        Auth auth = auth(base, authConfig, leader);
         Started plans = Services.start(
                 new ComponentContext(base.shared().loop(), process.ids(), process.metrics(), base.events()),
                 log,
@@ -156,14 +154,23 @@ record SharedComponents(
                 scheduler::groups);
     }
 
-    private static Auth auth(ProcessContext process, AuthConfig config, Home home, ReplicatedLog log, EventLog events) {
-        Auth.AuditLog audit = new Auth.AuditLog(EventLog.NONE, last -> CompletableFuture.completedFuture(List.of()));
+    private static Auth auth(Foundation base, AuthConfig config, HttpTransport leader) {
+        Closers closers = base.process().closers();
+        Auth.AuditLog auditLog = Auth.AuditLog.NONE;
         if (config.on()) {
-            EventFile file = process.openPrivateEventLog(
-                    "audit log", home.resolve("logs").resolve("audit.log"));
-            audit = new Auth.AuditLog(file, last -> file.read(-1, last, line -> true));
+            ClusterAudit audit = closers.add(
+                    "audit log",
+                    new ClusterAudit(
+                            base.component("audit"),
+                            base.log(),
+                            base.config().membership().self(),
+                            base.home().resolve("logs"),
+                            leader));
+            auditLog = new Auth.AuditLog(audit, audit.api());
+        } else {
+            ClusterAudit.keepOnly(base.shared().loop(), base.log());
         }
-        return process.closers().add("auth", Auth.start(config, process.component("auth", events), log, audit));
+        return closers.add("auth", Auth.start(config, base.component("auth"), base.log(), auditLog));
     }
 
     private static ServerInfo info(ControlPlane.Config config, SchedulerConfig scheduler) {

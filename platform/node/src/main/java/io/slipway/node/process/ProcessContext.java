@@ -22,7 +22,6 @@ import io.slipway.runtime.metrics.Metrics;
 import io.slipway.runtime.time.Clock;
 import io.slipway.runtime.version.Build;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -137,11 +136,6 @@ public final class ProcessContext implements AutoCloseable {
     /** Opens the event log in a home. */
     public EventFile openEventLog(Home home) {
         return closers.add("event log", EventFile.open(home.resolve("logs"), EVENT_FILE_BYTES, clock, metrics));
-    }
-
-    /** Opens an event log that only its owner can read. */
-    public EventFile openPrivateEventLog(String name, Path file) {
-        return closers.add(name, EventFile.openPrivate(file, EVENT_FILE_BYTES, clock, metrics));
     }
 
     /**

@@ -102,7 +102,7 @@ function Tokens() {
 }
 
 const AUDIT = [
-  { name: 'When', sort: '-id', cell: line => html`<${Time} at=${line.time} />` },
+  { name: 'When', sort: '-time', cell: line => html`<${Time} at=${line.time} />` },
   { name: 'Who', sort: 'who', cell: line => html`${line.who}<small>${line.from}</small>` },
   {
     name: 'What',
@@ -114,7 +114,7 @@ const AUDIT = [
 ];
 
 const Audit = () => html`
-  <${List} list=${useList('audit', { sort: '-id' })} label="The last 1,000 entries" columns=${AUDIT} />`;
+  <${List} list=${useList('audit', { sort: '-time' })} label="The last 1,000 entries" columns=${AUDIT} />`;
 
 export function Page({ parts: [id] }) {
   const { user, remote } = session.use();

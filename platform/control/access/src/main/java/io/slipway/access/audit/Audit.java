@@ -60,7 +60,7 @@ public final class Audit {
         List<String> fields = fields(who, request);
         fields.addAll(List.of("account", kind.name().toLowerCase(java.util.Locale.ROOT)));
         add(fields, "token", token);
-        fields.addAll(List.of("method", request.method(), "path", request.path()));
+        fields.addAll(List.of("method", request.method(), "path", clean(request.path())));
         add(fields, "query", query(request.query().values()));
         if (paths.need(request) == Need.CHANGE) {
             add(fields, "concerns", targets(request));

@@ -1,50 +1,62 @@
 package io.slipway.access.audit;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
+import io.slipway.json.Json;
+import io.slipway.json.JsonCodec;
+import io.slipway.json.JsonException;
+import io.slipway.runtime.loop.Failures;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.IntFunction;
 
 /**
- * {@code GET /system/v1/audit?last=N}: the last N lines of the audit log (default 100, at most 1000), oldest first, as
- * {@code {"audit":[...]}}. Thread-safe.
+ * {@code GET /system/v1/audit}: the lines that an {@link AuditQuery} selects, oldest first, as {@code {"audit":[...]}}.
+ * Followers deliver theirs with {@code POST /system/v1/audit/lines}. Thread-safe.
  */
-public final class AuditApi implements HttpHandler {
-    private static final int LAST = 100;
-    private static final int LAST_MAX = 1000;
-
-    private final IntFunction<CompletableFuture<List<JsonNode>>> last;
-
-    /** @param last reads the given number of lines from the end */
-    public AuditApi(IntFunction<CompletableFuture<List<JsonNode>>> last) {
-        this.last = last;
-    }
-
+record AuditApi(ClusterAudit audit) implements HttpHandler {
     @Override
-    public CompletionStage<? extends HttpResponse> handle(HttpRequest request) {
+    public CompletionStage<HttpResponse> handle(HttpRequest request) {
+        if (request.method().equals("POST") && request.path().equals("/lines")) {
+            return receive(request);
+        }
         if (!request.method().equals("GET") && !request.method().equals("HEAD")) {
-            return CompletableFuture.completedStage(
-                    HttpResponse.message(405, "the audit log can only be read: GET /system/v1/audit?last=100"));
+            return refuse(405, "the audit log can only be read: GET /system/v1/audit?last=100");
         }
-        String text = request.query().first("last").orElse(String.valueOf(LAST));
-        if (!text.matches("[1-9]\\d{0,5}")) {
-            return CompletableFuture.completedStage(
-                    HttpResponse.message(400, "last=" + text + ": expected a whole number from 1 to " + LAST_MAX));
+        try {
+            return audit.read(AuditQuery.of(request.query())).thenApply(AuditApi::answer);
+        } catch (IllegalArgumentException e) {
+            return refuse(400, String.valueOf(e.getMessage()));
         }
-        return last.apply(Math.min(LAST_MAX, Integer.parseInt(text))).thenApply(AuditApi::answer);
     }
 
-    private static HttpResponse answer(List<JsonNode> lines) {
-        ObjectNode body = JsonNodeFactory.instance.objectNode();
-        ArrayNode array = body.putArray("audit");
-        lines.forEach(array::add);
+    private CompletionStage<HttpResponse> receive(HttpRequest request) {
+        ClusterAudit.Delivery delivery;
+        try {
+            delivery = JsonCodec.PLAIN.read(request.body(), ClusterAudit.Delivery.class);
+        } catch (JsonException e) {
+            return refuse(400, "the body cannot be read: " + e.getMessage());
+        }
+        if (!audit.isFromMaster(delivery)) {
+            return refuse(403, "only masters add lines to the audit log");
+        }
+        return audit.append(delivery.copied())
+                .<HttpResponse>thenApply(taken -> taken
+                        ? HttpResponse.message(200, "copied")
+                        : HttpResponse.message(409, "the lines do not continue their file"))
+                .exceptionally(failure -> HttpResponse.message(
+                        503, String.valueOf(Failures.cause(failure).getMessage())));
+    }
+
+    private static CompletionStage<HttpResponse> refuse(int status, String why) {
+        return CompletableFuture.completedStage(HttpResponse.message(status, why));
+    }
+
+    private static HttpResponse answer(List<AuditLine> lines) {
+        ObjectNode body = Json.object();
+        body.putArray("audit").addAll(lines.stream().map(AuditLine::json).toList());
         HttpResponse.Full answer = HttpResponse.json(200, body.toString());
         return new HttpResponse.Full(200, answer.headers().with("Cache-Control", "no-store"), answer.body());
     }

@@ -1,7 +1,6 @@
 package io.slipway.access.http;
 
 import io.slipway.access.audit.Audit;
-import io.slipway.access.audit.AuditApi;
 import io.slipway.access.login.Login;
 import io.slipway.access.passwords.Passwords;
 import io.slipway.access.sso.SingleSignOn;
@@ -45,6 +44,7 @@ public final class AuthApi {
             .serves("POST", "/acs/api/v1/auth/password", Need.LOGIN, "changing one's own password")
             .serves("", "/acs/api/v1/users/**", Need.ADMINISTER, "users, service accounts, grants")
             .serves("GET", "/system/v1/audit", Need.ADMINISTER, "the audit log")
+            .serves("POST", "/system/v1/audit/lines", Need.NODE, "audit lines of the other masters")
             .serves("GET", "/metadata", Need.VIEW, "the id of the cluster, for the dcos CLI")
             .serves("GET", "/pkgpanda/active.buildinfo.full.json", Need.VIEW, "the build, for the dcos CLI")
             .followers("POST", "/login|/acs/api/v1/auth/login", Follower.LOGIN)
@@ -116,7 +116,7 @@ public final class AuthApi {
             Passwords passwords,
             Executor cryptoExecutor,
             Clock clock,
-            AuditApi auditApi,
+            HttpHandler auditApi,
             SingleSignOn sso) {
         Router router = open(cluster);
         UsersApi users = new UsersApi(directory, sessions, passwords, cryptoExecutor);

@@ -2,18 +2,13 @@ package io.slipway.access.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.IntNode;
 import io.slipway.access.TestDoor;
 import io.slipway.access.permissions.Identity;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
-import io.slipway.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -86,24 +81,4 @@ class AuditTest {
     }
 
     /** The status, and how many lines were read. */
-    @ParameterizedTest
-    @CsvSource({
-        "GET, '', 200, 100",
-        "GET, ?last=1, 200, 1",
-        "HEAD, ?last=7, 200, 7",
-        "GET, ?last=5000, 200, 1000",
-        "GET, ?last=0, 400, 0",
-        "GET, ?last=x, 400, 0",
-        "POST, '', 405, 0"
-    })
-    void theApiReadsTheLastLines(String method, String query, int status, int count) {
-        AuditApi api = new AuditApi(last -> CompletableFuture.completedFuture(
-                IntStream.range(0, last).<JsonNode>mapToObj(IntNode::valueOf).toList()));
-        HttpResponse.Full response = (HttpResponse.Full) api.handle(request(method, "/system/v1/audit" + query, ""))
-                .toCompletableFuture()
-                .join();
-
-        assertThat(response.status()).isEqualTo(status);
-        assertThat(TestDoor.json(response).path("audit")).hasSize(count);
-    }
 }
