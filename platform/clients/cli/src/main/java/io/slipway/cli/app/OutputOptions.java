@@ -1,12 +1,8 @@
 package io.slipway.cli.app;
 
 import io.slipway.cli.command.CommandException;
+import io.slipway.cli.command.PastTime;
 import io.slipway.client.Logs;
-import io.slipway.runtime.text.EscapedText;
-import java.time.Instant;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
-import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -99,15 +95,6 @@ public final class OutputOptions {
         if (text == null || text.matches("\\d{1,9}[smhd]")) {
             return Objects.toString(text, "");
         }
-        String iso = text.matches("\\d{4}-\\d\\d-\\d\\d") ? text + "T00:00" : text.replace(' ', 'T');
-        try {
-            return Instant.from(DateTimeFormatter.ISO_DATE_TIME
-                            .withZone(ZoneId.systemDefault())
-                            .parse(iso))
-                    .toString();
-        } catch (DateTimeParseException e) {
-            throw CommandException.usage(option + " '" + EscapedText.line(text)
-                    + "': expected a time span such as 90s, 15m, 2h or 7d, or a time such as 2026-06-01T14:30");
-        }
+        return PastTime.absolute(option, text).toString();
     }
 }

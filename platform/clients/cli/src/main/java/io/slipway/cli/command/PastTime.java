@@ -15,6 +15,11 @@ public final class PastTime {
         if (text.matches("\\d{1,9}[smhd]")) {
             return now.minus(new DurationConverter().convert(text));
         }
+        return absolute(option, text);
+    }
+
+    /** The same for a text that is no span. */
+    public static Instant absolute(String option, String text) {
         String iso = text.matches("\\d{4}-\\d\\d-\\d\\d") ? text + "T00:00" : text.replace(' ', 'T');
         try {
             return Instant.from(DateTimeFormatter.ISO_DATE_TIME
