@@ -35,10 +35,10 @@ public final class LostState {
     /** Masters that cannot be reached are left to other checks. @throws RolloutException if the state is lost */
     public void check() {
         Map<HostSpec, RestoreSteps.Remains> masters = survey(setting.inventory().masters());
-        if (masters.size() == setting.inventory().masters().size()
-                && masters.values().stream().noneMatch(RestoreSteps.Remains::hasLog)
-                && hasRun()) {
-            throw refusal("none of the masters has its state");
+        long withState =
+                masters.values().stream().filter(RestoreSteps.Remains::hasLog).count();
+        if (masters.size() == setting.inventory().masters().size() && withState * 2 < masters.size() && hasRun()) {
+            throw refusal(withState == 0 ? "none of the masters has its state" : "most masters have lost their state");
         }
         Optional<HostSpec> running = masters.entrySet().stream()
                 .filter(one -> one.getValue().active())

@@ -78,6 +78,8 @@ class MasterRestoreTest {
         assertThatThrownBy(lost::check).hasMessageContainingAll("none of the masters", "slipway install restore FILE");
         write("m1", HOME + "log/format", "slipway-log 1");
         lost.check();
+        assertThatThrownBy(new LostState(setting(ONE.replace("m1", "m1, m2, m3")))::check)
+                .hasMessageContaining("most masters");
     }
 
     @Test
