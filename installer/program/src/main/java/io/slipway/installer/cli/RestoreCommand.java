@@ -38,7 +38,10 @@ import picocli.CommandLine.Parameters;
         name = "restore",
         description = {
             "Rebuilds lost masters from a backup. Running tasks are adopted.",
-            "The masters in cluster.yaml may be fresh hosts, also at new addresses. If cluster.yaml or the installer's folder is lost, it is taken from the backup. Changes since the backup are undone. If it was interrupted, run it again to continue."
+            "The masters in cluster.yaml may be fresh hosts, also at new addresses. If "
+                    + "cluster.yaml or the installer's folder is lost, it is taken from the backup. "
+                    + "Changes since the backup are undone. If it was interrupted, run it again to "
+                    + "continue."
         },
         footer = {
             "%nExit codes: 0 done, 1 failed or refused, 2 usage or configuration error.",
@@ -156,7 +159,8 @@ final class RestoreCommand extends HostsCommand {
             throw new CommandException(
                     "neither this folder nor " + backupFile + " has the installer's files of the cluster "
                             + backup.cluster()
-                            + ". Run the command where the cluster was installed from, or use a backup that was set up with 'slipway install backup'.");
+                            + ". Run the command where the cluster was installed from, or use a backup that was"
+                            + " set up with 'slipway install backup'.");
         }
     }
 

@@ -54,7 +54,8 @@ public final class LostState {
                 "the cluster '" + setting.inventory().clusterName() + "' has run before, but " + found
                         + ". Nothing was changed, and tasks keep running.\n"
                         + "Restore a backup: slipway install restore FILE\n"
-                        + "Or start anew, which deletes all tasks and volumes: 'slipway install uninstall', then 'slipway install'.");
+                        + "Or start anew, which deletes all tasks and volumes: 'slipway install uninstall',"
+                        + " then 'slipway install'.");
     }
 
     /** Earlier installers noted no identity, and the installer's folder may be lost too: then the agents tell. */

@@ -128,7 +128,8 @@ public final class MasterRestore {
                     .isEmpty()) {
                 throw new RolloutException(
                         "the cluster is alive: master " + host.address() + " knows a leader. No host was changed."
-                                + " Replace single masters with 'slipway install replace-master'. To return to the backup on purpose,"
+                                + " Replace single masters with 'slipway install replace-master'. To return to the "
+                                + "backup on purpose,"
                                 + " run 'systemctl stop slipway-master' on all masters, and use --force.");
             }
         }
@@ -141,7 +142,8 @@ public final class MasterRestore {
         if (withState.size() * 2 > order.masters().size() && !isPending(cluster.state())) {
             throw new RolloutException(
                     "most masters still have their state, which is newer than the backup: " + names(withState)
-                            + ". No host was changed. Start them with 'slipway install deploy', or set it aside with --force.");
+                            + ". No host was changed. Start them with 'slipway install deploy', or set it aside"
+                            + " with --force.");
         }
         int port = cluster.inventory().ports().log();
         for (HostSpec host : unreached()) {

@@ -78,8 +78,8 @@ final class RestoreCommand implements Callable<Integer> {
             names = "--agents",
             paramLabel = "HOST",
             split = ",",
-            description =
-                    "All agents that run, also those that joined after the backup. The master waits for them before it adopts tasks. Default: those in the backup.")
+            description = "All agents that run, also those that joined after the backup. The master waits "
+                    + "for them before it adopts tasks. Default: those in the backup.")
     private List<String> agents = new ArrayList<>();
 
     @Option(
