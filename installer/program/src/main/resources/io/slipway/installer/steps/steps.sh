@@ -187,21 +187,21 @@ resolv=$R/etc/resolv.conf
 resolv_before=$R/etc/resolv.conf.before-slipway
 resolved_drop_in=$R/etc/systemd/resolved.conf.d/slipway.conf
 resolv_mark='# Written by slipway install, for the name servers '
+first_server() { sed -n 's/^nameserver[[:space:]]*\([^[:space:]]*\).*/\1/p' "$resolv" 2>/dev/null | head -n 1 | grep . || echo none; }
 look_resolver() {
-  first_server=$(sed -n 's/^nameserver[[:space:]]*\([^[:space:]]*\).*/\1/p' "$resolv" 2>/dev/null | head -n 1)
   if ! [ -f "$resolv_before" ]; then
     echo absent
-  elif [ -f "$resolved_drop_in" ] && [ "$first_server" = 127.0.0.53 ]; then
+  elif [ -f "$resolved_drop_in" ] && [ "$(first_server)" = 127.0.0.53 ]; then
     grep -qx 'DNS=' "$resolved_drop_in" && sed -n 's/^DNS=\(.\)/\1/p' "$resolved_drop_in" || echo 'other servers'
   else
-    sed -n "s/^$resolv_mark//p" "$resolv" 2>/dev/null | grep -Fw -- "${first_server:-none}" || echo 'other servers'
+    sed -n "s/^$resolv_mark//p" "$resolv" 2>/dev/null | grep -Fw -- "$(first_server)" || echo 'other servers'
   fi
 }
 save_resolver() { # FILE
   { [ ! -e "$1" ] || cat "$1"; } >"$resolv_before.new" && mv -f "$resolv_before.new" "$resolv_before"
 }
 make_resolver() { # SERVER...
-  if [ -f "$R/run/systemd/resolve/resolv.conf" ] && grep -qs '^nameserver 127\.0\.0\.53' "$resolv"; then
+  if [ -f "$R/run/systemd/resolve/resolv.conf" ] && [ "$(first_server)" = 127.0.0.53 ]; then
     [ -f "$resolved_drop_in" ] || save_resolver "$R/run/systemd/resolve/resolv.conf" || return 1
     # The empty line drops the host's global servers, which would be asked first, also for the cluster's domains.
     printf '[Resolve]\nDNS=\nDNS=%s\nDomains=~mesos ~thisdcos.directory ~thisdcos.global\n' "$*" | base64 | make_file "${resolved_drop_in#"$R"}" root 644 &&

@@ -338,6 +338,9 @@ class StepsOnAFolderTest {
         Files.writeString(file, "nameserver 10.8.8.8\n"); // as a DHCP client does
         perform(plan(withDns), archive);
         assertThat(Files.readString(file)).contains("10.0.0.1", "10.8.8.8").doesNotContain("10.9.9.9");
+        Files.writeString(file, "nameserver 10.0.0.11\n" + Files.readString(file));
+        perform(plan(withDns), archive);
+        assertThat(Files.readString(file)).as("a server that was put first").doesNotContain("10.0.0.11");
 
         perform(plan(desired(yaml, archive)), archive);
         assertThat(file).hasContent("nameserver 10.8.8.8\n");
@@ -363,6 +366,11 @@ class StepsOnAFolderTest {
         Files.writeString(root.resolve("etc/systemd/resolved.conf.d/slipway.conf"), "[Resolve]\nDNS=10.0.0.1\n");
         assertThat(plan(desired(yaml + "dns: true\n", archive)))
                 .as("a file that keeps global servers is replaced")
+                .hasSize(1);
+        perform(plan(desired(yaml + "dns: true\n", archive)), archive);
+        Files.writeString(file, "nameserver 10.8.8.8\n");
+        assertThat(plan(desired(yaml + "dns: true\n", archive)))
+                .as("systemd-resolved is bypassed")
                 .hasSize(1);
 
         perform(plan(desired(yaml, archive)), archive);
