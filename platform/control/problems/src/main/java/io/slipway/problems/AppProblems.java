@@ -19,10 +19,16 @@ import java.util.stream.Stream;
  * Finds failing apps and pods. Each has one problem, whose cause follows it from crashing to waiting to starting.
  *
  * @param changing those that a deployment changes
+ * @param backingOff whether the next launch of one is delayed after a failure
  * @param waitReason why instances of one are not launched
  * @param open whether a problem is listed already
  */
-record AppProblems(Set<PathId> changing, Function<PathId, String> waitReason, Predicate<Problem> open, Instant now) {
+record AppProblems(
+        Set<PathId> changing,
+        Predicate<PathId> backingOff,
+        Function<PathId, String> waitReason,
+        Predicate<Problem> open,
+        Instant now) {
     static final String SOURCE = "apps";
 
     private static final Duration WAITING = Duration.ofSeconds(20);
@@ -36,6 +42,7 @@ record AppProblems(Set<PathId> changing, Function<PathId, String> waitReason, Pr
     static AppProblems of(SchedulerSnapshot snapshot, Predicate<Problem> open, Instant now) {
         return new AppProblems(
                 snapshot.deploymentsByApp().keySet(),
+                id -> snapshot.delays().getOrDefault(id, Instant.MIN).isAfter(now),
                 id -> snapshot.queued(id)
                         .flatMap(item -> item.reasonsInWords().stream().findFirst())
                         .orElse("no node has offered room"),
@@ -54,7 +61,9 @@ record AppProblems(Set<PathId> changing, Function<PathId, String> waitReason, Pr
     }
 
     private Optional<Finding> crashing(AppState app) {
-        return CrashLoop.of(app.failures(), app.wanted(), now).map(loop -> {
+        boolean delayed =
+                app.count(State.WAITING) > 0 && backingOff.test(app.spec().id());
+        return CrashLoop.of(app.failures(), app.wanted(), delayed, now).map(loop -> {
             boolean serves = app.in(State.READY).stream().anyMatch(one -> loop.spares(one.since(), now));
             return after(
                     Duration.ZERO,

@@ -4,6 +4,7 @@ import io.slipway.endpoints.UsageFeed;
 import io.slipway.jobs.state.JobEntry;
 import io.slipway.jobs.state.Run;
 import io.slipway.master.view.AgentView;
+import io.slipway.mesosapi.TaskOwner;
 import io.slipway.overview.rows.InstanceRows.State;
 import io.slipway.resources.Resources;
 import io.slipway.runtime.health.Problem;
@@ -218,7 +219,7 @@ public final class ClusterMeters {
                         "node",
                         node,
                         "app",
-                        TaskOwners.app(volume.task()).orElse(""),
+                        TaskOwner.ofTask(volume.task()).map(TaskOwner::path).orElse(""),
                         "volume",
                         volume.name())));
     }

@@ -7,6 +7,8 @@ import io.slipway.replication.LogException;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.replication.Shell;
 import io.slipway.runtime.component.ComponentContext;
+import io.slipway.runtime.events.EventLog;
+import io.slipway.runtime.health.Problem;
 import io.slipway.runtime.health.ProblemList;
 import io.slipway.runtime.loop.EventLoop;
 import java.time.Duration;
@@ -107,8 +109,18 @@ public final class ClusterProblems {
             var unused = shell.submitNow((core, now) -> new Decision<>(changes, List.of(), true));
         }
         latest = Optional.of(result).filter(any -> shell.isLeading());
+        announce(result.changes());
         long pause = RESTRAINT * (loop.clock().nanoTime() - start);
         return Duration.ofNanos(Math.max(PERIOD.toNanos(), Math.min(pause, PAUSE_MAX.toNanos())));
+    }
+
+    /** After the list has changed: these events make the web UI read it again. */
+    private void announce(ProblemTracker.Changes changes) {
+        EventLog events = context.events();
+        for (Problem one : changes.started()) {
+            events.log("problem-started", "problem", one.id(), "path", one.path(), "reason", one.cause());
+        }
+        changes.ended().forEach(one -> events.log("problem-ended", "problem", one.id(), "path", one.path()));
     }
 
     private void stop() {

@@ -17,8 +17,11 @@ record CrashLoop(List<Failure> failures, Duration quiet) {
     private static final Duration WINDOW = Duration.ofMinutes(15);
     private static final Duration QUIET_MIN = Duration.ofSeconds(30);
 
-    /** @param failures newest first */
-    static Optional<CrashLoop> of(List<Failure> failures, int instances, Instant now) {
+    /**
+     * @param failures newest first
+     * @param delayed whether the next attempt is still to come
+     */
+    static Optional<CrashLoop> of(List<Failure> failures, int instances, boolean delayed, Instant now) {
         if (failures.isEmpty()) {
             return Optional.empty();
         }
@@ -35,7 +38,9 @@ record CrashLoop(List<Failure> failures, Duration quiet) {
             quiet = twice.compareTo(quiet) > 0 ? twice : quiet;
         }
         boolean lasts = now.isBefore(last.plus(quiet)) && now.isBefore(last.plus(WINDOW));
-        return recent.size() >= FAILURES_MIN && lasts ? Optional.of(new CrashLoop(recent, quiet)) : Optional.empty();
+        return recent.size() >= FAILURES_MIN && (lasts || delayed)
+                ? Optional.of(new CrashLoop(recent, quiet))
+                : Optional.empty();
     }
 
     Instant since() {

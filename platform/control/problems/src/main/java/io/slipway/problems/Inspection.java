@@ -9,7 +9,8 @@ import java.util.Collection;
 import java.util.List;
 
 /** The result of one round of checks, with what was checked. Immutable. */
-record Inspection(ProblemList list, List<AppState> apps, Collection<JobEntry> jobs, Nodes nodes) {
+record Inspection(
+        ProblemList list, ProblemTracker.Changes changes, List<AppState> apps, Collection<JobEntry> jobs, Nodes nodes) {
     /** @param tasks how many the cluster has */
     record Nodes(List<NodeHealth> health, List<AgentView> agents, long tasks) {
         static final Nodes NONE = new Nodes(List.of(), List.of(), 0);

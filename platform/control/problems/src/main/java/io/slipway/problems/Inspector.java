@@ -92,11 +92,8 @@ final class Inspector {
                 source -> isAmong(source, unchecked),
                 now,
                 context.clock().nanoTime());
-        changes.started()
-                .forEach(one -> context.events()
-                        .log("problem-started", "problem", one.id(), "path", one.path(), "reason", one.cause()));
-        changes.ended().forEach(one -> context.events().log("problem-ended", "problem", one.id(), "path", one.path()));
-        return new Inspection(new ProblemList(sorted(open()), List.copyOf(unchecked), now), apps, allJobs, allNodes);
+        return new Inspection(
+                new ProblemList(sorted(open()), List.copyOf(unchecked), now), changes, apps, allJobs, allNodes);
     }
 
     private List<AppState> checkApps(SchedulerSnapshot snapshot, Instant now, List<Finding> found) {

@@ -2,6 +2,7 @@ package io.slipway.problems;
 
 import io.slipway.master.health.NodeHealth;
 import io.slipway.master.view.AgentView;
+import io.slipway.mesosapi.TaskOwner;
 import io.slipway.runtime.health.Problem;
 import io.slipway.runtime.health.Space;
 import io.slipway.runtime.health.UnitHealth;
@@ -122,10 +123,10 @@ record NodeProblems(Predicate<Problem> open) {
 
     /** Never critical: nothing stops a task at the size of its volume. */
     private static Problem volume(NodeHealth node, Space volume) {
-        Optional<String> app = TaskOwners.app(volume.task());
+        Optional<String> app = TaskOwner.ofTask(volume.task()).map(TaskOwner::path);
         String cause = "a volume on " + node.ip() + " holds " + size(volume.usedBytes()) + " of "
                 + size(volume.sizeBytes()) + "; delete data or raise its size (" + volume.name() + ")";
-        String noun = volume.task().contains("._app") ? "app" : "pod";
+        String noun = volume.task().contains("._app") || volume.task().contains("@") ? "app" : "pod";
         return Problem.warning(
                         "volume-full",
                         app.orElse(node.ip()),

@@ -1,6 +1,7 @@
 package io.slipway.problems;
 
 import io.slipway.endpoints.Proxies;
+import io.slipway.mesosapi.TaskOwner;
 import io.slipway.runtime.health.Problem;
 import java.time.Duration;
 import java.util.Map;
@@ -15,7 +16,7 @@ final class RouteProblems {
     private RouteProblems() {}
 
     static Stream<Finding> find(Proxies.About balancer) {
-        String edge = TaskOwners.app(balancer.task()).orElse("/edge");
+        String edge = TaskOwner.ofTask(balancer.task()).map(TaskOwner::path).orElse("/edge");
         String next = "slipway edge list" + (edge.equals("/edge") ? "" : " --name " + edge.substring(1));
         Map<String, String> byApp = new TreeMap<>();
         balancer.faults().forEach(fault -> byApp.merge(fault.app(), fault.reason(), (one, more) -> one + "; " + more));

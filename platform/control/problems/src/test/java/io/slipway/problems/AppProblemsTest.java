@@ -103,7 +103,7 @@ class AppProblemsTest {
         RunSpec spec = AppDefinition.of(ID).cmd("true").build().withVersion(configured, VersionInfo.at(configured));
         for (int i = 0; i < seconds; i++) {
             now = now.plusSeconds(1);
-            Optional<Finding> found = new AppProblems(changing, id -> "no room", tracker::isOpen, now)
+            Optional<Finding> found = new AppProblems(changing, id -> true, id -> "no room", tracker::isOpen, now)
                     .find(AppState.of(spec, wanted, List.of(instances), failures));
             ProblemTracker.Changes changes = tracker.update(
                     found.stream().toList(),
@@ -141,6 +141,15 @@ class AppProblemsTest {
 
         pass(2 * (lifeSeconds + backoffSeconds) + 30, all(Condition.RUNNING));
         assertThat(ended).hasSize(1);
+    }
+
+    @Test
+    void aLongBackoffKeepsTheCause() {
+        for (int backoff : List.of(1, 10, 1000)) {
+            crash(TaskState.TASK_FAILED);
+            pass(backoff, instance(Condition.SCHEDULED));
+        }
+        assertThat(listed().cause()).contains("keep failing");
     }
 
     @Test

@@ -233,7 +233,12 @@ class ClusterProblemsTest {
     @Test
     void seriesEndWithTheirSubjectAndWithTheLeadership() {
         run("1", Run.Outcome.FAILED, "exit 1");
-        node("agent", true, UNIT.well("").withSpaces(List.of(new Space("v1", "shop_db.instance-1._app.1", 90, 100))));
+        node(
+                "agent",
+                true,
+                UNIT.well("")
+                        .withSpaces(List.of(new Space(
+                                "v1", "shop_db.instance-e1b725f9-0162-11f2-b641-4595892efcd2._app.1", 90, 100))));
         assertThat(after(10)).extracting(Problem::path).containsExactly("/shop/db", "/shop/report");
         assertThat(metrics.scrape())
                 .contains(
@@ -279,7 +284,7 @@ class ClusterProblemsTest {
     @Test
     void aLoadBalancerHasOneProblemForEachAppAndOneOfItsOwn() {
         Proxies.About edge = new Proxies.About(
-                "edge_inner.instance-1._app.1",
+                "edge_inner.instance-e1b725f9-0162-11f2-b641-4595892efcd2._app.1",
                 List.of(),
                 List.of(
                         new Proxies.Fault("/web", "no host"),

@@ -32,6 +32,7 @@ abstract class UiPagesAndLimits extends UiPart {
                 "POST",
                 "/v2/apps",
                 "{'id':'/db','cmd':'head -c 3145728 /dev/urandom >data/rows; echo ERROR needle; seq 30000; echo slow disk >&2; echo written; sleep 3600','cpus':0.5,'mem':512,"
+                        + "'portDefinitions':[{'labels':{'VIP_0':'db'}}],"
                         + "'env':{'P':{'secret':'p'}},'secrets':{'p':{'source':'shop/db-password'}},"
                         + "'container':{'type':'MESOS','volumes':[{'containerPath':'data','mode':'RW','persistent':{'size':100}}]}}");
         send(
@@ -78,6 +79,7 @@ abstract class UiPagesAndLimits extends UiPart {
                 system | system | Up to date
                 backups | system/backups | No backups are scheduled
                 health | system/health | Slipway Scheduler
+                service-problems | service/db | Next: slipway vip list
                 """;
         pages.lines().map(line -> line.split(" ?\\| ?")).forEach(page -> {
             ui.open("/ui/" + page[1]);
@@ -90,8 +92,11 @@ abstract class UiPagesAndLimits extends UiPart {
         ui.open("/ui/");
         assertThat(ui.page().locator(".problems li").first().innerText())
                 .as("the worst comes first")
-                .contains("/shop/payments");
-        ui.click("Read the log");
+                .contains("Critical");
+        ui.page()
+                .locator(".problems li:has-text('/shop/payments')")
+                .getByText("Read the log")
+                .click();
         ui.sees("cannot reach the bank");
         ui.open("/ui/service/shop/search/-/logs");
         ui.sees("indexed");

@@ -9,9 +9,10 @@ import { Card, Folded, Loaded, Status, Time } from './basics.js';
 import { ALERTS, SilenceOf, WATCH_ALERTS } from './silence.js';
 
 const PROBLEMS = '/slipway/v1/problems';
-const LIVE = { every: 5000 };
+const LIVE = { watch: { problems: '*' }, every: list => (list?.total || list?.unchecked.length ? 5000 : 60000) };
 const FIRST = 10;
 const MORE = 100;
+const OF_SERVICES = ['app-failing', 'autoscale-failing', 'volume-full'];
 
 /** The page that tells more, and the text of its link. */
 function page({ id, kind, subject, path, cause }) {
@@ -21,7 +22,7 @@ function page({ id, kind, subject, path, cause }) {
   if (kind === 'vip-refused') return ['/ui/networking', 'Virtual IPs'];
   if (kind === 'route-refused' || kind === 'edge-failing') return ['/ui/networking/edge', 'Routes'];
   if (kind === 'drain-waiting') return [links.node(subject), 'Open the node'];
-  if (path !== subject) return ['/ui/system/health', 'Health'];
+  if (!path || !OF_SERVICES.includes(kind)) return ['/ui/system/health', 'Health'];
   if (kind === 'volume-full') return [links.service(subject, 'volumes'), 'Volumes'];
   if (cause.includes('keep failing') && may.readFiles(subject)) return [links.service(subject, 'logs'), 'Read the log'];
   if (cause.includes('cannot start')) return [links.service(subject, 'waiting'), 'Why it waits'];

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Compares the cluster with how it was at the last call. That costs next to nothing if nothing has changed, and
  * otherwise depends on the size of the change. Kinds: {@code services}, {@code nodes}, {@code jobs}, {@code releases},
- * {@code deployments}, {@code events}, and those of {@link WatchedWrites}. One call at a time.
+ * {@code deployments}, {@code problems}, {@code events}, and those of {@link WatchedWrites}. One call at a time.
  */
 public final class ClusterChanges implements Supplier<CompletionStage<Changes>> {
     private static final int EVENTS_MAX = 1000;
@@ -63,11 +63,12 @@ public final class ClusterChanges implements Supplier<CompletionStage<Changes>> 
 
     private static void add(JsonNode event, Changes changes) {
         changes.add("events", Changes.ANY);
-        Map.of("agent", "nodes", "job", "jobs", "app", "services").forEach((field, kind) -> {
-            if (!event.path(field).asText().isEmpty()) {
-                changes.add(kind, event.path(field).asText());
-            }
-        });
+        Map.of("agent", "nodes", "job", "jobs", "app", "services", "problem", "problems")
+                .forEach((field, kind) -> {
+                    if (!event.path(field).asText().isEmpty()) {
+                        changes.add(kind, event.path(field).asText());
+                    }
+                });
     }
 
     @SuppressWarnings("ReferenceEquality") // snapshots share what has not changed
