@@ -16,7 +16,8 @@ import picocli.CommandLine.Mixin;
         name = "backup",
         description = {
             "Schedules encrypted backups of the cluster and the installer's files, and takes one.",
-            "Options that are left out keep their values. From now on the installer sends its files whenever it changes them."
+            "Options that are left out keep their values. From now on the installer sends its files"
+                    + " whenever it changes them."
         },
         footer = {
             "%nExamples:",

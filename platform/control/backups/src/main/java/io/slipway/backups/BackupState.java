@@ -16,8 +16,8 @@ record BackupState(
             new BackupRecord.Settings(Optional.empty(), "", ""),
             Optional.empty(),
             new BackupRecord.Results(0, Instant.EPOCH, Optional.empty(), Optional.empty()));
-    static final String PAUSED =
-            "scheduled backups are paused, because this cluster was restored under another name or in another folder and must not delete the backups of the original";
+    static final String PAUSED = "scheduled backups are paused, because this cluster was restored under another name or"
+            + " in another folder and must not delete the backups of the original";
 
     private static final Duration OVERDUE_MAX = Duration.ofMinutes(30);
     private static final Duration RETRY_MIN = Duration.ofMinutes(1);

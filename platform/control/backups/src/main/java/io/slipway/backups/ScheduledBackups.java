@@ -219,9 +219,8 @@ public final class ScheduledBackups {
 
     private static BackupSchedule schedule(BackupState state) {
         return state.schedule()
-                .orElseThrow(
-                        () -> new BackupException(
-                                "no backups are scheduled; begin with 'slipway backup schedule --to LOCATION --key-file FILE'"));
+                .orElseThrow(() -> new BackupException("no backups are scheduled; begin with"
+                        + " 'slipway backup schedule --to LOCATION --key-file FILE'"));
     }
 
     private <T> CompletableFuture<T> inStore(BackupSchedule schedule, Function<BackupStore, T> work) {

@@ -13,7 +13,8 @@ import picocli.CommandLine.Option;
         name = "schedule",
         description = {
             "Sets or changes the schedule of encrypted backups, and takes one.",
-            "Options that are left out keep their values. On a cluster from 'slipway install' use 'slipway install backup', which adds the installer's files."
+            "Options that are left out keep their values. On a cluster from 'slipway install' use"
+                    + " 'slipway install backup', which adds the installer's files."
         },
         footer = {
             "%nExamples:",

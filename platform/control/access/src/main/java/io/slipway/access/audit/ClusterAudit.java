@@ -28,8 +28,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One audit log for all masters: the shell of {@link AuditCore}. Each master writes its lines to its own files, and
- * copies them from there into the replicated log in batches. So no request waits for it, and lines from a time without a
- * leader, or from an earlier release, arrive later by the same way. Thread-safe.
+ * copies them from there into the replicated log in batches. So no request waits for it, and lines from a time without
+ * a leader, or from an earlier release, arrive later by the same way. Thread-safe.
  */
 public final class ClusterAudit implements EventLog, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterAudit.class);

@@ -26,8 +26,8 @@ import java.util.zip.GZIPOutputStream;
  * needs no key, and so tells damage from a wrong key.
  *
  * <p>The cipher is Tink's streaming AES-256-GCM with HKDF. Its key material is the X25519 secret of the two keys,
- * followed by the sealing key; the header is its associated data. The plaintext is gzip of: the number of parts (4), and
- * for each its name, length (4) and bytes.
+ * followed by the sealing key; the header is its associated data. The plaintext is gzip of: the number of parts (4),
+ * and for each its name, length (4) and bytes.
  */
 final class Envelope {
     static final long MAGIC = 0x534C_5750_5345_414CL; // SLWPSEAL

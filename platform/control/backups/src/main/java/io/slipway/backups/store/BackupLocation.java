@@ -32,7 +32,8 @@ public record BackupLocation(String address, String endpoint, String region, Str
         require(
                 isEndpoint(endpoint),
                 address
-                        + " needs --s3-endpoint with a URL without login and query, such as https://s3.eu-west-1.amazonaws.com or https://minio.example.com:9000");
+                        + " needs --s3-endpoint with a URL without login and query, such as"
+                        + " https://s3.eu-west-1.amazonaws.com or https://minio.example.com:9000");
         require(region.matches("[A-Za-z0-9-]{0,63}"), "--s3-region is '" + region + "', expected such as eu-west-1");
         require(
                 credentials.strip().matches("[!-~&&[^:]]+:\\S.*"),
