@@ -164,8 +164,8 @@ final class FakeCluster {
 
     /** As an agent of 0.1.0 answers. Each task uses half a CPU and 1 MiB. */
     private AgentReading reading(String agent) {
-        String task =
-                "{'source':'%s','statistics':{'timestamp':%s,'cpus_user_time_secs':%s,'mem_rss_bytes':1048576,'mem_limit_bytes':2097152}}";
+        String task = "{'source':'%s','statistics':{'timestamp':%s,'cpus_user_time_secs':%s,"
+                + "'mem_rss_bytes':1048576,'mem_limit_bytes':2097152}}";
         return AgentReading.parse(instances.stream()
                 .filter(one -> one.placed().hostname().equals(agent))
                 .map(one -> task.replace('\'', '"')
