@@ -211,7 +211,7 @@ abstract class UiJourneys extends UiPart {
 
         ui.click("Follow the release");
         ui.sees("gets 20 % of the requests");
-        ui.sees("Ready instances");
+        ui.sees("Old beside new");
         ui.inspect("release");
         ui.ask("Promote fully");
         ui.confirm("Promote fully");

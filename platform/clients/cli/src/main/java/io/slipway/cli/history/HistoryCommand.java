@@ -1,6 +1,7 @@
 package io.slipway.cli.history;
 
 import io.slipway.cli.command.CommandException;
+import io.slipway.cli.command.PastTime;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.release.Releases;
@@ -60,7 +61,8 @@ public final class HistoryCommand extends ApiCommand {
         if (!node.isEmpty() && !(service.isEmpty() && release.isEmpty())) {
             throw CommandException.usage("--node shows all tasks of a node; leave out SERVICE and --release");
         }
-        History.Chart chart = read(new History.Range(since, until, points != null ? points : json() ? 400 : 60));
+        History.Chart chart = read(new History.Range(
+                time("--since", since), time("--until", until), points != null ? points : json() ? 400 : 60));
         if (json()) {
             terminal().json(chart.json());
         } else {
@@ -68,6 +70,13 @@ public final class HistoryCommand extends ApiCommand {
                     .lines()
                     .forEach(terminal()::line);
         }
+    }
+
+    /** A span is left to the master, whose clock the history has. */
+    private static String time(String option, String text) {
+        return text.matches("|\\d{1,9}[smhd]")
+                ? text
+                : PastTime.absolute(option, text).toString();
     }
 
     private History.Chart read(History.Range range) {

@@ -59,7 +59,7 @@ public final class Tally {
         }
         memoryBytes += bytes;
         double share = (double) bytes / Math.max(1, limitBytes);
-        if (share > fullness) {
+        if (share >= fullness) {
             fullness = share;
             point.set(Field.TASK_MEMORY, units(bytes)).set(Field.TASK_LIMIT, units(limitBytes));
         }
