@@ -382,6 +382,7 @@ public final class Components {
     private static HttpHandler logSearch(Wiring.Context context) {
         return new LogSearchApi(
                 context.shared().master()::view,
+                context.shared().master()::agent,
                 context.agents()::find,
                 context.base().process().clock());
     }

@@ -13,6 +13,7 @@ import io.slipway.json.Json;
 import io.slipway.json.JsonCodec;
 import io.slipway.json.JsonException;
 import io.slipway.master.view.MasterView;
+import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.TaskOwner;
 import io.slipway.mesosapi.agent.AgentInfo;
 import io.slipway.replication.NotLeadingException;
@@ -43,10 +44,12 @@ import java.util.stream.Stream;
  * {@code GET /slipway/v1/logs} returns the newest matching lines; {@code POST} with the cursor of an answer returns
  * those after it. The master keeps nothing between them. Thread-safe.
  *
+ * @param registered finds an agent without a snapshot of the cluster
  * @param agents finds the API of a registered agent
  */
 public record LogSearchApi(
         Supplier<CompletableFuture<MasterView>> cluster,
+        Function<AgentId, CompletableFuture<Optional<AgentInfo>>> registered,
         Function<AgentInfo, CompletionStage<Optional<HttpHandler>>> agents,
         Clock clock)
         implements HttpHandler {
@@ -69,13 +72,14 @@ public record LogSearchApi(
                     HttpResponse.message(request.path().equals(PATH) ? 405 : 404, "expected GET or POST of " + PATH));
         }
         Search search;
+        Optional<AgentId> only;
         try {
             search = new Search(LogParameters.read(request.query(), clock.now()), cursor(request));
+            only = request.query().first("agent").map(AgentId::new);
         } catch (IllegalArgumentException e) {
             return CompletableFuture.completedStage(HttpResponse.message(400, String.valueOf(e.getMessage())));
         }
-        return cluster.get()
-                .thenComposeAsync(view -> search.run(view, request.query().first("agent")), Blocking.THREADS)
+        return search.run(only)
                 .<HttpResponse>thenApply(page -> HttpResponse.json(200, JsonCodec.PLAIN.bytes(page)))
                 .exceptionally(failure -> {
                     if (Failures.cause(failure) instanceof NotLeadingException) {
@@ -113,8 +117,22 @@ public record LogSearchApi(
             this.answers = new MergedAnswers(query.limit(), cursor, clock.now());
         }
 
+        /** Commands poll each stream of each task at its agent, and a snapshot copies all tasks of the cluster. */
+        CompletableFuture<LogPage> run(Optional<AgentId> only) {
+            return only.map(registered)
+                    .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()))
+                    .thenComposeAsync(
+                            known -> known.isPresent()
+                                    ? ask(known.get(), Math.max(1, query.limit()))
+                                            .thenApply(done -> answers.page())
+                                    : cluster.get()
+                                            .thenComposeAsync(
+                                                    view -> run(view, only.map(AgentId::value)), Blocking.THREADS),
+                            Blocking.THREADS);
+        }
+
         /** Masters forget ended tasks, so a search asks all agents. New lines only come from tasks that they know. */
-        CompletableFuture<LogPage> run(MasterView view, Optional<String> only) {
+        private CompletableFuture<LogPage> run(MasterView view, Optional<String> only) {
             Set<String> likely = only.map(Set::of).orElseGet(() -> agentsWithTasks(view));
             Map<String, AgentInfo> present = new HashMap<>();
             Map<String, String> absent = new HashMap<>();

@@ -33,6 +33,7 @@ class LogSearchApiTest {
     private final Map<String, HttpResponse> answers = new ConcurrentHashMap<>();
     private final Map<String, LogQuery> asked = new ConcurrentHashMap<>();
     private final List<Registry.Unreachable> unreachable = new ArrayList<>();
+    private int snapshots;
 
     private static AgentInfo info(String name) {
         return new AgentInfo(new AgentId(name), name, 5051, Resources.EMPTY, Attributes.NONE, "0.1.0");
@@ -76,7 +77,12 @@ class LogSearchApiTest {
                 Maintenance.NONE,
                 List.of());
         LogSearchApi api = new LogSearchApi(
-                () -> CompletableFuture.completedFuture(view),
+                () -> {
+                    snapshots++;
+                    return CompletableFuture.completedFuture(view);
+                },
+                id -> CompletableFuture.completedFuture(
+                        Optional.of(info(id.value())).filter(any -> answers.containsKey(id.value()))),
                 agent -> CompletableFuture.completedStage(Optional.of(request -> {
                     asked.put(agent.hostname(), JsonCodec.PLAIN.read(request.body(), LogQuery.class));
                     return CompletableFuture.completedStage(answers.get(agent.hostname()));
@@ -126,6 +132,21 @@ class LogSearchApiTest {
         assertThat(follow(failed).lines()).extracting(LogLine::text).containsExactly("a2");
         assertThat(asked).containsOnlyKeys("a");
         assertThat(asked.get("a").cursor()).contains(first.cursor().of("a"));
+    }
+
+    @Test
+    void oneRegisteredAgentIsAskedWithoutASnapshotOfTheCluster() {
+        has("a", false, 1);
+        has("b", false, 2);
+        assertThat(search("agent=a&task=task").lines())
+                .extracting(LogLine::text)
+                .containsExactly("a1");
+        assertThat(snapshots).isZero();
+
+        unreachable.add(new Registry.Unreachable(info("e"), time.now()));
+        assertThat(search("agent=e&task=task").unsearched())
+                .extracting(LogResult.Gap::cause)
+                .containsExactly("unreachable");
     }
 
     @Test
