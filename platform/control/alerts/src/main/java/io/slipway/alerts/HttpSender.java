@@ -2,6 +2,7 @@ package io.slipway.alerts;
 
 import io.slipway.alerts.message.Message;
 import io.slipway.alerts.state.Receiver;
+import io.slipway.http.paths.PathSegments;
 import io.slipway.http.tls.TlsContexts;
 import io.slipway.runtime.loop.Blocking;
 import io.slipway.runtime.pem.Pem;
@@ -31,6 +32,7 @@ public final class HttpSender implements Sender {
     public static final Duration LIMIT = Duration.ofSeconds(10);
 
     private static final int EXCERPT_BYTES = 200;
+    private static final String REDIRECTED = "it redirects elsewhere; give the final URL";
 
     private final Clock clock;
     private final Duration limit;
@@ -71,6 +73,10 @@ public final class HttpSender implements Sender {
             }
         });
         try (InputStream body = response.body()) {
+            if (!PathSegments.of(response.uri().getRawPath())
+                    .equals(PathSegments.of(message.url().getRawPath()))) {
+                return Result.unanswered(REDIRECTED); // such as to a login page, whose 200 means nothing
+            }
             int status = response.statusCode();
             String excerpt = status < 300 ? "" : new String(body.readNBytes(EXCERPT_BYTES), StandardCharsets.UTF_8);
             return new Result(
@@ -101,7 +107,7 @@ public final class HttpSender implements Sender {
             } else if (cause instanceof SSLException) {
                 return "TLS fails; if its certificate is from a private authority, give that with --ca-file";
             } else if (cause instanceof WebClient.RedirectException) {
-                return "it redirects elsewhere; give the final URL";
+                return REDIRECTED;
             }
         }
         return failure instanceof ConnectException

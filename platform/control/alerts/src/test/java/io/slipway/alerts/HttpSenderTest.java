@@ -61,6 +61,12 @@ class HttpSenderTest {
             exchange.getResponseBody().write("no\ns3cret".getBytes(StandardCharsets.UTF_8));
             exchange.close();
         });
+        server.createContext("/guarded", exchange -> {
+            exchange.getRequestBody().readAllBytes();
+            exchange.getResponseHeaders().add("Location", "/login?200");
+            exchange.sendResponseHeaders(302, -1);
+            exchange.close();
+        });
         server.start();
         try {
             int port = server.getAddress().getPort();
@@ -73,6 +79,8 @@ class HttpSenderTest {
             assertThat(sender.send(test(closed, "/s3cret")).join().reason())
                     .isEqualTo("the leading master cannot connect to it");
             assertThat(requests).hasSize(3).containsOnly("Bearer t0ken firing");
+            assertThat(sender.send(test(port, "/guarded")).join())
+                    .isEqualTo(Sender.Result.unanswered("it redirects elsewhere; give the final URL"));
         } finally {
             server.stop(0);
         }
