@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class OtlpReceiver implements Receiver {
     private static final int ANSWER_BYTES_MAX = 1 << 16;
     private static final int REASON_MAX = 200;
+    private static final int KEY_MIN = 4;
 
     private final URI url;
     private final ForwardSettings settings;
@@ -90,7 +91,7 @@ final class OtlpReceiver implements Receiver {
         return client.send(request.build(), Retry.NEVER, () -> {});
     }
 
-    private static Optional<Rejection> partialSuccess(byte[] answer) {
+    private Optional<Rejection> partialSuccess(byte[] answer) {
         try {
             JsonNode partial = Json.parse(answer).path("partialSuccess");
             return Optional.of(new Rejection(
@@ -102,7 +103,12 @@ final class OtlpReceiver implements Receiver {
         }
     }
 
-    private static String shortened(String text) {
+    /** Everybody can read the cause of a problem, and servers quote the keys that they refuse. */
+    private String shortened(String answer) {
+        String text = settings.headers().stream()
+                .flatMap(header -> Stream.of(header.getValue().split(" ")))
+                .filter(word -> word.length() >= KEY_MIN)
+                .reduce(answer, (rest, key) -> rest.replace(key, "***"));
         return EscapedText.line(
                 text.substring(0, Math.min(REASON_MAX, text.length())).strip());
     }

@@ -141,7 +141,7 @@ class ForwarderTest {
     @Test
     void otlpWaitsForARightLoginAndSkipsWhatIsRejected() throws IOException {
         Queue<HttpResponse> answers = new ConcurrentLinkedQueue<>(List.of(
-                HttpResponse.text(401, "who?"),
+                HttpResponse.text(401, "who is s3cret?"),
                 HttpResponse.json(200, "{}"),
                 HttpResponse.text(413, ""),
                 HttpResponse.text(400, "too old"),
@@ -152,14 +152,14 @@ class ForwarderTest {
             return CompletableFuture.completedStage(answers.remove());
         })) {
             ForwardSettings settings = new ForwardSettings(
-                    Optional.empty(), Optional.empty(), List.of(Map.entry("X-Key", "k")), Optional.empty());
+                    Optional.empty(), Optional.empty(), List.of(Map.entry("X-Key", "Key s3cret")), Optional.empty());
             Forwarder forwarder =
                     forwarder(new OtlpReceiver(URI.create("http://127.0.0.1:" + server.port()), settings, "node"));
             node.write(WEB, "stderr", "Größe\n");
-            assertThatThrownBy(forwarder::round).hasMessage("status 401 who?");
+            assertThatThrownBy(forwarder::round).hasMessage("status 401 who is ***?");
             forwarder.round();
             assertThat(requests.get(1).path()).isEqualTo("/v1/logs");
-            assertThat(requests.get(1).headers().first("X-Key")).contains("k");
+            assertThat(requests.get(1).headers().first("X-Key")).contains("Key s3cret");
             assertThat(Json.parse(requests.get(1).body()))
                     .isEqualTo(Json.parse(
                             """
