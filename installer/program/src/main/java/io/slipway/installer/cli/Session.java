@@ -165,7 +165,7 @@ final class Session implements AutoCloseable {
     void grow(ReleaseArchive release) {
         List<HostSpec> added = addedMasters();
         if (!added.isEmpty()) {
-            new LostState(running()).check();
+            new LostState(running()).checkWithout(added);
             new MasterGrowth(running(), added).run(replacing(release));
             saveMasters();
         }

@@ -9,6 +9,7 @@ import io.slipway.installer.steps.Ownership;
 import io.slipway.installer.steps.RestoreSteps;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -34,10 +35,18 @@ public final class LostState {
 
     /** Masters that cannot be reached are left to other checks. @throws RolloutException if the state is lost */
     public void check() {
-        Map<HostSpec, RestoreSteps.Remains> masters = survey(setting.inventory().masters());
+        checkWithout(List.of());
+    }
+
+    /** As {@link #check}, before these masters join: they have had no state to lose. */
+    public void checkWithout(List<HostSpec> joining) {
+        List<HostSpec> members = setting.inventory().masters().stream()
+                .filter(host -> !joining.contains(host))
+                .toList();
+        Map<HostSpec, RestoreSteps.Remains> masters = survey(members);
         long withState =
                 masters.values().stream().filter(RestoreSteps.Remains::hasLog).count();
-        if (masters.size() == setting.inventory().masters().size() && withState * 2 < masters.size() && hasRun()) {
+        if (masters.size() == members.size() && withState * 2 < masters.size() && hasRun()) {
             throw refusal(withState == 0 ? "none of the masters has its state" : "most masters have lost their state");
         }
         Optional<HostSpec> running = masters.entrySet().stream()

@@ -83,6 +83,17 @@ class MasterRestoreTest {
     }
 
     @Test
+    void mastersThatAreAboutToJoinHaveLostNothing() throws IOException {
+        MasterReplacement.Setting three = setting(ONE.replace("m1", "m1, m2, m3"));
+        Runnable check = () ->
+                new LostState(three).checkWithout(three.inventory().masters().subList(1, 3));
+        write("a1", "var/lib/slipway/agent/agents/0/meta/agent.json", "");
+        assertThatThrownBy(check::run).hasMessageContaining("none of the masters");
+        write("m1", HOME + "log/format", "slipway-log 1");
+        check.run();
+    }
+
+    @Test
     void aMasterThatBeganAnEmptyLogIsRefusedAndRestored() throws IOException {
         write("m1", HOME + "log/format", "slipway-log 2");
         LostState lost = new LostState(setting(ONE));
