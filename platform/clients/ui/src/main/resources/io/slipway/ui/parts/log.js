@@ -34,7 +34,7 @@ function row(line, { pattern, times, names }) {
   const name = names && html`<i title="${line.task} on ${line.node}">${names[line.task] ?? shortName(line.task)}</i>`;
   const stream = line.stream === 'stderr' && html`<i class="stream">stderr</i>`;
   const text = colours(line.text).map(part => html`<span class=${part.style}>${marked(part.text, pattern)}</span>`);
-  return html`<span key=${keyOf(line)} class=${line.stream}>${times && stamp(line)}${name}${stream}${text}</span>`;
+  return html`<span key=${keyOf(line)} class=${stream ? 'stderr' : ''}>${times && stamp(line)}${name}${stream}${text}</span>`;
 }
 
 const Check = ({ label, on, set }) => html`
