@@ -13,6 +13,7 @@ import io.slipway.installer.steps.PatchSteps;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -156,6 +157,7 @@ final class HostPatch {
                         .filter(time -> setting.clock().nanoTime() - begin >= time.toNanos())
                         .isPresent();
                 stop(client, late ? before.ordinaryTasks(address) : before.tiedTasks(address), stopped);
+                stopPods(client, before.tiedPodInstances(address), stopped);
                 Optional<Node> now = cluster.agent(client, host);
                 return now.filter(HostPatch::isDrained).isPresent()
                         ? Optional.empty()
@@ -181,6 +183,15 @@ final class HostPatch {
             client.apps().kill(fresh);
             stopped.addAll(fresh);
         }
+    }
+
+    private static void stopPods(SlipwayClient client, Map<String, String> instances, Set<String> stopped) {
+        instances.forEach((instance, pod) -> {
+            if (!stopped.contains(instance)) {
+                client.pods().kill(pod, instance);
+                stopped.add(instance);
+            }
+        });
     }
 
     private void activate() {

@@ -2,6 +2,7 @@ package io.slipway.installer.patch;
 
 import io.slipway.client.App;
 import io.slipway.client.Pod;
+import io.slipway.client.PodInstance;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.Task;
 import java.util.List;
@@ -45,14 +46,31 @@ record Workloads(List<App> apps, List<Task> tasks, List<Pod> pods) {
         return taskIds(host, Workloads::hasVolumes);
     }
 
+    /** The instances of pods on a host that cannot leave their volumes, each with the id of its pod. */
+    Map<String, String> tiedPodInstances(String host) {
+        Map<String, String> tied = new TreeMap<>();
+        podsWithVolumes()
+                .forEach(pod -> pod.instanceList().stream()
+                        .filter(one -> one.host().equals(host))
+                        .forEach(one -> tied.put(one.id(), pod.id())));
+        return tied;
+    }
+
     /** The tasks on a host, but for those of apps on every node, which a drain stops last. */
     List<String> ordinaryTasks(String host) {
         return taskIds(host, app -> !app.json().get("coverage").isObject());
     }
 
-    /** The apps that only run on this host, and stop before a replacement runs. */
+    /** The apps and pods that only run on this host, and stop before a replacement runs. */
     List<String> interrupted(String host) {
-        return apps(host)
+        Stream<String> tied = podsWithVolumes()
+                .filter(pod -> pod.instanceList().stream()
+                        .map(PodInstance::host)
+                        .filter(one -> !one.isEmpty())
+                        .collect(Collectors.toSet())
+                        .equals(Set.of(host)))
+                .map(Pod::id);
+        Stream<String> alone = apps(host)
                 .filter(app -> hasVolumes(app)
                         || app.json()
                                         .at("upgradeStrategy", "minimumHealthCapacity")
@@ -61,8 +79,8 @@ record Workloads(List<App> apps, List<Task> tasks, List<Pod> pods) {
                 .map(App::id)
                 .filter(id -> tasks.stream()
                         .noneMatch(
-                                task -> task.appId().equals(id) && !task.host().equals(host)))
-                .toList();
+                                task -> task.appId().equals(id) && !task.host().equals(host)));
+        return Stream.concat(alone, tied).toList();
     }
 
     /** For each app and pod on a host, how many instances serve in the whole cluster. */
@@ -107,6 +125,12 @@ record Workloads(List<App> apps, List<Task> tasks, List<Pod> pods) {
     private Stream<App> apps(String host) {
         Set<String> ids = tasks(host).map(Task::appId).collect(Collectors.toSet());
         return apps.stream().filter(app -> ids.contains(app.id()));
+    }
+
+    private Stream<Pod> podsWithVolumes() {
+        return pods.stream()
+                .filter(pod -> pod.definition().get("volumes").items().stream()
+                        .anyMatch(volume -> volume.get("persistent").isObject()));
     }
 
     private static int healthy(App app) {

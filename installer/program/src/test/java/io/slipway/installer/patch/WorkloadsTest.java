@@ -3,6 +3,7 @@ package io.slipway.installer.patch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.client.App;
+import io.slipway.client.Pod;
 import io.slipway.client.Task;
 import io.slipway.client.json.Json;
 import java.util.List;
@@ -18,6 +19,23 @@ class WorkloadsTest {
                 List.of(new App(app)),
                 List.of(new Task(Json.object().with("appId", "/web").with("host", "a1"))),
                 List.of());
+    }
+
+    private static Pod pod(String name, String volume) {
+        return new Pod(Json.parse("""
+            {"id":"/%1$s","spec":{"volumes":[%2$s]},
+             "instances":[{"agentHostname":"a1","id":"%1$s.1"}]}""".formatted(name, volume)));
+    }
+
+    @Test
+    void podsWithPersistentVolumesStopLikeApps() {
+        Workloads pods =
+                new Workloads(List.of(), List.of(), List.of(pod("db", "{\"persistent\":{}}"), pod("web", "{}")));
+
+        assertThat(pods.tiedPodInstances("a1")).isEqualTo(Map.of("db.1", "/db"));
+        assertThat(pods.interrupted("a1")).containsExactly("/db");
+        assertThat(pods.tiedPodInstances("a2")).isEmpty();
+        assertThat(pods.interrupted("a2")).isEmpty();
     }
 
     @Test

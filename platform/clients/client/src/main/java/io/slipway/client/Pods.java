@@ -52,6 +52,18 @@ public final class Pods {
                 pod.definition().get("version").text(""));
     }
 
+    /** Stops an instance, if it exists. The pod starts it again, with its volumes. */
+    public void kill(String id, String instance) {
+        try {
+            Json unused =
+                    api.send("DELETE", Paths.below(PODS, id) + "::instances/" + Paths.segment(instance), Json.MISSING);
+        } catch (ClientException e) {
+            if (e.status() != 404) {
+                throw e;
+            }
+        }
+    }
+
     /** Deletes a pod. */
     public Change remove(String id, boolean force) {
         return remove(id, force, false);
