@@ -17,7 +17,6 @@ import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,19 +24,17 @@ class FailoverTransportTest {
     @ParameterizedTest
     @CsvSource({"GET,true", "POST,false", "DELETE,false"})
     void onlyAReadIsRepeatedAfterItsMasterHasDied(String method, boolean repeated) throws IOException {
-        AtomicBoolean ready = new AtomicBoolean();
         try (ServerSocket dying = new ServerSocket(0, 5, InetAddress.getByName("127.0.0.1"))) {
-            HttpTransport first =
+            HttpTransport socket =
                     new UrlTransport(URI.create("http://127.0.0.1:" + dying.getLocalPort()), Optional.empty());
+            HttpTransport first = new WithoutPings(socket);
             // It knows no leader, so the request goes to the dying one, and then perhaps to the third.
             HttpTransport leaderless = new LoopbackTransport(request -> CompletableFuture.completedFuture(
                     new HttpResponse.Full(503, Headers.of("Retry-After", "1"), new byte[0])));
-            HttpTransport third = new LoopbackTransport(request -> ready.get()
-                    ? CompletableFuture.completedFuture(HttpResponse.empty(200))
-                    : new CompletableFuture<>());
+            HttpTransport third = new WithoutPings(
+                    new LoopbackTransport(request -> CompletableFuture.completedFuture(HttpResponse.empty(200))));
             FailoverTransport masters = new FailoverTransport(List.of(leaderless, first, third));
             assertThat(masters.preferred()).isZero();
-            ready.set(true);
             Daemons.start("dying", () -> dieAtARequest(dying));
 
             CompletableFuture<HttpResponse.Full> answer =
@@ -47,6 +44,19 @@ class FailoverTransportTest {
                             .exceptionally(failure -> 0)
                             .join())
                     .isEqualTo(repeated ? 200 : 0);
+        }
+    }
+
+    /** On a slow machine later masters are pinged too, which must not be the request that one dies at. */
+    private record WithoutPings(HttpTransport master) implements HttpTransport {
+        @Override
+        public CompletableFuture<HttpResponse.Full> send(HttpRequest request) {
+            return request.path().equals("/ping") ? new CompletableFuture<>() : master.send(request);
+        }
+
+        @Override
+        public StreamHandle stream(HttpRequest request, StreamListener listener) {
+            return master.stream(request, listener);
         }
     }
 
