@@ -116,6 +116,7 @@ final class CommandPage {
             return spec.name();
         }
         String above = spec.parent().positionalParameters().stream()
+                .filter(PositionalParamSpec::required)
                 .map(parameter -> " " + parameter.paramLabel())
                 .collect(Collectors.joining());
         return path(spec.parent()) + above + " " + spec.name();
@@ -153,7 +154,7 @@ final class CommandPage {
         List<String> rows = new ArrayList<>();
         spec.positionalParameters().stream()
                 .filter(one -> !one.hidden())
-                .forEach(one -> rows.add(row("`" + one.paramLabel() + "`", one)));
+                .forEach(one -> rows.add(row("`" + one.paramLabel().replace("|", "\\|") + "`", one)));
         own(spec).forEach(one -> rows.add(row(names(one), one)));
         rows(rows);
     }
