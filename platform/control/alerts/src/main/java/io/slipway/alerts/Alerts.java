@@ -127,10 +127,12 @@ public final class Alerts {
         return shell.submit((state, now) -> decision(List.of(change.apply(state, now))));
     }
 
-    /** Sends a test at once, beside the alerts that wait. */
+    /** Sends a test at once, beside the alerts that wait. Its result counts like that of any request. */
     public CompletableFuture<Sender.Result> test(String name) {
         return shell.<Message>submit((state, now) -> Decision.reply(Message.test(origin, state.receiver(name), now)))
-                .thenCompose(sender::send);
+                .thenCompose(message -> sender.send(message)
+                        .thenCompose(result -> shell.submit((state, now) ->
+                                new Decision<>(outcome(message.receiver(), 0, result), List.of(), result))));
     }
 
     private Decision<AlertRecord, Runnable, Boolean> decision(List<AlertRecord> records) {
@@ -194,12 +196,14 @@ public final class Alerts {
                         result.isAccepted() ? "accepted" : "failed");
         if (pace.equals(paces.get(receiver.name()))) {
             pace.end(result, context.clock().nanoTime());
-            write(
-                    result.isAccepted()
-                            ? core.accepted(receiver, upTo)
-                            : core.failed(
-                                    receiver, result.reason(), context.clock().now()));
+            write(outcome(receiver, upTo, result));
         }
+    }
+
+    private List<AlertRecord> outcome(Receiver receiver, long upTo, Sender.Result result) {
+        return result.isAccepted()
+                ? core.accepted(receiver, upTo)
+                : core.failed(receiver, result.reason(), context.clock().now());
     }
 
     private final class Role implements Shell.LeadershipListener<AlertsCore> {

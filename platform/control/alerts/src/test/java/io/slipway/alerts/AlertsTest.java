@@ -96,6 +96,22 @@ class AlertsTest {
     }
 
     @Test
+    void failedTestCountsUntilASuccessOrANewUrl() {
+        cluster.add("ops", "");
+        cluster.down.add("ops");
+        cluster.call(424, "POST", "/receivers/ops/test", "");
+        assertThat(cluster.call(200, "PATCH", "/receivers/ops", "{'fallback':true}"))
+                .contains("failing");
+        assertThat(cluster.call(200, "PATCH", "/receivers/ops", "{'url':'https://new.example/'}"))
+                .contains("active");
+
+        cluster.call(424, "POST", "/receivers/ops/test", "");
+        cluster.down.clear();
+        cluster.call(200, "POST", "/receivers/ops/test", "");
+        assertThat(cluster.call(200, "GET", "", "")).contains("active");
+    }
+
+    @Test
     void stormLargerThanTheOutboxArrivesInFewRequests() {
         cluster.add("chat", ",'type':'slack'");
         cluster.add("hook", "");

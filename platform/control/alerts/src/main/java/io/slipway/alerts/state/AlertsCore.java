@@ -163,7 +163,14 @@ public final class AlertsCore implements Core<AlertRecord> {
             outboxes.merge(
                     set.receiver().name(),
                     new Outbox(set.receiver(), Map.of(), List.of(), Optional.empty()),
-                    (old, empty) -> new Outbox(set.receiver(), old.open(), old.waiting(), old.failure()));
+                    (old, empty) -> new Outbox(
+                            set.receiver(),
+                            old.open(),
+                            old.waiting(),
+                            old.failure()
+                                    .filter(any -> old.receiver()
+                                            .address()
+                                            .equals(set.receiver().address()))));
         } else if (record instanceof AlertRecord.ReceiverRemoved removed) {
             outboxes.remove(removed.name());
         } else if (record instanceof AlertRecord.SilenceSet set) {

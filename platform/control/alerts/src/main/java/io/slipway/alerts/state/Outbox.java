@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  *
  * @param open by the ids of problems whose end it is owed: the last alert about each
  * @param waiting the alerts that it has not accepted yet, oldest first
- * @param failure present from a failed request until one succeeds
+ * @param failure present from a failed request until one succeeds, or the address changes
  */
 public record Outbox(Receiver receiver, Map<String, Alert> open, List<Alert> waiting, Optional<Failure> failure) {
     /** A restart of a receiver is not worth an alert. */
