@@ -19,7 +19,7 @@ rm "$config"
 
 token=${SLIPWAY_ACCOUNT_TOKEN:-${SLIPWAY_TOKEN:-}}
 login=
-[ -z "$token" ] || login="authorization: {credentials: '$token'}"
+[ -z "$token" ] || login="authorization: {type: Bearer, credentials: '$token'}"
 
 cluster=${SLIPWAY_URL%/}
 cat >&8 <<CONFIG

@@ -592,7 +592,7 @@ class ContainersSystemTest {
                 () -> slipway.json("/service/monitoring/prometheus/api/v1/query?query=sum(up)%3E2")
                         .at("/data/result")
                         .get(0));
-        cli("package", "uninstall", "monitoring", "--wipe", "--yes");
+        cli("package", "uninstall", "monitoring", "--wipe");
     }
 
     @Test

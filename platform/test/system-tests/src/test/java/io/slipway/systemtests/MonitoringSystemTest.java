@@ -156,7 +156,7 @@ class MonitoringSystemTest {
             assertThat(cluster.ask(HttpRequest.get("/service/monitoring/prometheus/api/v1/status/flags"))
                             .text())
                     .contains("\"storage.tsdb.retention.time\":\"90d\"");
-            cluster.cli("package", "uninstall", "monitoring", "--wipe", "--yes");
+            cluster.cli("package", "uninstall", "monitoring", "--wipe");
         }
     }
 
