@@ -102,8 +102,8 @@ final class TestImages {
     static void buildProgram(DockerEngine engine, String name, String program) {
         Path archive = pack(engine.folder().resolve(program + "-image"));
         String add = """
-                ldd "/usr/bin/$2" | grep -o '/[^ ]*' | xargs tar --append --dereference --file "$1" "/usr/bin/$2"
-                tar --append --no-recursion --file "$1" /tmp
+                cd "${1%/*}/root" && chmod 1777 tmp
+                ldd "/usr/bin/$2" | grep -o '/[^ ]*' | xargs cp -L --parents -t . "/usr/bin/$2" && tar -cf "$1" .
                 """;
         Commands.run("sh", "-ec", add, "add", archive.toString(), program);
         engine.docker(
