@@ -74,7 +74,7 @@ record Foundation(
         return process.component(name, events);
     }
 
-    /** Reaches the front door of a member of the log, as a node of the cluster; empty while its address is not known. */
+    /** Reaches a member's front door as a node of the cluster; empty while its address is not known. */
     Optional<HttpTransport> toMaster(String id) {
         return Optional.ofNullable(raft.doors().get(id))
                 .or(() -> leadership.url(id))

@@ -149,13 +149,12 @@ public final class ClusterHealth {
                             "has not registered with the new master yet; check that its machine and its network are"
                                     + " up")));
             view.unreachable()
-                    .forEach(
-                            agent -> all.add(
-                                    absent(
-                                            agent.info().id(),
-                                            agent.info(),
-                                            "has not responded since " + agent.since()
-                                                    + "; check that its machine and its network are up, or give it up with 'slipway node remove'")));
+                    .forEach(agent -> all.add(absent(
+                            agent.info().id(),
+                            agent.info(),
+                            "has not responded since " + agent.since()
+                                    + "; check that its machine and its network are up,"
+                                    + " or give it up with 'slipway node remove'")));
             return all;
         });
     }
