@@ -98,11 +98,11 @@ final class TestImages {
                 "import", "--change", "CMD [\"/redis-server\", \"--bind\", \"127.0.0.1\"]", archive.toString(), name);
     }
 
-    /** Builds an image of BusyBox and a program of this machine, which is its entry point and does not run as root. */
+    /** Builds an image of BusyBox and Debian's Prometheus or Alertmanager as its entry point, without root. */
     static void buildProgram(DockerEngine engine, String name, String program) {
         Path archive = pack(engine.folder().resolve(program + "-image"));
         String add = """
-                cd "${1%/*}/root" && chmod 1777 tmp
+                cd "${1%/*}/root" && chmod 1777 tmp && cp --parents /usr/share/prometheus/alertmanager/*.tmpl .
                 ldd "/usr/bin/$2" | grep -o '/[^ ]*' | xargs cp -L --parents -t . "/usr/bin/$2" && tar -cf "$1" .
                 """;
         Commands.run("sh", "-ec", add, "add", archive.toString(), program);
