@@ -14,8 +14,8 @@ final class TestHost {
 
     private final DockerEngine engine;
     private final String name;
-    private final String address;
     private final Path key;
+    private volatile String address;
 
     TestHost(DockerEngine engine, String name, String address, Path key) {
         this.engine = engine;
@@ -153,6 +153,14 @@ final class TestHost {
     void powerOn() {
         engine.docker("start", name);
         awaitReachable();
+    }
+
+    /** Starts the host again with the same disk and another address. */
+    void powerOnAt(String other) {
+        engine.docker("network", "disconnect", "hosts", name);
+        engine.docker("network", "connect", "--ip", other, "hosts", name);
+        address = other;
+        powerOn();
     }
 
     /** Changes the time that {@code date} reports by some seconds. Containers share the real clock. */

@@ -9,11 +9,14 @@ final class LongShares {
     /** The time for a share. A class that takes longer is a share by itself. */
     static final int SECONDS = 420;
 
+    /** A class that takes longer does not fit into a run of CI. Only {@code --long} runs it. */
+    static final int MAX_SECONDS = 1500;
+
     private LongShares() {}
 
     static List<List<TestClass>> of(List<TestClass> classes) {
         List<TestClass> longestFirst = classes.stream()
-                .filter(test -> test.longSeconds() > 0)
+                .filter(test -> test.longSeconds() > 0 && test.longSeconds() <= MAX_SECONDS)
                 .sorted(Comparator.comparingInt(TestClass::longSeconds)
                         .reversed()
                         .thenComparing(TestClass::name))

@@ -48,6 +48,8 @@ class SelectionTest {
     @Test
     void eachLongTestIsInOneShare() {
         assertThat(LongShares.of(ALL)).containsExactly(List.of(VERY_LONG), List.of(LONG, PARTLY_LONG));
+        assertThat(LongShares.of(List.of(system("Drill", 0, LongShares.MAX_SECONDS + 1, Trait.ONLY_LONG))))
+                .isEmpty();
     }
 
     @Test
