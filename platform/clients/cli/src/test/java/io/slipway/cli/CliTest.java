@@ -381,8 +381,8 @@ class CliTest {
         CommandRun tree = CommandRun.of(door, "status", "--url=" + door.url());
         assertThat(quick.out()).isEqualTo("Slipway 0.1.0 at " + door.url() + "\n" + """
             Nodes        1 of 1 active
-            CPUs         0.5 of 4 used
-            Memory       512 MiB of 8 GiB used
+            CPUs         0.5 of 4 booked
+            Memory       512 MiB of 8 GiB booked
             Apps         1, 1 task running
             Jobs         none
             Deployments  1 running

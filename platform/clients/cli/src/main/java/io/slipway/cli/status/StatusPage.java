@@ -77,9 +77,9 @@ public record StatusPage(
         long active = nodes.stream().filter(Node::active).count();
         terminal.line("Nodes        " + active + " of " + nodes.size() + " active");
         terminal.line(
-                "CPUs         " + Format.decimal(used("cpus")) + " of " + Format.decimal(total("cpus")) + " used");
+                "CPUs         " + Format.decimal(used("cpus")) + " of " + Format.decimal(total("cpus")) + " booked");
         terminal.line(
-                "Memory       " + Format.mebibytes(used("mem")) + " of " + Format.mebibytes(total("mem")) + " used");
+                "Memory       " + Format.mebibytes(used("mem")) + " of " + Format.mebibytes(total("mem")) + " booked");
         terminal.line("Apps         " + apps.size() + ", " + Format.count(running(), "task") + " running");
         if (!pods.isEmpty()) {
             terminal.line("Pods         " + pods.size() + ", " + Format.count(podsRunning(), "instance") + " running");
