@@ -24,14 +24,6 @@
         </dependency>
         <dependency>
             <groupId>io.slipway</groupId>
-            <artifactId>slipway-replication</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>io.slipway</groupId>
-            <artifactId>slipway-membership</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>io.slipway</groupId>
             <artifactId>slipway-master</artifactId>
         </dependency>
         <dependency>
@@ -41,10 +33,6 @@
         <dependency>
             <groupId>io.slipway</groupId>
             <artifactId>slipway-endpoints</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>io.slipway</groupId>
-            <artifactId>slipway-events</artifactId>
         </dependency>
         <dependency>
             <groupId>io.slipway</groupId>

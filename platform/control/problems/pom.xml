@@ -28,10 +28,6 @@
         </dependency>
         <dependency>
             <groupId>io.slipway</groupId>
-            <artifactId>slipway-membership</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>io.slipway</groupId>
             <artifactId>slipway-overview</artifactId>
         </dependency>
         <dependency>
@@ -49,10 +45,6 @@
         <dependency>
             <groupId>io.slipway</groupId>
             <artifactId>slipway-endpoints</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>io.slipway</groupId>
-            <artifactId>slipway-events</artifactId>
         </dependency>
         <dependency>
             <groupId>io.slipway</groupId>

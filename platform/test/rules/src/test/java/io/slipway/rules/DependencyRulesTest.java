@@ -85,11 +85,9 @@ class DependencyRulesTest {
                     "output master access routing ui membership replication mesosapi marathonapi json http runtime"),
             may(
                     "problems",
-                    "json http runtime replication membership overview master scheduler jobs endpoints events mesosapi marathonapi resources"),
+                    "json http runtime replication overview master scheduler jobs endpoints mesosapi marathonapi resources"),
             may("alerts", "json http runtime replication membership"),
-            may(
-                    "history",
-                    "json http runtime replication membership master scheduler endpoints events mesosapi marathonapi resources"),
+            may("history", "json http runtime master scheduler endpoints mesosapi marathonapi resources"),
             may("backups", "json http runtime replication membership jobs"),
             may("ui", "http"),
             may("universe.discovery", "client http runtime"),
@@ -317,7 +315,7 @@ class DependencyRulesTest {
         onlyIn("org.bouncycastle..", "io.slipway.certificates..", "io.slipway.universe.edge..");
         onlyIn("org.apache.sshd..", "io.slipway.installer.ssh..");
         onlyIn("org.eclipse.jetty..", "io.slipway.http.jetty..", "io.slipway.universe.controller..");
-        onlyIn("com.google.re2j..", "io.slipway.agent.logs.search..");
+        onlyIn("com.google.re2j..", "io.slipway.agent.logs.search..", "io.slipway.pipeline.timeseries.prometheus..");
         onlyIn("com.github.dockerjava..", "io.slipway.agent.container.docker..");
         onlyIn("picocli..", "io.slipway.cli..", "io.slipway.node.command..", "io.slipway.installer.cli..");
         onlyIn("com.github.mustachejava..", "io.slipway.packages.render..");

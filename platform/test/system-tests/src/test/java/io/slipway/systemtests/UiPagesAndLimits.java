@@ -49,6 +49,10 @@ abstract class UiPagesAndLimits extends UiPart {
         ui.page().locator(".log > .stderr").waitFor();
         ui.sees("2 lines of 1 task");
         ui.inspect("service-logs-search");
+        inspectEachPage();
+    }
+
+    private void inspectEachPage() {
         String pages = """
                 dashboard | | Read the log
                 services | services | Group with 4 services

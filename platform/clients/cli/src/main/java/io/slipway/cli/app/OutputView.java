@@ -149,8 +149,8 @@ public final class OutputView {
             throw switch (e.status()) {
                 case 400 -> CommandException.usage("--" + e.getMessage());
                 case 404 ->
-                    new CommandException(
-                            "this cluster's release cannot search output; upgrade it, or leave out --since, --until and --grep.");
+                    new CommandException("this cluster's release cannot search output; upgrade it,"
+                            + " or leave out --since, --until and --grep.");
                 default -> e;
             };
         }

@@ -58,8 +58,8 @@ final class LogParameters {
                     : OffsetDateTime.parse(text).toInstant();
         } catch (DateTimeParseException e) {
             throw new IllegalArgumentException(
-                    name + " '" + text
-                            + "': expected a time span such as 90s, 15m, 2h or 7d, or a time such as 2026-06-01T14:30:00Z",
+                    name + " '" + text + "': expected a time span such as 90s, 15m, 2h or 7d,"
+                            + " or a time such as 2026-06-01T14:30:00Z",
                     e);
         }
     }
