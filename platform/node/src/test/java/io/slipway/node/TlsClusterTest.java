@@ -331,4 +331,17 @@ class TlsClusterTest extends TlsCluster {
         await(() -> Stream.of("m1", "m2", "m3")
                 .allMatch(name -> Files.isDirectory(folder.resolve(name).resolve("history"))));
     }
+
+    @Test
+    void onlyMastersCopyTheHistory() {
+        HttpRequest list = HttpRequest.get("/slipway/v1/history/files");
+        HttpRequest put = HttpRequest.json("PUT", list.path() + "/1-1.v1", "");
+        for (URI door : doors) {
+            for (HttpRequest request : List.of(list, put, put.withHeaders(Headers.of("X-Forwarded-For", "loopback")))) {
+                assertThat(ask(door, user, request).text()).contains("Only masters");
+                assertThat(send(door, node("a2").context(MASTERS), request).text())
+                        .contains("Only masters");
+            }
+        }
+    }
 }

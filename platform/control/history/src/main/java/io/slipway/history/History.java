@@ -13,11 +13,13 @@ import io.slipway.runtime.loop.EventLoop;
 import io.slipway.runtime.loop.Failures;
 import io.slipway.runtime.metrics.Meter;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,8 +49,11 @@ public final class History {
     private final Trouble trouble = new Trouble(Duration.ofSeconds(40));
     private volatile boolean closed;
 
-    /** @param megabytes the budget of the folder; 0 switches the history off */
-    public record Config(Path folder, int megabytes) {}
+    /**
+     * @param megabytes the budget of the folder; 0 switches the history off
+     * @param tls whether masters can be told from other callers, by their certificates
+     */
+    public record Config(Path folder, int megabytes, boolean tls) {}
 
     private History(ComponentContext context, Config config, Sources sources, UsageFeed usage) {
         this.context = context;
@@ -73,7 +78,7 @@ public final class History {
         History history = new History(context, config, sources, usage);
         context.metrics().gauge("history.bytes", history.store::bytes);
         history.planAfter(Span.round(context.clock().now()));
-        return Started.serving(new HistoryApi(history.store, sources, context.clock()))
+        return Started.serving(new HistoryApi(history.store, sources, context.clock(), config.tls()))
                 .withHealth(history::health)
                 .withClose(history::close);
     }
@@ -115,11 +120,22 @@ public final class History {
             }
         } catch (IOException | RuntimeException e) {
             LOG.debug("a round of the history has failed", e);
-            failure = "cannot record the history in " + config.folder() + ": " + Failures.cause(e)
-                    + ". Charts have a gap; check the folder and its disk";
+            failure = explain(e, config.folder());
         }
         trouble.attempted(failure, context.clock().nanoTime());
         context.metrics().time("history.round", Duration.ofNanos(context.clock().nanoTime() - start));
+    }
+
+    static String explain(Exception failure, Path folder) {
+        Throwable cause = Failures.cause(failure);
+        if (failure instanceof IOException || failure instanceof UncheckedIOException) {
+            return "cannot record the history in " + folder + ": " + cause
+                    + ". Charts have a gap; check the folder and its disk";
+        }
+        return "cannot record the history: "
+                + (cause instanceof TimeoutException
+                        ? "this master did not list its agents in time. Charts have a gap; check its load"
+                        : cause + ". Charts have a gap");
     }
 
     private UnitHealth health() {

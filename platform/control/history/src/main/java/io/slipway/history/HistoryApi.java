@@ -13,6 +13,7 @@ import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.PathParameters;
+import io.slipway.http.Peer;
 import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Follower;
@@ -48,17 +49,23 @@ public final class HistoryApi implements HttpHandler {
 
     /** What it serves. */
     public static final Component COMPONENT = Component.of("history", PATH)
-            .serves("GET PUT", FILES + "/**", Need.NODE, "copies of the history between masters")
+            .serves(
+                    "GET PUT",
+                    FILES + "/**",
+                    Need.NODE,
+                    "copies of the history between masters; with TLS only for them")
             .serves("GET", PATH + "/**", Need.VIEW, "the last 24 hours")
             .followers("GET HEAD", CHARTS, Follower.READ)
             .shows(CHARTS, Shows.OWN);
 
     private static final Duration BEFORE_RELEASE = Duration.ofMinutes(5);
+    private static final String OWN_PROCESS = HttpRequest.get(FILES).remoteAddress();
     private static final int REQUESTS_MAX = 32;
 
     private final HistoryStore store;
     private final Sources sources;
     private final Clock clock;
+    private final boolean tls;
     private final Router router = new Router();
     private final Semaphore open = new Semaphore(REQUESTS_MAX);
 
@@ -66,7 +73,8 @@ public final class HistoryApi implements HttpHandler {
         HttpResponse run(HttpRequest request, PathParameters path) throws IOException;
     }
 
-    HistoryApi(HistoryStore store, Sources sources, Clock clock) {
+    HistoryApi(HistoryStore store, Sources sources, Clock clock, boolean tls) {
+        this.tls = tls;
         this.store = store;
         this.sources = sources;
         this.clock = clock;
@@ -99,12 +107,25 @@ public final class HistoryApi implements HttpHandler {
         return router.handle(request);
     }
 
+    /** A follower also shows its certificate when it forwards for a client, but then it adds that client's address. */
+    private static boolean isFromMaster(HttpRequest request) {
+        return request.peer().filter(peer -> peer.role() == Peer.Role.MASTER).isPresent()
+                && request.headers().all("X-Forwarded-For").stream().allMatch(OWN_PROCESS::equals);
+    }
+
+    private Action forMasters(Action action) {
+        return (request, path) -> !tls || isFromMaster(request)
+                ? action.run(request, path)
+                : HttpResponse.message(403, "Only masters may copy the history's files. Read " + PATH + "/cluster.");
+    }
+
     private void on(String method, String template, Action action) {
+        Action checked = template.startsWith(FILES) ? forMasters(action) : action;
         router.on(
                 method,
                 template,
                 (request, path) -> open.tryAcquire()
-                        ? CompletableFuture.supplyAsync(() -> answer(action, request, path), Blocking.THREADS)
+                        ? CompletableFuture.supplyAsync(() -> answer(checked, request, path), Blocking.THREADS)
                         : CompletableFuture.completedFuture(HttpResponse.message(
                                 503, "The history is busy with " + REQUESTS_MAX + " requests. Try again.")));
     }

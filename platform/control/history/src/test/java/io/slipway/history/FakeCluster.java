@@ -76,7 +76,8 @@ final class FakeCluster {
                         agent -> CompletableFuture.completedFuture(Optional.empty()),
                         this::traffic,
                         new LoopbackTransport(new Router())),
-                time);
+                time,
+                false);
     }
 
     RunSpec deploy() {

@@ -21,6 +21,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.SortedMap;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -199,5 +201,16 @@ class StoredHistoryTest {
                 .mapToObj(i -> new Mark(Span.time(i), i == 77 ? "deployment" : "failure", "/web", ""))
                 .toList();
         assertThat(Mark.thinned(marks, 10)).hasSize(11).contains(marks.get(0), marks.get(77), marks.get(499));
+    }
+
+    @Test
+    void onlyAFailureOfFilesIsBlamedOnTheDisk() {
+        assertThat(History.explain(new IOException("full"), folder)).contains(folder.toString(), "its disk");
+        assertThat(History.explain(new CompletionException(new TimeoutException()), folder))
+                .contains("its load")
+                .doesNotContain("disk");
+        assertThat(History.explain(new IllegalStateException("odd"), folder))
+                .contains("odd")
+                .doesNotContain("disk");
     }
 }

@@ -425,7 +425,10 @@ public final class Components {
         }
         return History.start(
                 base.shared(),
-                new History.Config(base.home().resolve("history"), megabytes),
+                new History.Config(
+                        base.home().resolve("history"),
+                        megabytes,
+                        base.config().tls().isPresent()),
                 new io.slipway.history.Sources(
                         scheduler.api()::isLeading,
                         scheduler::snapshot,
