@@ -161,4 +161,15 @@ class MasterTest {
         assertThat(none.exitCode()).isEqualTo(1);
         assertThat(none.err()).contains("cannot reach a cluster");
     }
+
+    @Test
+    void warnsOfAPlainBackupAndNamesAMistypedVerb() {
+        door.on("GET /system/v1/backup", http -> HttpResponse.text(200, "everything"));
+        String typo = folder.resolve("stauts").toString();
+        assertThat(CommandRun.of(door, "backup", typo).err()).contains("not encrypted", "'slipway backup status'");
+        assertThat(CommandRun.of(door, "backup", typo).err()).contains("already exists", "'slipway backup status'");
+        assertThat(CommandRun.of(door, "backup", typo + ".backup").err())
+                .contains("not encrypted")
+                .doesNotContain("Did you mean");
+    }
 }

@@ -5,12 +5,17 @@ import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.json.Json;
 import io.slipway.runtime.files.WholeFile;
+import io.slipway.runtime.words.Suggestions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** Writes the state of the cluster to a file. */
 @Command(
@@ -41,6 +46,9 @@ public final class BackupCommand extends ApiCommand {
     @Option(names = "--force", description = "Overwrite the file if it exists.")
     private boolean force;
 
+    @Spec
+    private @Nullable CommandSpec spec;
+
     BackupCommand(Context context) {
         super(context);
     }
@@ -52,7 +60,8 @@ public final class BackupCommand extends ApiCommand {
                     "name a FILE to write, or one of schedule, status, run, list, verify and fetch");
         }
         if (Files.exists(file) && !force) {
-            throw new CommandException("the file " + file + " already exists; name another file, or use --force");
+            throw new CommandException(
+                    "the file " + file + " already exists; name another file, or use --force." + verbHint());
         }
         byte[] bytes = client().masters().backup();
         try {
@@ -60,10 +69,20 @@ public final class BackupCommand extends ApiCommand {
         } catch (IOException e) {
             throw new CommandException("cannot write the backup to " + file + ": " + e.getMessage());
         }
+        terminal().note("The file " + file + " is not encrypted, and holds the cluster's secrets." + verbHint());
         if (json()) {
             terminal().json(Json.object().with("file", file.toString()).with("bytes", bytes.length));
         } else {
             terminal().line("Wrote the backup to " + file + " (" + bytes.length + " bytes).");
         }
+    }
+
+    /** A mistyped verb is taken for a file. */
+    private String verbHint() {
+        return Suggestions.nearest(
+                        String.valueOf(file.getFileName()),
+                        Objects.requireNonNull(spec).subcommands().keySet())
+                .map(verb -> " Did you mean 'slipway backup " + verb + "'?")
+                .orElse("");
     }
 }
