@@ -2,6 +2,7 @@ package io.slipway.backups;
 
 import io.slipway.backups.store.StoredBackup;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /** The records of scheduled backups in the log. Each replaces one part of the {@link BackupState}. */
@@ -38,8 +39,16 @@ sealed interface BackupRecord {
      * @param covered scheduled times up to here need no backup any more
      * @param last the newest verified backup
      * @param failure of the last run
+     * @param missed a time of an earlier schedule that still has no backup
+     * @param gaps those that may have files
      */
-    record Results(long runs, Instant covered, Optional<StoredBackup> last, Optional<Failure> failure)
+    record Results(
+            long runs,
+            Instant covered,
+            Optional<StoredBackup> last,
+            Optional<Failure> failure,
+            Optional<Instant> missed,
+            List<Gap> gaps)
             implements BackupRecord {
         @Override
         public BackupState applyTo(BackupState state) {
@@ -54,7 +63,9 @@ sealed interface BackupRecord {
                     outcome.backup().or(() -> last),
                     outcome.failure()
                             .map(message -> new Failure(
-                                    since, now, message, outcome.backup().isEmpty())));
+                                    since, now, message, outcome.backup().isEmpty())),
+                    missed.filter(any -> outcome.backup().isEmpty()),
+                    outcome.backup().isPresent() ? outcome.gaps() : gaps);
         }
     }
 
@@ -63,4 +74,18 @@ sealed interface BackupRecord {
      * @param retry false if the backup is good, and only old ones could not be deleted
      */
     record Failure(Instant since, Instant time, String message, boolean retry) {}
+
+    /**
+     * The time between two successive backups that the log knows of. Files from within it have a state that a restore
+     * has undone, which no later backup replaces.
+     */
+    record Gap(Instant after, Instant before) {
+        boolean has(String name, String series) {
+            return StoredBackup.parse(name, 0)
+                    .filter(file -> file.series().equals(series)
+                            && file.time().isAfter(after)
+                            && file.time().isBefore(before))
+                    .isPresent();
+        }
+    }
 }

@@ -7,8 +7,12 @@ import io.slipway.backups.store.BackupStore;
 import io.slipway.backups.store.StoredBackup;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,8 +22,8 @@ final class BackupRun {
 
     private BackupRun() {}
 
-    /** Has both parts if the backup is good, and old ones could not be deleted. */
-    record Outcome(Optional<StoredBackup> backup, Optional<String> failure) {}
+    /** Has a backup and a failure if the backup is good, and old ones could not be deleted. */
+    record Outcome(Optional<StoredBackup> backup, Optional<String> failure, List<BackupRecord.Gap> gaps) {}
 
     /** @throws BackupException if there is no good backup afterwards */
     static Outcome take(BackupStore store, BackupState state, byte[] plain, Instant time) {
@@ -35,12 +39,20 @@ final class BackupRun {
             discard(store, backup.name()); // it must not pass for the newest backup
             throw e;
         }
+        List<BackupRecord.Gap> gaps = new ArrayList<>(state.results().gaps());
+        gaps.add(new BackupRecord.Gap(
+                state.results().last().map(StoredBackup::time).orElse(Instant.EPOCH), backup.time()));
         try {
-            schedule.retention().expired(store.list().keySet(), backup).forEach(store::delete);
-            return new Outcome(Optional.of(backup), Optional.empty());
+            Set<String> names = new HashSet<>(store.list().keySet());
+            gaps.removeIf(gap -> names.stream().noneMatch(name -> gap.has(name, backup.series())));
+            names.removeIf(name -> gaps.stream().anyMatch(gap -> gap.has(name, backup.series())));
+            schedule.retention().expired(names, backup).forEach(store::delete);
+            return new Outcome(Optional.of(backup), Optional.empty(), gaps);
         } catch (BackupException e) {
             return new Outcome(
-                    Optional.of(backup), Optional.of("the backup is good, but old ones remain: " + e.getMessage()));
+                    Optional.of(backup),
+                    Optional.of("the backup is good, but old ones remain: " + e.getMessage()),
+                    gaps);
         }
     }
 

@@ -15,7 +15,8 @@ record BackupState(
     static final BackupState EMPTY = new BackupState(
             new BackupRecord.Settings(Optional.empty(), "", ""),
             Optional.empty(),
-            new BackupRecord.Results(0, Instant.EPOCH, Optional.empty(), Optional.empty()));
+            new BackupRecord.Results(
+                    0, Instant.EPOCH, Optional.empty(), Optional.empty(), Optional.empty(), List.of()));
     static final String PAUSED = "scheduled backups are paused, because this cluster was restored under another name or"
             + " in another folder and must not delete the backups of the original";
 
@@ -65,8 +66,8 @@ record BackupState(
         return failure.time().plusSeconds(Math.max(RETRY_MIN.toSeconds(), Math.min(RETRY_MAX.toSeconds(), lasting)));
     }
 
-    private Optional<Instant> due() {
-        return schedule().flatMap(schedule -> schedule.next(results.covered()));
+    Optional<Instant> due() {
+        return schedule().flatMap(schedule -> results.missed().or(() -> schedule.next(results.covered())));
     }
 
     Duration overdue(Instant now) {

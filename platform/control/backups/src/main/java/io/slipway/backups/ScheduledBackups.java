@@ -174,7 +174,9 @@ public final class ScheduledBackups {
                             results.runs(),
                             now,
                             results.last().filter(any -> own),
-                            results.failure().filter(any -> own && schedule.isPresent())));
+                            results.failure().filter(any -> own && schedule.isPresent()),
+                            it.state().due().filter(due -> own && schedule.isPresent() && due.isBefore(now)),
+                            results.gaps()));
         });
     }
 
@@ -271,7 +273,8 @@ public final class ScheduledBackups {
         return new BackupRun.Outcome(
                 Optional.empty(),
                 Optional.of("the backup failed on master " + cluster.master() + ": "
-                        + (cause instanceof BackupException ? cause.getMessage() : cause)));
+                        + (cause instanceof BackupException ? cause.getMessage() : cause)),
+                List.of());
     }
 
     private void ended(BackupRun.Outcome outcome) {

@@ -8,6 +8,7 @@ import io.slipway.backups.file.BackupKey;
 import io.slipway.backups.file.InstallerFiles;
 import io.slipway.backups.file.OpenedBackup;
 import io.slipway.backups.store.BackupStore;
+import io.slipway.backups.store.StoredBackup;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.replication.memory.MemoryDisk;
@@ -254,5 +255,34 @@ class ScheduledBackupsTest {
                 .doesNotContain("hidden", key.sealing().hex());
         files.put("other", new byte[1]);
         assertThat(send("GET", "/files/other", "").status()).isEqualTo(404);
+    }
+
+    @Test
+    void onlyAGoodBackupEndsBackupOld() {
+        fault = "truncates";
+        time.advance(HOUR.multipliedBy(2));
+        Problem old = backups.health().problems().get(1);
+        for (String body : List.of("{'keep':3}", "{'cron':'0 0 1 6 *'}")) {
+            assertThat(change(body).status()).isEqualTo(200);
+            failOver("prod", Duration.ZERO);
+            assertThat(backups.health().problems()).contains(old);
+        }
+        fault = "";
+        time.advance(Duration.ofMinutes(11));
+        assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void backupsThatAreNewerThanARestoredStateStay() {
+        time.advance(HOUR);
+        StoredBackup known = store.backups().get(0);
+        String newer = StoredBackup.of(known.time().plus(HOUR), known.series(), known.key(), 1)
+                .name();
+        files.put(newer, new byte[1]);
+        for (int leader = 0; leader < 2; leader++) {
+            failOver("prod", HOUR.multipliedBy(2));
+            time.advance(HOUR.multipliedBy(3));
+            assertThat(files).hasSize(3).containsKey(newer).doesNotContainKey(known.name());
+        }
     }
 }
