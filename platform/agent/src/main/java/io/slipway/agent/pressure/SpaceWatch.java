@@ -3,7 +3,9 @@ package io.slipway.agent.pressure;
 import io.slipway.agent.checkpoint.TaskRecord;
 import io.slipway.agent.machine.FolderSizes;
 import io.slipway.agent.volume.Volumes;
+import io.slipway.json.JsonCodec;
 import io.slipway.mesosapi.PersistentVolume;
+import io.slipway.runtime.files.WholeFile;
 import io.slipway.runtime.health.Space;
 import io.slipway.runtime.time.Clock;
 import java.io.IOException;
@@ -21,7 +23,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Measures the disks and persistent volumes of an agent, for its health. A volume is watched from its first task until
- * it is deleted, because the tasks of a full one may keep failing. Owner: the agent's loop.
+ * it is deleted, because the tasks of a full one may keep failing. A file has the latest results for the next agent
+ * process. Owner: the agent's loop.
  */
 public final class SpaceWatch {
     private static final Logger LOG = LoggerFactory.getLogger(SpaceWatch.class);
@@ -37,17 +40,60 @@ public final class SpaceWatch {
 
     private final Map<Path, Space> measured = new ConcurrentHashMap<>();
     private volatile List<Space> disks = List.of();
+    private final Path file;
+    private volatile Map<Path, Space> saved;
     private volatile long dueNanos;
     private CompletableFuture<?> ofDisks = CompletableFuture.completedFuture(null);
     private CompletableFuture<?> ofVolumes = CompletableFuture.completedFuture(null);
 
-    /** @param blocking for the file system */
+    /** By folder. */
+    record Saved(Map<String, Space> volumes) {}
+
+    /**
+     * Reads the results of the previous process.
+     *
+     * @param blocking for the file system
+     */
     public SpaceWatch(Volumes volumes, Executor blocking, Clock clock) {
         this.volumes = volumes;
         this.sizes = new FolderSizes(clock);
         this.blocking = blocking;
         this.clock = clock;
         this.dueNanos = clock.nanoTime();
+        this.file = volumes.work().resolve("volume-sizes.json");
+        this.saved = load(file);
+        watched.putAll(saved);
+        measured.putAll(saved);
+    }
+
+    private static Map<Path, Space> load(Path file) {
+        Map<Path, Space> found = new LinkedHashMap<>();
+        try {
+            if (Files.exists(file)) {
+                JsonCodec.PLAIN
+                        .read(Files.readAllBytes(file), Saved.class)
+                        .volumes()
+                        .forEach((folder, space) -> found.put(Path.of(folder), space));
+            }
+        } catch (IOException | RuntimeException e) {
+            LOG.warn("cannot read {}; volumes are measured from their next task on: {}", file, e.toString());
+        }
+        return found;
+    }
+
+    private void save() {
+        Map<Path, Space> now = Map.copyOf(measured);
+        if (now.equals(saved)) {
+            return;
+        }
+        Map<String, Space> byFolder = new LinkedHashMap<>();
+        now.forEach((folder, space) -> byFolder.put(folder.toString(), space));
+        try {
+            WholeFile.replace(file, WholeFile.PRIVATE, out -> out.write(JsonCodec.PLAIN.bytes(new Saved(byFolder))));
+            saved = now;
+        } catch (IOException e) {
+            LOG.debug("cannot write {}; the next measurement tries again", file, e);
+        }
     }
 
     /** Watches the volumes of a task from now on. */
@@ -76,7 +122,8 @@ public final class SpaceWatch {
             for (Map.Entry<Path, Space> one : Map.copyOf(watched).entrySet()) {
                 all = all.thenComposeAsync(done -> measure(one.getKey(), one.getValue()), blocking);
             }
-            ofVolumes = all.thenRun(() -> dueNanos = start + RESTRAINT * (clock.nanoTime() - start));
+            ofVolumes = all.thenRun(() -> dueNanos = start + RESTRAINT * (clock.nanoTime() - start))
+                    .thenRunAsync(this::save, blocking);
         }
         return CompletableFuture.allOf(ofDisks, ofVolumes);
     }

@@ -36,4 +36,19 @@ class SpaceWatchTest {
         watch.renew().join();
         assertThat(watch.spaces()).singleElement().matches(Space::isDisk);
     }
+
+    @Test
+    void aVolumeWithoutATaskIsStillWatchedAfterARestart(@TempDir Path work) throws IOException {
+        Path volume = Files.createDirectory(work.resolve("data"));
+        Files.writeString(work.resolve("volume-sizes.json"), "{damaged");
+        SpaceWatch first = new SpaceWatch(new Volumes(work), Runnable::run, new SimulatedTime());
+        first.watch(volume, new PersistentVolume("db#data", "data", 2), "db.1");
+        first.renew().join();
+
+        SpaceWatch next = new SpaceWatch(new Volumes(work), Runnable::run, new SimulatedTime());
+        assertThat(next.spaces()).containsExactly(first.spaces().get(1));
+        Files.delete(volume);
+        next.renew().join();
+        assertThat(next.spaces()).singleElement().matches(Space::isDisk);
+    }
 }
