@@ -22,12 +22,14 @@ import java.util.stream.Stream;
  * @param backingOff whether the next launch of one is delayed after a failure
  * @param waitReason why instances of one are not launched
  * @param open whether a problem is listed already
+ * @param leadingSince no instance could start while the masters were stopped
  */
 record AppProblems(
         Set<PathId> changing,
         Predicate<PathId> backingOff,
         Function<PathId, String> waitReason,
         Predicate<Problem> open,
+        Instant leadingSince,
         Instant now) {
     static final String SOURCE = "apps";
 
@@ -39,7 +41,7 @@ record AppProblems(
     private static final Duration STARTING = Duration.ofMinutes(10);
     private static final Duration STABLE = Duration.ofSeconds(10);
 
-    static AppProblems of(SchedulerSnapshot snapshot, Predicate<Problem> open, Instant now) {
+    static AppProblems of(SchedulerSnapshot snapshot, Predicate<Problem> open, Instant leadingSince, Instant now) {
         return new AppProblems(
                 snapshot.deploymentsByApp().keySet(),
                 id -> snapshot.delays().getOrDefault(id, Instant.MIN).isAfter(now),
@@ -47,6 +49,7 @@ record AppProblems(
                         .flatMap(item -> item.reasonsInWords().stream().findFirst())
                         .orElse("no node has offered room"),
                 open,
+                leadingSince,
                 now);
     }
 
@@ -75,7 +78,9 @@ record AppProblems(
         return app.since(State.WAITING, now.minus(WAITING)).map(since -> {
             String why = app.count(State.WAITING) + " cannot start: "
                     + waitReason.apply(app.spec().id());
-            return after(Duration.ZERO, problem(app, why, "show").withSince(since));
+            return after(
+                    now.isBefore(leadingSince.plus(WAITING)) ? WAITING : Duration.ZERO,
+                    problem(app, why, "show").withSince(since));
         });
     }
 

@@ -27,6 +27,7 @@ final class Inspector {
     private final ComponentContext context;
     private final ProblemSources sources;
     private final ProblemTracker tracker;
+    private final Instant started;
     private final Poll<JobsState> jobs;
     private final Poll<Inspection.Nodes> nodes;
 
@@ -34,6 +35,7 @@ final class Inspector {
         this.context = context;
         this.sources = sources;
         this.tracker = new ProblemTracker(inherited, context.clock().nanoTime());
+        this.started = context.clock().now();
         this.jobs = new Poll<>(context.loop(), sources.jobs(), any -> Duration.ZERO);
         this.nodes = new Poll<>(
                 context.loop(),
@@ -98,7 +100,7 @@ final class Inspector {
 
     private List<AppState> checkApps(SchedulerSnapshot snapshot, Instant now, List<Finding> found) {
         List<AppState> apps = AppState.all(snapshot);
-        AppProblems check = AppProblems.of(snapshot, tracker::isOpen, now);
+        AppProblems check = AppProblems.of(snapshot, tracker::isOpen, started, now);
         apps.forEach(app -> check.find(app).ifPresent(found::add));
         snapshot.releases().forEach(release -> ReleaseProblems.find(release).ifPresent(found::add));
         sources.balancers().get().stream().flatMap(RouteProblems::find).forEach(found::add);

@@ -44,6 +44,7 @@ class AppProblemsTest {
     private Set<PathId> changing = Set.of();
     private Instant configured = START;
     private Instant now = START;
+    private Instant leadingSince = START;
     private int wanted = 1;
 
     private Instance instance(Condition condition, @Nullable Boolean healthy) {
@@ -103,7 +104,8 @@ class AppProblemsTest {
         RunSpec spec = AppDefinition.of(ID).cmd("true").build().withVersion(configured, VersionInfo.at(configured));
         for (int i = 0; i < seconds; i++) {
             now = now.plusSeconds(1);
-            Optional<Finding> found = new AppProblems(changing, id -> true, id -> "no room", tracker::isOpen, now)
+            Optional<Finding> found = new AppProblems(
+                            changing, id -> true, id -> "no room", tracker::isOpen, leadingSince, now)
                     .find(AppState.of(spec, wanted, List.of(instances), failures));
             ProblemTracker.Changes changes = tracker.update(
                     found.stream().toList(),
@@ -215,5 +217,25 @@ class AppProblemsTest {
                         "0 of 1 ready; the health check fails on host",
                         "0 of 1 ready; it is down",
                         "0 of 1 ready; an instance is not ready 10 minutes after its start");
+    }
+
+    @Test
+    void tasksThatWereStoppedWithTheirAgentAreNoCrashLoop() {
+        wanted = 3;
+        Stream.of(all(Condition.RUNNING)).forEach(one -> crash(TaskState.TASK_KILLED));
+        pass(5, all(Condition.SCHEDULED));
+        pass(30, all(Condition.RUNNING));
+        assertThat(started).isEmpty();
+    }
+
+    @Test
+    void theTimeWithoutMastersDoesNotCountAsWaiting() {
+        Instance waiting = instance(Condition.SCHEDULED);
+        now = now.plus(Duration.ofHours(1));
+        leadingSince = now;
+        pass(19, waiting);
+        assertThat(started).isEmpty();
+        pass(2, waiting);
+        assertThat(started).hasSize(1);
     }
 }

@@ -48,11 +48,14 @@ public record Failure(
     }
 
     /**
-     * Whether it says something about this definition. A task that was lost with its agent does not, and neither does
-     * one of an earlier configuration: the change may have been the fix.
+     * Whether it says something about this definition. A task that was lost or stopped with its agent does not, and
+     * neither does one of an earlier configuration: the change may have been the fix.
      */
     public boolean countsAgainst(RunSpec spec) {
+        boolean stopped = state == TaskState.TASK_KILLED
+                && (reason == null || reason == TaskStatus.Reason.REASON_TASK_KILLED_DURING_LAUNCH);
         return !isPreemption()
+                && !stopped
                 && !OF_AGENTS.contains(Condition.of(state))
                 && !version.isBefore(spec.versionInfo().lastConfigChangeAt());
     }
