@@ -30,7 +30,7 @@ restore_backup() { # TOKEN RELEASE JAVA_HOME OPTION...
   JAVA_HOME=$java "$program" restore "$home.backup" --config "$R/etc/slipway/master.conf" "$@"
   status=$?
   rm -f "$home.backup"
-  [ $status = 0 ] && echo "$token" >"$home/restore-token" && sync "$home/restore-token"
+  [ $status = 0 ] && (umask 077; echo "$token" >"$home/restore-token") && sync "$home/restore-token"
 }
 
 restore_report() {
