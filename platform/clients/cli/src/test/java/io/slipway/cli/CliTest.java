@@ -197,6 +197,13 @@ class CliTest {
     }
 
     @Test
+    void removesTasksThatHaveNoDefinition() {
+        withPod().on("DELETE /v2/apps/later", 200, "{\"deploymentId\":\"d1\",\"version\":\"v\"}");
+        assertThat(CommandRun.of(door, "app", "remove", "later").out()).contains("Deleted app /later");
+        assertThat(CommandRun.of(door, "app", "remove", "/shop/crat").err()).contains("Did you mean '/shop/cart'?");
+    }
+
+    @Test
     void addsAnAppFromOneFile(@TempDir Path folder) throws Exception {
         String file =
                 Files.writeString(folder.resolve("a.json"), "{\"id\":\"/a\"}").toString();

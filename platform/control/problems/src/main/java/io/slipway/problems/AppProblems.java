@@ -53,6 +53,24 @@ record AppProblems(
                 now);
     }
 
+    /** One problem for each app or pod that a restore left running without a definition. */
+    static Stream<Finding> orphans(SchedulerSnapshot snapshot) {
+        return snapshot.instances().entrySet().stream()
+                .filter(app -> snapshot.root().runSpec(app.getKey()).isEmpty()
+                        && app.getValue().stream()
+                                .anyMatch(one -> one.isOrphan() && one.goal().stays()))
+                .map(app -> app.getKey().toString())
+                .map(id -> Problem.warning(
+                                "app-undefined",
+                                id,
+                                "the restored backup lacks it, so its tasks run without a definition and are not"
+                                        + " replaced; deploy it again, or stop them with 'slipway app remove " + id
+                                        + "'",
+                                "slipway deploy -f FILE")
+                        .withPath(id))
+                .map(problem -> after(Duration.ZERO, problem));
+    }
+
     Optional<Finding> find(AppState app) {
         return app.expected() <= 0
                 ? Optional.empty()

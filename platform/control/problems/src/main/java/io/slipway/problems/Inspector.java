@@ -102,6 +102,7 @@ final class Inspector {
         List<AppState> apps = AppState.all(snapshot);
         AppProblems check = AppProblems.of(snapshot, tracker::isOpen, started, now);
         apps.forEach(app -> check.find(app).ifPresent(found::add));
+        AppProblems.orphans(snapshot).forEach(found::add);
         snapshot.releases().forEach(release -> ReleaseProblems.find(release).ifPresent(found::add));
         sources.balancers().get().stream().flatMap(RouteProblems::find).forEach(found::add);
         return apps;

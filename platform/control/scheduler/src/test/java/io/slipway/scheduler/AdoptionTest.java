@@ -75,10 +75,13 @@ class AdoptionTest {
         replaceTasks(SchedulerApi.KillMode.WIPE);
         deploy("{'instances':3}");
         Set<String> before = volumes();
+        Set<String> running = tasks();
 
-        assertThat(restore(backup, "a1", "a2")).anyMatch(note -> note.contains("scaled from 3 to 2"));
+        assertThat(restore(backup, "a1", "a2"))
+                .anyMatch(note -> note.contains("keeps its 3 instances; the backup has 2"));
+        failOver();
+        assertThat(tasks()).isEqualTo(running);
         replaceTasks(SchedulerApi.KillMode.RESTART);
-        deploy("{'instances':3}");
 
         assertThat(volumes()).isEqualTo(before);
         assertThat(cluster.master.destroyed()).doesNotContainAnyElementsOf(before);
@@ -95,7 +98,7 @@ class AdoptionTest {
         deploy(DB);
         Set<String> later = volumes();
 
-        assertThat(restore(backup, "a1", "a2")).anyMatch(note -> note.contains("/app is not in the backup"));
+        assertThat(restore(backup, "a1", "a2")).anyMatch(note -> note.contains("/app was removed and added again"));
 
         assertThat(cluster.master.destroyed()).doesNotContainAnyElementsOf(later);
     }
@@ -108,6 +111,81 @@ class AdoptionTest {
         assertThat(restore(backup, "a1")).singleElement().asString().contains("adopted: 1");
 
         assertThat(tasks()).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aDeploymentInTheBackupDoesNotScaleDown(boolean volumes) {
+        deploy(volumes ? DB : WEB);
+        cluster.put("/app", "{'instances':3}");
+        MemoryDisk backup = cluster.backUp();
+        cluster.untilDone();
+        deploy("{'instances':5}");
+        Set<String> before = tasks();
+
+        restore(backup, "a1", "a2");
+        cluster.untilDone();
+
+        assertThat(tasks()).hasSize(5).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLaterAppRunsUntilItsDeploymentReplacesItStepByStep(boolean volumes) {
+        Set<String> before = orphans(volumes ? DB : WEB);
+        Set<String> data = volumes ? volumes() : Set.of();
+
+        cluster.put("/app", volumes ? DB : WEB);
+        cluster.until(() -> {
+            assertThat(cluster.running("/app")).isPositive();
+            return cluster.snapshot().deployments().isEmpty();
+        });
+
+        assertThat(tasks()).hasSize(2).doesNotContainAnyElementsOf(before);
+        assertThat(volumes ? volumes() : Set.of()).isEqualTo(data);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void removingALaterAppStopsItsTasks(boolean wipe) {
+        orphans(DB);
+        Set<String> data = volumes();
+
+        cluster.await(cluster.api().deleteApp(APP, wipe, TestCluster.PLAIN));
+        failOver();
+
+        assertThat(tasks()).isEmpty();
+        assertThat(Set.copyOf(cluster.master.destroyed())).isEqualTo(wipe ? data : Set.of());
+    }
+
+    @Test
+    void orphansKeepTheirVolumesWhenTheyEndOrGetADefinitionWithout() {
+        String first = orphans(DB).iterator().next();
+
+        cluster.await(cluster.api().killTasks(Set.of(first), SchedulerApi.KillMode.RESTART, TestCluster.PLAIN));
+        cluster.advance(Duration.ofMinutes(1));
+        assertThat(cluster.scheduler().snapshot().instances().get(APP)).hasSize(1);
+        deploy(WEB);
+
+        assertThat(cluster.master.destroyed()).isEmpty();
+    }
+
+    private Set<String> orphans(String json) {
+        cluster.put("/other", WEB);
+        cluster.untilDone();
+        MemoryDisk backup = cluster.backUp();
+        deploy(json);
+        Set<String> before = tasks();
+        assertThat(restore(backup, "a1", "a2")).anyMatch(note -> note.endsWith("slipway app remove /app"));
+        failOver();
+        assertThat(tasks()).isEqualTo(before);
+        return before;
+    }
+
+    private void failOver() {
+        cluster.takeSnapshots();
+        cluster.crashAndRestart();
+        cluster.advance(Duration.ofMinutes(20));
     }
 
     private MemoryDisk deploy(String json) {

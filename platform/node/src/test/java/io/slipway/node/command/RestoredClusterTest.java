@@ -103,7 +103,7 @@ class RestoredClusterTest {
         startAgent("127.0.0.3", 31200);
         await(() -> master.send(HttpRequest.get("/net/v1/endpoints")).join().status() == 200);
 
-        await(() -> get("/mesos/tasks").path("tasks").findValuesAsText("state").contains("TASK_KILLED"));
+        await(() -> get("/slipway/v1/problems").findValuesAsText("id").contains("app-undefined:/later"));
         send("POST", "/v2/apps", "{'id':'later'," + SLEEPS + VOLUME + "}");
         settle();
         assertThat(volumes("later")).isEqualTo(laterVolume);
@@ -112,7 +112,7 @@ class RestoredClusterTest {
         assertThat(get("/v1/jobs/report/runs/" + run).path("status").asText()).isEqualTo("ACTIVE");
         assertThat(folder.resolve("restored/restore-report.txt"))
                 .content()
-                .contains("adopted: 4", "/later is not in the backup", "/web was changed", run + " was adopted")
+                .contains("adopted: 5", "/later is not in the backup", "/web was changed", run + " was adopted")
                 .doesNotContain("/db");
     }
 

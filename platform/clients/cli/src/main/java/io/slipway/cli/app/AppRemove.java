@@ -1,6 +1,7 @@
 package io.slipway.cli.app;
 
 import io.slipway.cli.connection.Context;
+import io.slipway.client.ClientException;
 import io.slipway.client.Pod;
 import java.util.List;
 import java.util.Optional;
@@ -30,9 +31,8 @@ final class AppRemove extends ChangeCommand {
 
     @Override
     protected void run() {
-        Optional<Pod> pod = client().apps().find(id).isPresent()
-                ? Optional.empty()
-                : client().pods().find(id);
+        Optional<String> app = client().apps().find(id).map(known -> known.id());
+        Optional<Pod> pod = app.isPresent() ? Optional.empty() : client().pods().find(id);
         if (pod.isPresent()) {
             String found = pod.get().id();
             report(
@@ -41,7 +41,14 @@ final class AppRemove extends ChangeCommand {
                     "Deleted pod " + found + (wipe ? " and its data" : ""));
             return;
         }
-        String app = Apps.get(client(), id).id();
+        try {
+            removeApp(app.orElse(Apps.absolute(id))); // after a restore, tasks can run without a definition
+        } catch (ClientException e) {
+            throw e.status() == 404 ? Apps.unknown(client(), id) : e;
+        }
+    }
+
+    private void removeApp(String app) {
         report(
                 client().apps().remove(app, force, wipe),
                 List.of(app),

@@ -20,7 +20,8 @@ public final class Apps {
         return id.startsWith("/") ? id : "/" + id;
     }
 
-    private static CommandException unknown(SlipwayClient client, String id) {
+    /** The error for an id that no app has, with a hint. */
+    public static CommandException unknown(SlipwayClient client, String id) {
         if (client.pods().find(id).isPresent()) {
             return new CommandException("'" + absolute(id) + "' is a pod, which this command does not support."
                     + " 'slipway pod --help' lists the commands for pods.");

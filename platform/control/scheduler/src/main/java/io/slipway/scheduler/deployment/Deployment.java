@@ -9,6 +9,7 @@ import io.slipway.marathonapi.RunSpec;
 import io.slipway.scheduler.instance.InstanceId;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -94,6 +95,18 @@ public record Deployment(
     /** The actions of the current step; empty when it is complete. */
     public List<Action> current() {
         return isComplete() ? List.of() : steps.get(currentStep).actions();
+    }
+
+    /** Returns a copy with other steps. */
+    public Deployment withSteps(List<Step> others) {
+        return new Deployment(id, version, before, after, groups, others, currentStep, sentenced, wipe, startedAt);
+    }
+
+    /** Returns a copy that leads to these definitions of the apps that it changes. */
+    public Deployment leadingTo(Map<PathId, RunSpec> apps) {
+        SortedMap<PathId, RunSpec> targets = new TreeMap<>(after);
+        targets.replaceAll(apps::getOrDefault);
+        return new Deployment(id, version, before, targets, groups, steps, currentStep, sentenced, wipe, startedAt);
     }
 
     /** Returns a copy at another step. */

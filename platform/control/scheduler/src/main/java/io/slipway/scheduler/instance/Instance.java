@@ -44,6 +44,9 @@ public record Instance(
     /** Earlier than every configuration, so that the instance counts as out of date. */
     static final Instant MOVING = Instant.EPOCH;
 
+    /** The {@link #configVersion} of an {@linkplain #isOrphan() orphan}. It counts as out of date, too. */
+    public static final Instant ORPHANED = MOVING.plusSeconds(1);
+
     /** @throws IllegalArgumentException if {@code run} does not match the condition */
     public Instance {
         if ((run == null) != (condition == Condition.SCHEDULED)) {
@@ -95,6 +98,11 @@ public record Instance(
     /** Whether it counts towards the app's number of instances: not being removed, and not replaced as unreachable. */
     public boolean counts() {
         return goal.stays() && condition != Condition.UNREACHABLE_INACTIVE;
+    }
+
+    /** Whether a restore found it running for an app that the backup lacks. That ends with its next launch. */
+    public boolean isOrphan() {
+        return configVersion.equals(ORPHANED);
     }
 
     /** Whether it must be replaced because its agent is drained. */

@@ -230,8 +230,12 @@ public final class Operations {
                 .orElseThrow(() -> ApiError.unknownVersion(update.id(), rollback));
     }
 
-    /** Deletes an app, and with {@code wipe} its volumes. */
+    /** Deletes an app, or the orphans of an app or pod, and with {@code wipe} its volumes. */
     public Decision<Entry, Effect, SchedulerApi.Deployment> deleteApp(PathId id, boolean wipe, Options options) {
+        if (Orphans.exist(core, id) && core.runSpec(id).isEmpty()) {
+            options.review().checkEnding(Set.of(id));
+            return deploy(core.root(), options, ChangeScope.ofOrphans(id).wiping(wipe ? Set.of(id) : Set.of()));
+        }
         if (id.isRoot() || core.root().app(id).isEmpty()) {
             throw ApiError.unknownApp(id);
         }
@@ -507,19 +511,29 @@ public final class Operations {
      * @param named the apps that the request defines
      * @param killed the instances to kill when their apps are scaled down
      * @param wipe the apps whose volumes are deleted
+     * @param orphans the apps without a definition whose instances are stopped
      */
     private record ChangeScope(
-            PathId group, Set<PathId> created, Set<PathId> named, Set<InstanceId> killed, Set<PathId> wipe) {
+            PathId group,
+            Set<PathId> created,
+            Set<PathId> named,
+            Set<InstanceId> killed,
+            Set<PathId> wipe,
+            Set<PathId> orphans) {
         ChangeScope(PathId group, Set<PathId> created, Set<PathId> named) {
-            this(group, created, named, Set.of(), Set.of());
+            this(group, created, named, Set.of(), Set.of(), Set.of());
+        }
+
+        static ChangeScope ofOrphans(PathId app) {
+            return new ChangeScope(app.parent(), Set.of(), Set.of(), Set.of(), Set.of(), Set.of(app));
         }
 
         ChangeScope killing(Set<InstanceId> instances) {
-            return new ChangeScope(group, created, named, instances, wipe);
+            return new ChangeScope(group, created, named, instances, wipe, orphans);
         }
 
         ChangeScope wiping(Set<PathId> apps) {
-            return new ChangeScope(group, created, named, killed, apps);
+            return new ChangeScope(group, created, named, killed, apps, orphans);
         }
     }
 
@@ -530,7 +544,7 @@ public final class Operations {
         review(proposal.root(), options);
         builder.inPlace().check(proposal.changes());
         Planner.Order order = new Planner.Order(ids.uuid().toString(), version, scope.killed(), scope.wipe());
-        Deployment plan = plan(proposal, order);
+        Deployment plan = Orphans.ending(plan(proposal, order), scope.orphans(), core);
         List<String> remarks = Remarks.on(scope.named(), proposal.index(), REMARKS_MAX);
         if (options.dryRun()) {
             return Decision.reply(

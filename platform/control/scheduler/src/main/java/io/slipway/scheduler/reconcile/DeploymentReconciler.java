@@ -181,12 +181,13 @@ public final class DeploymentReconciler {
             builder.put(inactive);
             builder.publish(ApiEvents.instanceChanged(inactive, inactive.condition(), now));
         } else {
-            builder.dismiss(instance, leavingGoal(app, false), "its agent has been unreachable for too long");
+            builder.dismiss(instance, leavingGoal(app, instance), "its agent has been unreachable for too long");
         }
     }
 
-    private static Goal leavingGoal(RunSpec app, boolean wipe) {
-        return app.isResident() && !wipe ? Goal.STOPPED : Goal.DECOMMISSIONED;
+    /** An orphan may have volumes although the present definition has none. */
+    private static Goal leavingGoal(RunSpec app, Instance instance) {
+        return app.isResident() || instance.isOrphan() ? Goal.STOPPED : Goal.DECOMMISSIONED;
     }
 
     /** Starts or stops instances until the app has its configured number. */
@@ -206,7 +207,8 @@ public final class DeploymentReconciler {
             return;
         }
         for (Instance instance : core.instances(id)) {
-            if (instance.goal().stays() && !builder.isFull()) {
+            boolean spared = instance.isOrphan() && instance.run() != null;
+            if (instance.goal().stays() && !spared && !builder.isFull()) {
                 builder.dismiss(instance, Goal.STOPPED, "its app no longer exists");
             }
         }
@@ -297,7 +299,7 @@ public final class DeploymentReconciler {
     /** The caller stops instances in a fixed order, so that the next round can continue. */
     private void dismiss(RunSpec app, Instance instance, String reason) {
         if (!builder.isFull()) {
-            builder.dismiss(instance, leavingGoal(app, false), reason);
+            builder.dismiss(instance, leavingGoal(app, instance), reason);
         }
     }
 
@@ -373,10 +375,10 @@ public final class DeploymentReconciler {
     private boolean stop(Deployment deployment, PathId id) {
         RunSpec app = deployment.before().get(id);
         boolean wipe = deployment.wipe().contains(id);
-        Goal goal = app == null ? Goal.STOPPED : leavingGoal(app, wipe);
         List<Instance> present = core.instances(id);
         for (Instance instance : present) {
             if (instance.goal().stays() && !builder.isFull()) {
+                Goal goal = app == null ? Goal.STOPPED : wipe ? Goal.DECOMMISSIONED : leavingGoal(app, instance);
                 builder.dismiss(instance, goal, "the app was removed");
             }
         }
@@ -407,7 +409,7 @@ public final class DeploymentReconciler {
                     returning.add(instance);
                 }
             } else if (instance.run() == null && !current) {
-                builder.remove(instance.wanted(leavingGoal(app, false), "its version is outdated"));
+                builder.remove(instance.wanted(leavingGoal(app, instance), "its version is outdated"));
             } else if (!current) {
                 old.add(instance);
             } else if (instance.counts()) {

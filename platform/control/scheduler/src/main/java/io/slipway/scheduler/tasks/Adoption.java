@@ -1,5 +1,6 @@
 package io.slipway.scheduler.tasks;
 
+import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.PodDefinition;
 import io.slipway.marathonapi.RunSpec;
@@ -8,10 +9,12 @@ import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Survivors;
 import io.slipway.mesosapi.agent.FromAgent;
 import io.slipway.replication.Decision;
+import io.slipway.scheduler.app.Versions;
 import io.slipway.scheduler.decision.ApiEvents;
 import io.slipway.scheduler.decision.DecisionBuilder;
 import io.slipway.scheduler.decision.Effect;
 import io.slipway.scheduler.deployment.ScaleRules;
+import io.slipway.scheduler.group.TreeDiff;
 import io.slipway.scheduler.instance.Condition;
 import io.slipway.scheduler.instance.Goal;
 import io.slipway.scheduler.instance.Instance;
@@ -36,6 +39,7 @@ import java.util.stream.Collectors;
 /**
  * Brings the instances and volumes of one app from a backup up to what really runs. It kills nothing and destroys no
  * volume. Afterwards the usual rules apply: missing instances start, and tasks without an instance are stopped.
+ * Instances of an app that the backup lacks become {@linkplain Instance#isOrphan() orphans}.
  */
 public final class Adoption {
     private final DecisionBuilder builder;
@@ -59,24 +63,48 @@ public final class Adoption {
         Set<PathId> apps = new TreeSet<>(builder.core().everyApp());
         apps.addAll(found.keySet());
         List<String> notes = new ArrayList<>();
+        Map<PathId, RunSpec> grown = new TreeMap<>();
         int count = 0;
         for (PathId app : apps) {
             Adoption adoption = new Adoption(builder, app);
             adoption.adopt(
                     found.getOrDefault(app, List.of()), survivors.agents().keySet());
+            builder.core().runSpec(app).flatMap(adoption::grown).ifPresent(larger -> grown.put(app, larger));
             notes.addAll(adoption.notes);
             count += adoption.adopted.size();
         }
+        if (!grown.isEmpty()) {
+            scaleUp(builder, grown);
+        }
         notes.add(0, "Running instances of apps and pods that were adopted: " + count + ".");
         return builder.decide(notes);
+    }
+
+    /** Needs no deployment, because the instances run. One from the backup must not scale them down again. */
+    private static void scaleUp(DecisionBuilder builder, Map<PathId, RunSpec> grown) {
+        Group before = builder.core().root();
+        Instant version = nextVersion(builder);
+        Group after = before;
+        for (RunSpec app : grown.values()) {
+            after = after.withRunSpec(app, version);
+        }
+        builder.record(TreeDiff.between(before, after, version));
+        builder.core()
+                .deploymentsOf(grown.keySet())
+                .forEach(deployment -> builder.record(new Entry.DeploymentPut(deployment.leadingTo(grown))));
+    }
+
+    private static Instant nextVersion(DecisionBuilder builder) {
+        Instant last = builder.core().root().version();
+        return builder.now().isAfter(last) ? builder.now() : last.plusMillis(1);
     }
 
     private void adopt(List<FoundInstance> found, Set<AgentId> agents) {
         Optional<RunSpec> app = core.runSpec(id);
         boolean unknown = false;
         for (FoundInstance one : found) {
-            if (app.isPresent() && one.isPod() == (app.get() instanceof PodDefinition)) {
-                adopt(app.get(), one);
+            if (app.isPresent() ? one.isPod() == (app.get() instanceof PodDefinition) : isOrphan(one)) {
+                adopt(app, one);
             } else if (core.instances().get(one.id()).isEmpty()) {
                 unknown = true;
                 one.index()
@@ -85,19 +113,32 @@ public final class Adoption {
             }
         }
         if (unknown) {
-            notes.add(id + " is not in the backup: its tasks are stopped. Add it again; its volumes are kept.");
+            notes.add(id + " was removed and added again, and the backup has the earlier one: the later tasks are"
+                    + " stopped. Add it again; its volumes stay on the disk.");
+        }
+        if (app.isEmpty() && !adopted.isEmpty()) {
+            notes.add(id + " is not in the backup. Its tasks keep running, but are not replaced and get no requests"
+                    + " from edge. Deploy it again, or stop them: slipway app remove " + id);
         }
         dropLostTasks(app.filter(RunSpec::isResident).isPresent(), found, agents);
         app.ifPresent(this::describe);
     }
 
-    private void adopt(RunSpec app, FoundInstance found) {
+    /** Not if the backup was made while an app with this id was being removed. */
+    private boolean isOrphan(FoundInstance found) {
+        return core.deploymentOf(id).isEmpty()
+                && core.instances().get(found.id()).map(Instance::isOrphan).orElse(true);
+    }
+
+    private void adopt(Optional<RunSpec> app, FoundInstance found) {
         Optional<Instance> known = core.instances().get(found.id());
         if (known.filter(one -> one.incarnation() > found.incarnation()).isPresent()) {
             return; // given up before the backup
         }
         int index = known.map(Instance::index).or(found::index).orElse(0);
-        if (adopted.containsKey(index) && app.isResident()) {
+        if (adopted.containsKey(index)
+                && app.map(RunSpec::isResident)
+                        .orElseGet(() -> !found.run(app).volumes().isEmpty())) {
             notes.add(id + " has two instances with index " + index + ": that on "
                     + found.agent().hostname() + " is stopped, and its volumes stay on the disk.");
             return;
@@ -126,8 +167,8 @@ public final class Adoption {
     }
 
     /** A version that the backup lacks counts as outdated, so the next deployment replaces it. */
-    private Instance launched(RunSpec app, FoundInstance found, int index) {
-        Instant version = found.version().orElse(app.version());
+    private Instance launched(Optional<RunSpec> app, FoundInstance found, int index) {
+        Instant version = found.version().or(() -> app.map(RunSpec::version)).orElse(builder.now());
         Optional<RunSpec> own = core.trees().versions(id).stream()
                 .filter(one -> !version.isBefore(millis(one.versionInfo().lastConfigChangeAt()))
                         && !version.isAfter(one.version()))
@@ -136,7 +177,8 @@ public final class Adoption {
                 found.id(),
                 id,
                 version,
-                own.map(one -> one.versionInfo().lastConfigChangeAt()).orElse(version),
+                own.map(one -> one.versionInfo().lastConfigChangeAt())
+                        .orElse(app.isPresent() ? version : Instance.ORPHANED),
                 index,
                 found.isPaused() ? Goal.PAUSED : Goal.RUNNING,
                 Condition.PROVISIONED,
@@ -144,7 +186,7 @@ public final class Adoption {
                 builder.now(),
                 found.incarnation(),
                 null,
-                found.run(Optional.of(own.orElse(app))));
+                found.run(own.or(() -> app)));
     }
 
     private static Instant millis(Instant time) {
@@ -184,7 +226,8 @@ public final class Adoption {
                 .sorted(Comparator.comparing(instance -> !mayRun(instance, agents)))
                 .toList();
         for (Instance instance : lost) {
-            if (adopted.containsKey(instance.index()) || !instance.goal().stays() || (vacant-- <= 0 && !resident)) {
+            boolean replaceable = !resident && !instance.isOrphan();
+            if (adopted.containsKey(instance.index()) || !instance.goal().stays() || (vacant-- <= 0 && replaceable)) {
                 builder.record(new Entry.InstanceRemoved(instance.id()));
             } else if (instance.run() != null && !mayRun(instance, agents)) {
                 builder.put(InstanceMachine.withoutTask(instance, builder.now()));
@@ -197,13 +240,34 @@ public final class Adoption {
     }
 
     private void describe(RunSpec app) {
-        if (adopted.values().stream().anyMatch(instance -> instance.version().isAfter(app.version()))) {
+        if (hasLaterTasks(app)) {
             notes.add(id + " was changed or restarted after the backup. Its tasks keep running, but new ones get the"
                     + " definition of " + Timestamps.format(app.version()) + ": deploy the present one again.");
         }
-        if (!app.isOnEveryNode() && adopted.size() > app.instances()) {
-            notes.add(id + " is scaled from " + adopted.size() + " to " + app.instances() + ", as in the backup."
-                    + (app.isResident() ? " Its volumes are kept." : ""));
+    }
+
+    private boolean hasLaterTasks(RunSpec app) {
+        return adopted.values().stream().anyMatch(instance -> instance.version().isAfter(app.version()));
+    }
+
+    /**
+     * The app with room for all its instances, if it has more than in the backup. Those with volumes count even while
+     * they are down. Without later tasks, the surplus is that of a deployment which the backup continues.
+     */
+    private Optional<RunSpec> grown(RunSpec app) {
+        Set<Integer> indexes = new TreeSet<>(adopted.keySet());
+        if (app.isResident()) {
+            core.instances(id).stream().filter(Instance::counts).forEach(one -> indexes.add(one.index()));
         }
+        adopted.values().stream().filter(one -> !one.counts()).forEach(one -> indexes.remove(one.index()));
+        if (indexes.size() <= app.instances() || app.isOnEveryNode() || !hasLaterTasks(app)) {
+            return Optional.empty();
+        }
+        if (app.isSingleInstance() || core.split(id).isPresent()) {
+            notes.add(id + " is scaled from " + indexes.size() + " to " + app.instances() + ", as in the backup.");
+            return Optional.empty();
+        }
+        notes.add(id + " keeps its " + indexes.size() + " instances; the backup has " + app.instances() + ".");
+        return Optional.of(Versions.stamp(app, app.withInstances(indexes.size()), nextVersion(builder)));
     }
 }
