@@ -122,6 +122,7 @@ class MonitoringSystemTest {
                     "prometheus.interval=3",
                     "--set",
                     "alertmanager.config=monitoring/config");
+            assertThat(cluster.ask(HttpRequest.get("/mesos/state")).text()).contains("team-monitoring");
             String prometheus = address(cluster, "prometheus") + "/service/monitoring/prometheus";
             String own = documentedPrometheus(
                     Collections.nCopies(3, cluster.door().toString()),

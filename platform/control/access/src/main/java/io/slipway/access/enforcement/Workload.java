@@ -34,6 +34,7 @@ record Workload(PathId path, String kind, Origin origin, List<Wish> wishes) {
                 "jenkins-agents",
                 "kafka",
                 "kairosdb",
+                "monitoring",
                 "registry",
                 "spark",
                 "timeseries");
