@@ -42,6 +42,9 @@ final class Redaction {
     /** Package labels with encoded options. */
     private static final Set<String> ENCODED = Set.of("DCOS_PACKAGE_OPTIONS", "DCOS_PACKAGE_DEFINITION");
 
+    /** Tables of the health report. Their keys are ids and hosts, such as {@code slipway-secrets} or {@code auth-1}. */
+    private static final Set<String> TABLES = Set.of("Units", "Nodes");
+
     private final Set<String> learned = new TreeSet<>();
 
     /** Whether values with this name are hidden. */
@@ -75,7 +78,8 @@ final class Redaction {
             boolean pair = looksSecret(json.get("key").text(""))
                     || looksSecret(json.get("name").text(""));
             json.fields().forEach((field, value) -> {
-                boolean secret = (looksSecret(field) && !isReference(name, json, field, value))
+                boolean row = TABLES.contains(name) && value.isObject();
+                boolean secret = (looksSecret(field) && !row && !isReference(name, json, field, value))
                         || (pair && field.equals("value"));
                 fields.put(field, secret ? hidden(value) : take(field, value));
             });

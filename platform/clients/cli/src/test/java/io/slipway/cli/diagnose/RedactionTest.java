@@ -34,6 +34,16 @@ class RedactionTest {
     }
 
     @Test
+    void aUnitOrHostIsNoSecretWhateverItsName() {
+        Redaction own = new Redaction();
+        String report = own.take("""
+                {"Units": {"slipway-secrets": {"IP": "10.0.0.1"}},
+                 "Nodes": {"auth-1": {"IP": "10.0.0.2", "token": "planted-secret"}}}""");
+
+        assertThat(own.scrub(report)).contains("10.0.0.1", "10.0.0.2").doesNotContain("planted-secret");
+    }
+
+    @Test
     void hidesKnownSecretsEverywhere() {
         redaction.take("password=" + SECRET);
 
