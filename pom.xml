@@ -20,6 +20,7 @@
         <module>platform/base/json</module>
         <module>platform/base/resources</module>
         <module>platform/base/runtime</module>
+        <module>platform/base/yaml</module>
         <module>platform/base/certificates</module>
         <module>platform/base/http</module>
         <module>platform/base/settings</module>
@@ -53,7 +54,9 @@
         <module>platform/control/overview</module>
         <module>platform/clients/ui</module>
         <module>platform/clients/client</module>
+        <module>platform/clients/compose</module>
         <module>platform/clients/cli</module>
+        <module>platform/clients/testcontainers</module>
         <module>platform/network/topology</module>
         <module>platform/control/output</module>
         <module>platform/control/probes</module>
@@ -64,7 +67,9 @@
         <module>universe-packages/sdk/discovery</module>
         <module>universe-packages/sdk/framework</module>
         <module>universe-packages/kafka</module>
+        <module>universe-packages/kafka-connect</module>
         <module>universe-packages/cassandra</module>
+        <module>universe-packages/postgresql</module>
         <module>universe-packages/jenkins/agents</module>
         <module>universe-packages/jenkins/controller</module>
         <module>universe-packages/edge</module>
@@ -650,6 +655,46 @@
                 <groupId>org.assertj</groupId>
                 <artifactId>assertj-core</artifactId>
                 <version>3.27.7</version>
+            </dependency>
+            <dependency>
+                <groupId>io.slipway</groupId>
+                <artifactId>slipway-yaml</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.slipway</groupId>
+                <artifactId>slipway-compose</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.slipway</groupId>
+                <artifactId>slipway-testcontainers</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.slipway</groupId>
+                <artifactId>package-postgresql</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.slipway</groupId>
+                <artifactId>package-kafka-connect</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.yaml</groupId>
+                <artifactId>snakeyaml</artifactId>
+                <version>2.5</version>
+            </dependency>
+            <dependency>
+                <groupId>org.postgresql</groupId>
+                <artifactId>postgresql</artifactId>
+                <version>42.7.15</version>
+            </dependency>
+            <dependency>
+                <groupId>org.testcontainers</groupId>
+                <artifactId>testcontainers</artifactId>
+                <version>2.0.5</version>
             </dependency>
         </dependencies>
     </dependencyManagement>

@@ -17,7 +17,7 @@
              to come before ratis-common: see its package org.apache.ratis.util. -->
         <slipway.client.jars>slipway-node,slipway-cli,slipway-client,slipway-backups,slipway-cosmos-api,slipway-marathon-api,slipway-http,slipway-runtime,picocli,jackson-core,slipway-replication</slipway.client.jars>
         <!-- All that the installer alone loads; what it shares with the platform lies in lib. -->
-        <slipway.installer.jars>slipway-installer,jackson-dataformat-yaml,snakeyaml,sshd-core,sshd-common,jcl-over-slf4j,bcprov-jdk18on,bcutil-jdk18on,bcpkix-jdk18on</slipway.installer.jars>
+        <slipway.installer.jars>slipway-installer,jackson-dataformat-yaml,sshd-core,sshd-common,jcl-over-slf4j,bcprov-jdk18on,bcutil-jdk18on,bcpkix-jdk18on</slipway.installer.jars>
     </properties>
 
     <dependencies>
@@ -85,6 +85,16 @@
         <dependency>
             <groupId>io.slipway</groupId>
             <artifactId>pipeline-batch</artifactId>
+            <scope>provided</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.slipway</groupId>
+            <artifactId>package-postgresql</artifactId>
+            <scope>provided</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.slipway</groupId>
+            <artifactId>package-kafka-connect</artifactId>
             <scope>provided</scope>
         </dependency>
     </dependencies>

@@ -88,5 +88,15 @@
             <artifactId>assertj-core</artifactId>
             <scope>test</scope>
         </dependency>
+        <dependency>
+            <groupId>io.slipway</groupId>
+            <artifactId>package-postgresql</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.slipway</groupId>
+            <artifactId>package-kafka-connect</artifactId>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 </project>

@@ -77,6 +77,14 @@
             <artifactId>assertj-core</artifactId>
             <scope>test</scope>
         </dependency>
+        <dependency>
+            <groupId>io.slipway</groupId>
+            <artifactId>slipway-yaml</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.slipway</groupId>
+            <artifactId>slipway-compose</artifactId>
+        </dependency>
     </dependencies>
 
     <build>
