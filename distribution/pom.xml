@@ -31,6 +31,18 @@
             <artifactId>slipway-installer</artifactId>
             <scope>provided</scope>
         </dependency>
+        <!-- For the tests of users, who take it from the bundled repository and Testcontainers from their own. -->
+        <dependency>
+            <groupId>io.slipway</groupId>
+            <artifactId>slipway-testcontainers</artifactId>
+            <scope>provided</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>org.testcontainers</groupId>
+                    <artifactId>testcontainers</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
         <!-- Programs that tasks run: they go into the bundled repository, not onto the platform's class path. -->
         <dependency>
             <groupId>io.slipway</groupId>

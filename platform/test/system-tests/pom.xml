@@ -61,6 +61,13 @@
             <artifactId>marathon-client</artifactId>
             <version>0.6.3</version>
             <scope>test</scope>
+            <exclusions>
+                <!-- Testcontainers needs a later one. -->
+                <exclusion>
+                    <groupId>commons-io</groupId>
+                    <artifactId>commons-io</artifactId>
+                </exclusion>
+            </exclusions>
         </dependency>
         <dependency>
             <groupId>org.testcontainers</groupId>

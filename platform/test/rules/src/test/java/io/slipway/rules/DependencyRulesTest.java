@@ -102,6 +102,7 @@ class DependencyRulesTest {
             may("pipeline.timeseries", "runtime"),
             may("pipeline.batch", "pipeline.timeseries"),
             may("client", "http runtime resources " + API),
+            may("testcontainers", "client http"),
             may("installer", "cli client backups certificates settings http runtime"),
             may("cli", "client backups packages artifacts http runtime resources " + API),
             may(
@@ -316,7 +317,8 @@ class DependencyRulesTest {
         onlyIn("org.apache.sshd..", "io.slipway.installer.ssh..");
         onlyIn("org.eclipse.jetty..", "io.slipway.http.jetty..", "io.slipway.universe.controller..");
         onlyIn("com.google.re2j..", "io.slipway.agent.logs.search..", "io.slipway.pipeline.timeseries.prometheus..");
-        onlyIn("com.github.dockerjava..", "io.slipway.agent.container.docker..");
+        onlyIn("com.github.dockerjava..", "io.slipway.agent.container.docker..", "io.slipway.testcontainers..");
+        onlyIn("org.testcontainers..", "io.slipway.testcontainers..");
         onlyIn("picocli..", "io.slipway.cli..", "io.slipway.node.command..", "io.slipway.installer.cli..");
         onlyIn("com.github.mustachejava..", "io.slipway.packages.render..");
         onlyIn("com.networknt..", "io.slipway.packages.options..");

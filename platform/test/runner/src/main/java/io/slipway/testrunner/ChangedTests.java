@@ -86,6 +86,7 @@ public final class ChangedTests {
         folders.put("pipelines/", List.of("services"));
         folders.put("pipelines/delivery/", List.of("jenkins"));
         folders.put("installer/", List.of("installer"));
+        folders.put("examples/", List.of());
         folders.put("vagrant/", List.of());
         folders.put("benchmarks/", List.of());
         folders.put("docs/", List.of());

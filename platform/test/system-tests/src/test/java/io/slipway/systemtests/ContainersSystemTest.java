@@ -652,7 +652,7 @@ class ContainersSystemTest {
 
     @Test
     void anAppUsesContainersOfOthersWhichTheAgentLeavesAlone() throws IOException {
-        OwnEngine.use(engine);
+        OwnEngine.use(engine, network.address("node"));
         TestImages.build(engine);
         TestImages.buildRegistry(engine, "test-registry");
         TestImages.buildDatabase(engine, "test-database");

@@ -8,8 +8,11 @@ import org.testcontainers.dockerclient.TransportConfig;
 /** Lets Testcontainers use the engine that a test has started, before any other of this machine. */
 public final class OwnEngine extends DockerClientProviderStrategy {
     private static volatile URI socket;
+    private static volatile String address;
 
-    static void use(DockerEngine engine) {
+    /** @param host where the test reaches the ports that the engine publishes */
+    static void use(DockerEngine engine, String host) {
+        address = host;
         socket = URI.create("unix://" + engine.socket());
     }
 
@@ -35,6 +38,6 @@ public final class OwnEngine extends DockerClientProviderStrategy {
 
     @Override
     public String getDockerHostIpAddress() {
-        return "127.0.0.1";
+        return address;
     }
 }
