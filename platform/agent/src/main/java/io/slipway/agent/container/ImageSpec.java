@@ -1,9 +1,12 @@
 package io.slipway.agent.container;
 
 import io.slipway.mesosapi.ContainerInfo;
+import io.slipway.mesosapi.TaskFile;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskOptions;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param task whose container it is
  * @param group identifies the task's group on this agent; null without one
  * @param options for its settings of the kernel
+ * @param files the config files to mount, by their paths on the host
  * @param gpus how many GPUs it gets
  */
 public record ImageSpec(
@@ -24,6 +28,7 @@ public record ImageSpec(
         TaskId task,
         @Nullable String group,
         TaskOptions options,
+        Map<Path, TaskFile> files,
         int gpus) {
     /** Where the container sees its sandbox, as in Mesos. */
     public static final String SANDBOX = "/mnt/mesos/sandbox";

@@ -75,23 +75,45 @@ public record Sandboxes(Path work) {
      */
     public static void link(Path sandbox, String path, Path target, String what) throws IOException {
         Path link = sandbox.resolve(path);
-        Path parent = Objects.requireNonNull(link.getParent());
-        Path existing = parent;
-        while (!Files.exists(existing, LinkOption.NOFOLLOW_LINKS)) {
-            existing = Objects.requireNonNull(existing.getParent());
-        }
-        boolean inside = existing.toRealPath().startsWith(sandbox.toRealPath()); // a fetched link can lead out of it
-        if (inside) {
-            Files.createDirectories(parent);
-            if (Files.isSymbolicLink(link) && Files.readSymbolicLink(link).equals(target)) {
-                return; // from an earlier agent process that died during the launch
-            }
+        boolean inside = createParent(sandbox, link);
+        if (inside && Files.isSymbolicLink(link) && Files.readSymbolicLink(link).equals(target)) {
+            return; // from an earlier agent process that died during the launch
         }
         if (!inside || Files.exists(link, LinkOption.NOFOLLOW_LINKS)) {
             throw new IllegalArgumentException(
                     what + " cannot be created: the path exists already in the sandbox; use another containerPath");
         }
         Files.createSymbolicLink(link, target);
+    }
+
+    /**
+     * Makes room for a new file in a sandbox that no task has had yet, and returns its place. What is there is deleted
+     * and not overwritten, because it may be a link, or shared with the cache.
+     *
+     * @throws IllegalArgumentException when the path leads out of the sandbox or is a folder; the message is for users
+     */
+    public static Path clear(Path sandbox, String path) throws IOException {
+        Path file = sandbox.resolve(path);
+        if (!createParent(sandbox, file) || Files.isDirectory(file)) {
+            throw new IllegalArgumentException("the file '" + path
+                    + "' cannot be created: it is a folder, or is not in a folder of the sandbox; use another path");
+        }
+        Files.deleteIfExists(file);
+        return file;
+    }
+
+    /** Returns false if that would be no folder of the sandbox: a fetched link can lead out of it. */
+    private static boolean createParent(Path sandbox, Path file) throws IOException {
+        Path parent = Objects.requireNonNull(file.getParent());
+        Path existing = parent;
+        while (!Files.exists(existing, LinkOption.NOFOLLOW_LINKS)) {
+            existing = Objects.requireNonNull(existing.getParent());
+        }
+        boolean inside = Files.isDirectory(existing) && existing.toRealPath().startsWith(sandbox.toRealPath());
+        if (inside) {
+            Files.createDirectories(parent);
+        }
+        return inside;
     }
 
     /**

@@ -19,7 +19,9 @@ import io.slipway.resources.Resources;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -122,6 +124,14 @@ final class TaskContainer {
         return containerizer().provideImage(spec(), source, progress);
     }
 
+    /** Its variables that are no secrets. */
+    Map<String, String> plainVariables() {
+        ContainerSpec spec = spec();
+        Map<String, String> variables = new HashMap<>(spec.environment());
+        variables.keySet().removeAll(spec.secrets());
+        return variables;
+    }
+
     /** Starts the container; the listener gets the result. */
     void launch() {
         start(containerizer()::launch, listener::failed);
@@ -203,6 +213,8 @@ final class TaskContainer {
                         task.taskId(),
                         group,
                         task.options(),
+                        services.secretFiles()
+                                .mounted(record.containerId(), task.options().files()),
                         (int) task.resources().amount(Resources.GPUS));
         ContainerSpec spec = new ContainerSpec(
                 record.containerId(),

@@ -13,10 +13,13 @@ import io.slipway.mesosapi.ContainerInfo;
 import io.slipway.mesosapi.ExecutorId;
 import io.slipway.mesosapi.ExecutorInfo;
 import io.slipway.mesosapi.HealthReport;
+import io.slipway.mesosapi.TaskFile;
+import io.slipway.mesosapi.TaskOptions;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.mesosapi.TaskStatus;
 import io.slipway.mesosapi.agent.FromAgent;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -193,7 +196,11 @@ final class TaskReports {
 
     /** The task as the agent reports it when it registers. */
     FromAgent.RunningTask running() {
-        return new FromAgent.RunningTask(record.frameworkId(), record.task(), latestOrStaging());
+        TaskOptions options = record.task().options();
+        List<TaskFile> files =
+                options.files().stream().map(TaskFile::withoutContent).toList();
+        return new FromAgent.RunningTask(
+                record.frameworkId(), record.task().with(options.withFiles(files)), latestOrStaging());
     }
 
     void acknowledge(UUID uuid) {

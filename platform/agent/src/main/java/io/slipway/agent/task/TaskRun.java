@@ -31,6 +31,7 @@ import io.slipway.mesosapi.agent.ToAgent;
 import io.slipway.resources.Revocable;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
@@ -96,7 +97,7 @@ public final class TaskRun {
         this.fetch = new TaskFetch(record, services, threads);
         this.container = new TaskContainer(record, agentId, services, threads, secrets, new ContainerEvents());
         this.machine = new TaskMachine(
-                !record.task().command().secrets().isEmpty(),
+                !record.task().ownSecretPaths().isEmpty(),
                 !record.task().command().uris().isEmpty()
                         || !container.javaToFetch().isEmpty()
                         || ContainerKind.of(record.task()) != ContainerKind.PROCESS,
@@ -395,7 +396,8 @@ public final class TaskRun {
 
     private void launch() {
         if (secrets.hasFiles()) {
-            write(secrets::writeFiles, container::launch);
+            Map<String, String> environment = container.plainVariables();
+            write(() -> secrets.writeFiles(environment), container::launch);
         } else {
             container.launch();
         }

@@ -2,6 +2,7 @@ package io.slipway.agent.task;
 
 import io.slipway.agent.checkpoint.TaskRecord;
 import io.slipway.agent.container.LaunchException;
+import io.slipway.agent.secret.FileContents;
 import io.slipway.mesosapi.CommandSecrets;
 import io.slipway.mesosapi.ContainerInfo;
 import io.slipway.mesosapi.agent.FromAgent;
@@ -47,7 +48,7 @@ final class TaskSecrets {
      */
     void receive(Map<String, String> received) {
         CommandSecrets wanted = record.task().command().secrets();
-        List<String> missing = SecretValues.missing(wanted, received);
+        List<String> missing = SecretValues.missing(record.task(), received);
         if (!missing.isEmpty()) {
             throw new LaunchException("there is no secret '" + String.join("', '", missing)
                     + "'; create it with 'slipway secret create " + missing.get(0) + "'");
@@ -57,7 +58,7 @@ final class TaskSecrets {
 
     /** Takes the master's answer for a task that runs already, unless a secret has been deleted. */
     void receiveAgain(Map<String, String> received) {
-        if (SecretValues.missing(record.task().command().secrets(), received).isEmpty()) {
+        if (SecretValues.missing(record.task(), received).isEmpty()) {
             receive(received);
         }
     }
@@ -65,7 +66,7 @@ final class TaskSecrets {
     /** Takes the variables that an earlier agent process gave to the container. The files are still there. */
     void recover(Map<String, String> variables) {
         if (!hasVariables()) {
-            values = new SecretValues(variables, Map.of());
+            values = new SecretValues(variables, Map.of(), Map.of());
         }
     }
 
@@ -81,31 +82,39 @@ final class TaskSecrets {
         return values.variables();
     }
 
-    /** Whether the task gets secrets as files. */
+    /** Whether the task gets secrets as files, or config files. */
     boolean hasFiles() {
-        return !record.task().command().secrets().files().isEmpty();
+        return !record.task().command().secrets().files().isEmpty()
+                || !record.task().options().files().isEmpty();
     }
 
     /**
      * Writes the files. Blocks.
      *
+     * @param environment the variables for templates
      * @throws IllegalArgumentException when the task is invalid; the message is for its owner
      * @throws LaunchException when the agent cannot write them
      */
-    void writeFiles() {
+    void writeFiles(Map<String, String> environment) {
         try {
             services.secretFiles().write(record.containerId(), record.sandbox(), values.files());
+            services.secretFiles()
+                    .writeConfig(
+                            record.containerId(),
+                            record.sandbox(),
+                            record.task().options().files(),
+                            new FileContents(values.byPath(), environment));
         } catch (IllegalArgumentException e) {
             throw e;
         } catch (IOException | RuntimeException e) {
-            throw new LaunchException("cannot write the files of its secrets: " + e, e);
+            throw new LaunchException("cannot write its secrets and config files: " + e, e);
         }
     }
 
     /** Forgets the values and deletes the files. */
     void remove() {
         values = SecretValues.NONE;
-        if (record.task().command().secrets().files().isEmpty()) {
+        if (!hasFiles()) {
             return;
         }
         threads.blocking(() -> {

@@ -81,6 +81,11 @@ public record Additions(Client client, Group root) {
                 for (JsonNode container : sent.path("containers")) {
                     if (container.path("name").equals(stored.path("name"))) {
                         kept.addAll(keepInFiles(container.path("artifacts"), stored.path("artifacts"), "sha256"));
+                        if (stored.has(ConfigFile.FIELD)
+                                && container instanceof ObjectNode object
+                                && object.putIfAbsent(ConfigFile.FIELD, stored.get(ConfigFile.FIELD)) == null) {
+                            kept.add(warning(ConfigFile.FIELD, id.toString()));
+                        }
                     }
                 }
             }

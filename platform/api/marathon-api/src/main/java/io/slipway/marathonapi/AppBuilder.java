@@ -39,6 +39,7 @@ public final class AppBuilder {
     private String role = "*";
     private @Nullable Residency residency;
     private List<Fetch> fetch = List.of();
+    private List<ConfigFile> files = List.of();
     private Map<String, String> secrets = Map.of();
     private @Nullable Boolean tty;
     private @Nullable Autoscale autoscale;
@@ -83,6 +84,7 @@ public final class AppBuilder {
         this.role = app.role();
         this.residency = app.residency();
         this.fetch = app.fetch();
+        this.files = app.files();
         this.secrets = app.secrets();
         this.tty = app.tty();
         this.autoscale = app.autoscale();
@@ -126,6 +128,7 @@ public final class AppBuilder {
                 role,
                 residency,
                 fetch,
+                files,
                 secrets,
                 tty,
                 autoscale,
@@ -323,6 +326,12 @@ public final class AppBuilder {
     /** Sets {@link AppDefinition#fetch}. */
     public AppBuilder fetch(List<Fetch> value) {
         this.fetch = value;
+        return this;
+    }
+
+    /** Sets {@link AppDefinition#files}. */
+    public AppBuilder files(List<ConfigFile> value) {
+        this.files = value;
         return this;
     }
 

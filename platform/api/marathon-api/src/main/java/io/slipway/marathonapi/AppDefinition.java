@@ -1,6 +1,7 @@
 package io.slipway.marathonapi;
 
 import io.slipway.resources.Resources;
+import io.slipway.runtime.format.Since;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,7 @@ import org.jspecify.annotations.Nullable;
  * @param role the role that its resources are allocated to
  * @param residency has no effect, only shown
  * @param fetch files that are fetched into the sandbox before a task starts
+ * @param files config files of each task
  * @param secrets sources of secrets by name
  * @param tty whether its tasks need a terminal
  * @param autoscale how its number of instances follows its load
@@ -83,6 +85,7 @@ public record AppDefinition(
         String role,
         @Nullable Residency residency,
         List<Fetch> fetch,
+        @Since(level = 2, feature = "a config file") List<ConfigFile> files,
         Map<String, String> secrets,
         @Nullable Boolean tty,
         @Nullable Autoscale autoscale,
@@ -115,6 +118,7 @@ public record AppDefinition(
         labels = Copies.of(labels);
         acceptedResourceRoles = acceptedResourceRoles == null ? null : List.copyOf(acceptedResourceRoles);
         fetch = List.copyOf(fetch);
+        files = List.copyOf(files);
         secrets = Copies.of(secrets);
     }
 

@@ -36,6 +36,7 @@ final class AppRules {
         rules.labels();
         FetchRules.check("/fetch", app.fetch(), rules.violations);
         rules.secrets();
+        FileRules.check(app, rules.violations);
         rules.violations.addAll(NetworkRules.check(app));
         rules.violations.addAll(VolumeRules.check(app));
         rules.violations.addAll(CheckRules.check(app));

@@ -142,6 +142,13 @@ public record PodDefinition(
         return images;
     }
 
+    @Override
+    public List<ConfigFile> files() {
+        return containers.stream()
+                .flatMap(container -> container.options().files().stream())
+                .toList();
+    }
+
     /** Always empty: a pod has only the dependencies of its groups. */
     @Override
     public List<PathId> dependencies() {

@@ -175,6 +175,7 @@ public final class PodJson {
             json.set("check", CheckJson.check(options.check()));
         }
         AppJson.putLimits(json, options.resourceLimits());
+        ConfigFile.write(options.files(), json);
         if (options.tty() != null) {
             json.put("tty", options.tty());
         }

@@ -194,7 +194,8 @@ final class PodReader {
                         fields.object("check", CheckReader::check),
                         fields.object("resourceLimits", AppReader::resourceLimits),
                         fields.flag("tty"),
-                        fields.object("linuxInfo", ContainerReader::linuxInfo)));
+                        fields.object("linuxInfo", ContainerReader::linuxInfo),
+                        fields.objects(ConfigFile.FIELD, ConfigFile::read)));
         resources.done();
         return container;
     }

@@ -99,6 +99,7 @@ final class PodRules {
             }
             image(path + "/image", container.image());
             mounts(path, container);
+            FileRules.check(pod, container, path, violations);
             CommandRules.check(pod, container, path, violations);
             FetchRules.check(path + "/artifacts", container.artifacts(), violations);
             healthCheck(path + "/healthCheck", container);

@@ -39,6 +39,9 @@ public sealed interface RunSpec permits AppDefinition, PodDefinition {
     /** Its labels in the order of the definition. */
     Map<String, String> labels();
 
+    /** The config files of all its tasks. */
+    List<ConfigFile> files();
+
     /** The sources of its secrets by name. */
     Map<String, String> secrets();
 

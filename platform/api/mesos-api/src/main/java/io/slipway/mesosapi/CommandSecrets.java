@@ -2,6 +2,7 @@ package io.slipway.mesosapi;
 
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * References to secrets that a command needs. The agent requests the values when it starts the task; nobody else gets
@@ -58,5 +59,9 @@ public record CommandSecrets(Map<String, String> variables, Map<String, String> 
     /** Whether there are no secrets. */
     public boolean isEmpty() {
         return variables.isEmpty() && files.isEmpty();
+    }
+
+    Stream<String> paths() {
+        return Stream.concat(variables.values().stream(), files.values().stream());
     }
 }

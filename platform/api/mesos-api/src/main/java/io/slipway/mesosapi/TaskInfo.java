@@ -204,15 +204,22 @@ public record TaskInfo(
                 given);
     }
 
+    /** The paths of the secrets that its own process gets, each once. */
+    public List<String> ownSecretPaths() {
+        return Stream.concat(
+                        command.secrets().paths(), options.files().stream().flatMap(file -> file.secrets().stream()))
+                .distinct()
+                .toList();
+    }
+
     /** The paths of its secrets, and of those of its executor. */
     public List<String> secretPaths() {
-        return Stream.of(
-                        command.secrets(),
-                        executor == null
-                                ? CommandSecrets.NONE
-                                : executor.command().secrets())
-                .flatMap(used -> Stream.concat(used.variables().values().stream(), used.files().values().stream()))
-                .toList();
+        return executor == null
+                ? ownSecretPaths()
+                : Stream.concat(
+                                ownSecretPaths().stream(),
+                                executor.command().secrets().paths())
+                        .toList();
     }
 
     /** Whether it is the task that runs an executor, see {@link ExecutorId}. */

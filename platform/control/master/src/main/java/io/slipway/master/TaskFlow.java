@@ -9,7 +9,6 @@ import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Bytes;
 import io.slipway.mesosapi.Call;
 import io.slipway.mesosapi.CheckResults;
-import io.slipway.mesosapi.CommandSecrets;
 import io.slipway.mesosapi.Confinement;
 import io.slipway.mesosapi.Event;
 import io.slipway.mesosapi.ExecutorId;
@@ -32,7 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -217,10 +215,10 @@ final class TaskFlow {
             state.metrics.count("master.agents.messages.ignored");
             return;
         }
-        CommandSecrets wanted = task.info().command().secrets();
+
         Map<String, String> values = new HashMap<>();
-        Stream.concat(wanted.variables().values().stream(), wanted.files().values().stream())
-                .distinct()
+        task.info()
+                .ownSecretPaths()
                 .forEach(path -> state.secrets.apply(path).ifPresent(value -> values.put(path, value)));
         state.out.send(agent, new ToAgent.Secrets(ask.frameworkId(), ask.taskId(), values));
     }

@@ -187,6 +187,7 @@ record ContainerRequest(
 
     private void addMounts(ObjectNode host) {
         bindOwn(host, spec.sandbox(), ImageSpec.SANDBOX);
+        image.files().forEach((source, file) -> bindOwn(host, source, file.path()));
         // The sandbox has links to these.
         spec.folders().forEach(folder -> bindOwn(host, folder, folder.toString()));
         for (Mount mount : image.container().mounts()) {
@@ -222,7 +223,7 @@ record ContainerRequest(
      * label is the shared one, because other containers of a pod and later tasks use it too.
      */
     private void bindOwn(ObjectNode host, Path source, String target) {
-        if (machine.selinux() && !source.toString().contains(":")) {
+        if (machine.selinux() && !(source + target).contains(":")) {
             host.withArrayProperty("Binds").add(source + ":" + target + ":rw,z");
         } else {
             bind(host, source, target, false);

@@ -21,18 +21,23 @@ final class ContainerUsers {
         if (user.matches("(|0|root)(:.*)?")) {
             return Optional.empty();
         }
-        byte[] passwd = {};
+        return of(user, read(engine, container, "/etc/passwd"));
+    }
+
+    /** A file of a created container; empty if it has none. Blocks. */
+    static String read(Engine engine, String container, String path) throws EngineException {
+        byte[] content = {};
         try {
-            passwd = engine.within(
+            content = engine.within(
                     Engine.TIMEOUT,
-                    Engine.Call.of("GET", "/containers/" + container + "/archive?path=/etc/passwd"),
+                    Engine.Call.of("GET", "/containers/" + container + "/archive?path=" + path),
                     body -> ImageArchive.firstFile(body, MAX_BYTES));
         } catch (EngineException e) {
             if (!e.isNotFound()) {
                 throw e;
             }
         }
-        return of(user, new String(passwd, StandardCharsets.UTF_8));
+        return new String(content, StandardCharsets.UTF_8);
     }
 
     static Optional<Owner> of(String user, String passwd) {

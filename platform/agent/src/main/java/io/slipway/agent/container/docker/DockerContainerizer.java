@@ -175,6 +175,7 @@ public final class DockerContainerizer implements Containerizer {
         String user = request.path("User")
                 .asText(present.inspected().at("/Config/User").asText(""));
         Optional<Owner> owner = ContainerUsers.of(engine, id, user);
+        FileOwners.give(engine, id, image.files(), owner);
         if (owner.isPresent()) {
             give(spec, owner.get());
             volumes.give(engine, owner.get());

@@ -1,8 +1,10 @@
 package io.slipway.mesosapi.json;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.json.Json;
 import io.slipway.json.JsonPart;
 import io.slipway.mesosapi.LinuxInfo;
+import io.slipway.mesosapi.TaskFile;
 import io.slipway.mesosapi.TaskOptions;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +25,7 @@ final class OptionsJson {
         }
         writeLimit(task, "cpus", options.cpuLimit());
         writeLimit(task, "mem", options.memLimit());
+        options.files().forEach(file -> task.withArrayProperty("files").add(writeFile(file)));
         if (options.terminal()) {
             container(task).putObject("tty_info");
         }
@@ -72,7 +75,8 @@ final class OptionsJson {
                 container != null && container.find("tty_info") != null,
                 container == null
                         ? LinuxInfo.NONE
-                        : container.get("linux_info", OptionsJson::readLinux, LinuxInfo.NONE));
+                        : container.get("linux_info", OptionsJson::readLinux, LinuxInfo.NONE),
+                task.list("files", OptionsJson::readFile));
         return options.equals(TaskOptions.NONE) ? TaskOptions.NONE : options;
     }
 
@@ -101,5 +105,29 @@ final class OptionsJson {
                 part.get("ipc_mode", JsonPart::text, "PRIVATE").equals("SHARE_PARENT"),
                 part.maybe("shm_size", JsonPart::wholeInt),
                 part.maybe("parent", OptionsJson::readLinux));
+    }
+
+    private static ObjectNode writeFile(TaskFile file) {
+        ObjectNode object = CommonJson.object().put("path", file.path()).put("mode", file.mode());
+        object.set(
+                "parts",
+                Json.array(
+                        file.parts(),
+                        part -> CommonJson.object()
+                                .put("type", part.kind().name())
+                                .put("value", part.value())));
+        return file.owner() == null ? object : object.put("owner", file.owner());
+    }
+
+    private static TaskFile readFile(JsonPart file) {
+        return file.checked(() -> new TaskFile(
+                file.get("path").text(),
+                file.list(
+                        "parts",
+                        part -> new TaskFile.Part(
+                                TaskFile.Kind.valueOf(part.get("type").text()),
+                                part.get("value").text())),
+                file.get("mode").wholeInt(),
+                file.maybe("owner", JsonPart::text)));
     }
 }

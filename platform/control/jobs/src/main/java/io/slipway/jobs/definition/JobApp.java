@@ -25,6 +25,7 @@ public final class JobApp {
             "user",
             "env",
             "secrets",
+            "files",
             "cpus",
             "mem",
             "disk",

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.DoubleNode;
 import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.json.Json;
+import io.slipway.marathonapi.ConfigFile;
 import io.slipway.mesosapi.CommandSecrets;
 import java.util.List;
 import java.util.Objects;
@@ -132,6 +133,10 @@ final class RunReader {
                         "the name of a variable with a secret must consist of letters, digits and _");
             }
         });
+        List<JsonNode> files = fields.list(ConfigFile.FIELD);
+        if (!files.isEmpty()) {
+            run.set(ConfigFile.FIELD, Json.array(files, file -> file));
+        }
         volumes();
         run.set("placement", placement());
     }

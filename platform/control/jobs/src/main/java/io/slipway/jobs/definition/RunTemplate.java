@@ -1,8 +1,11 @@
 package io.slipway.jobs.definition;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.marathonapi.ConfigFile;
 import io.slipway.marathonapi.Scheduling;
+import io.slipway.runtime.format.Since;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -11,16 +14,21 @@ import java.util.Optional;
  *
  * @param json read and checked by {@link RunReader}
  * @param scheduling as in the tree, where the check of format levels does not see it
+ * @param files the same
  */
-public record RunTemplate(ObjectNode json, Scheduling scheduling) {
+public record RunTemplate(
+        ObjectNode json,
+        Scheduling scheduling,
+        @Since(level = 2, feature = "a config file") List<ConfigFile> files) {
     /** Copies the tree. */
     public RunTemplate {
         json = json.deepCopy();
+        files = List.copyOf(files);
     }
 
-    /** With the scheduling that the tree has. */
+    /** With the scheduling and the files that the tree has. */
     public RunTemplate(ObjectNode json) {
-        this(json, Scheduling.in(json));
+        this(json, Scheduling.in(json), ConfigFile.in(json));
     }
 
     /** A copy of the tree. */

@@ -12,6 +12,7 @@ import io.slipway.jobs.state.JobEntry;
 import io.slipway.jobs.state.Timetable;
 import io.slipway.marathonapi.Additions;
 import io.slipway.marathonapi.AppRequests;
+import io.slipway.marathonapi.ConfigFile;
 import io.slipway.marathonapi.Scheduling;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,6 +74,7 @@ final class JobRequest {
         for (String field : List.of("sha256", "destPath")) {
             remarks.addAll(Additions.keepInFiles(run.path("artifacts"), stored.at("/run/artifacts"), field));
         }
+        keepList(run, stored.path("run"), ConfigFile.FIELD);
         // Late versions of Metronome have these three, but the dcos CLI does not.
         keepList(run.path("docker"), stored.at("/run/docker"), "parameters");
         if (!scheduled) {

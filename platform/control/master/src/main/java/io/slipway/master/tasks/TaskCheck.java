@@ -113,6 +113,9 @@ public final class TaskCheck {
         if (!task.volumes().isEmpty()) {
             return "A task with an executor cannot have persistent volumes; give it a command";
         }
+        if (!task.options().files().isEmpty()) {
+            return "A task with an executor cannot have files; let the executor fetch them";
+        }
         if (!task.command().secrets().isEmpty()) {
             return "A task with an executor cannot have secrets; give them to the executor";
         }

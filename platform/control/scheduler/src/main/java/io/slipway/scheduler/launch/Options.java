@@ -27,7 +27,11 @@ final class Options {
     static TaskOptions of(AppDefinition app, List<Integer> ports) {
         Container container = app.container();
         PodContainer.Options given = new PodContainer.Options(
-                app.check(), app.resourceLimits(), app.tty(), container == null ? null : container.linuxInfo());
+                app.check(),
+                app.resourceLimits(),
+                app.tty(),
+                container == null ? null : container.linuxInfo(),
+                List.of());
         if (given.equals(PodContainer.Options.NONE) && app.readinessChecks().isEmpty()) {
             return TaskOptions.NONE;
         }
@@ -62,7 +66,8 @@ final class Options {
                 limits == null ? null : limits.cpus(),
                 limits == null ? null : limits.mem(),
                 Boolean.TRUE.equals(given.tty()),
-                hasImage ? linux(given.linuxInfo(), pod.shared().linuxInfo()) : LinuxInfo.NONE);
+                hasImage ? linux(given.linuxInfo(), pod.shared().linuxInfo()) : LinuxInfo.NONE,
+                TaskFiles.of(given.files(), pod.secrets()));
     }
 
     /** Earlier versions have stored checks without a target. */

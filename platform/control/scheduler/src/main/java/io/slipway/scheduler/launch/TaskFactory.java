@@ -13,8 +13,10 @@ import io.slipway.mesosapi.ContainerInfo;
 import io.slipway.mesosapi.DiscoveryInfo;
 import io.slipway.mesosapi.KillPolicy;
 import io.slipway.mesosapi.Offer;
+import io.slipway.mesosapi.TaskFile;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskInfo;
+import io.slipway.mesosapi.TaskOptions;
 import io.slipway.placement.Match;
 import io.slipway.scheduler.health.HealthChecks;
 import java.time.Duration;
@@ -38,6 +40,7 @@ public final class TaskFactory {
     private final TaskEnvironment.Constants constants;
     private final List<CommandInfo.Uri> uris;
     private final CommandSecrets secrets;
+    private final List<TaskFile> files;
     private final @Nullable KillPolicy killPolicy;
     private final @Nullable DiscoveryInfo portless;
     /** The last task's spec and command. Without ports, the next task's command differs little. */
@@ -59,6 +62,7 @@ public final class TaskFactory {
         this.constants = TaskEnvironment.Constants.of(app);
         this.uris = app.fetch().stream().map(TaskFactory::uri).toList();
         this.secrets = secrets(app);
+        this.files = TaskFiles.of(app.files(), app.secrets());
         this.killPolicy = killPolicy(app);
         this.portless = constants.ports().isEmpty() ? new DiscoveryInfo("FRAMEWORK", name, List.of()) : null;
     }
@@ -80,7 +84,7 @@ public final class TaskFactory {
                 spec.role(),
                 AppContainer.of(app, spec.ports(), digests),
                 null,
-                Options.of(app, reachable),
+                Options.of(app, reachable).withFiles(files),
                 null,
                 Bytes.NONE);
     }
@@ -125,17 +129,20 @@ public final class TaskFactory {
         CommandInfo idle =
                 new CommandInfo(own.uris(), own.environment(), true, IDLE, List.of(), own.user(), own.secrets());
         return new TaskInfo(
-                task.name(),
-                task.taskId(),
-                task.agentId(),
-                task.resources(),
-                idle,
-                task.volumes(),
-                null,
-                null,
-                task.discovery(),
-                task.labels(),
-                task.role());
+                        task.name(),
+                        task.taskId(),
+                        task.agentId(),
+                        task.resources(),
+                        idle,
+                        task.volumes(),
+                        null,
+                        null,
+                        task.discovery(),
+                        task.labels(),
+                        task.role())
+                .with(TaskOptions.NONE.withFiles(task.options().files().stream()
+                        .filter(file -> !file.isMounted())
+                        .toList()));
     }
 
     /** How tasks of {@code app} are killed; null for the default. */
