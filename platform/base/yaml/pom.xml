@@ -17,15 +17,7 @@
         </dependency>
         <dependency>
             <groupId>io.slipway</groupId>
-            <artifactId>slipway-json</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>io.slipway</groupId>
             <artifactId>slipway-runtime</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>com.fasterxml.jackson.core</groupId>
-            <artifactId>jackson-databind</artifactId>
         </dependency>
         <dependency>
             <groupId>org.yaml</groupId>

@@ -21,7 +21,7 @@
         </dependency>
         <dependency>
             <groupId>io.slipway</groupId>
-            <artifactId>slipway-json</artifactId>
+            <artifactId>slipway-client</artifactId>
         </dependency>
         <dependency>
             <groupId>io.slipway</groupId>
@@ -30,10 +30,6 @@
         <dependency>
             <groupId>io.slipway</groupId>
             <artifactId>slipway-marathon-api</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>com.fasterxml.jackson.core</groupId>
-            <artifactId>jackson-databind</artifactId>
         </dependency>
         <dependency>
             <groupId>io.slipway</groupId>

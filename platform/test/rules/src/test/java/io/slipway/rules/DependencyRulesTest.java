@@ -52,6 +52,8 @@ class DependencyRulesTest {
             may("replication", "runtime"),
             may("artifacts", "runtime"),
             may("json", ""),
+            may("yaml", "runtime"),
+            may("compose", "yaml client marathonapi runtime"),
             may("mesosapi", "json resources"),
             may("marathonapi", "json runtime resources"),
             may("cosmosapi", "resources"),
@@ -104,7 +106,7 @@ class DependencyRulesTest {
             may("client", "http runtime resources " + API),
             may("testcontainers", "client http"),
             may("installer", "cli client backups certificates settings http runtime"),
-            may("cli", "client backups packages artifacts http runtime resources " + API),
+            may("cli", "compose yaml client backups packages artifacts http runtime resources " + API),
             may(
                     "node",
                     "cli client master scheduler jobs agent packages access routing dns vips services admission"

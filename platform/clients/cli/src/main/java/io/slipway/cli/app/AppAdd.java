@@ -19,7 +19,10 @@ import picocli.CommandLine.Parameters;
             "  echo '{\"id\": \"/hello\", \"cmd\": \"sleep 1000\", \"cpus\": 0.1, \"mem\": 32}' | slipway app add -"
         })
 final class AppAdd extends ChangeCommand {
-    @Parameters(paramLabel = "FILE", arity = "0..1", description = "Definition as JSON. Use - for standard input.")
+    @Parameters(
+            paramLabel = "FILE",
+            arity = "0..1",
+            description = "Definition as JSON or YAML. Use - for standard input.")
     private @Nullable String file;
 
     @Option(

@@ -31,7 +31,7 @@ final class AppUpdate extends ChangeCommand {
     @Option(
             names = {"-f", "--file"},
             paramLabel = "FILE",
-            description = "Fields as JSON. Use - for standard input.")
+            description = "Fields as JSON or YAML. Use - for standard input.")
     private @Nullable String file;
 
     @Option(names = "--force", description = "Cancel another deployment that is changing the app.")

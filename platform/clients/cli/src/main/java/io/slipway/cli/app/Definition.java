@@ -10,19 +10,28 @@ import io.slipway.runtime.text.JsonLayout;
 import io.slipway.runtime.text.SourceText;
 import io.slipway.runtime.text.TextException;
 import io.slipway.runtime.text.TextReader;
+import io.slipway.yaml.Place;
+import io.slipway.yaml.Yaml;
+import io.slipway.yaml.YamlJson;
+import io.slipway.yaml.YamlReader;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /**
- * A JSON object from the user: a file, {@code -} for standard input, or fields as {@code name=value}.
+ * An object from the user: a file with JSON or YAML, {@code -} for standard input, or fields as {@code name=value}.
  *
  * @param json the object
- * @param layout the positions of its values, for error messages
+ * @param places file and line for the path of a value, for error messages
  */
-public record Definition(Json json, JsonLayout layout) {
+public record Definition(Json json, Function<String, String> places) {
+    private static final Pattern YAML_START = Pattern.compile("---.*|%YAML .*|\\w[\\w.-]*:(\\s.*)?");
+
     /** Reads a text. @throws CommandException (usage) if it cannot be read or is not text */
     public static SourceText text(Context context, String file) {
         try {
@@ -39,9 +48,58 @@ public record Definition(Json json, JsonLayout layout) {
 
     /** @throws CommandException if it cannot be read or is not a JSON object, with the position of the error */
     public static Definition read(Context context, String file) {
+        return read(context, file, Definition::ofYaml);
+    }
+
+    /** Reads the options of a package, whose fields have other types than those of workloads. */
+    public static Definition readOptions(Context context, String file) {
+        return read(context, file, yaml -> ofYaml(yaml, Set.of()));
+    }
+
+    /** Whether it is YAML: by the name of its file, or else by its first line. */
+    public static boolean isYaml(SourceText text) {
+        String name = text.name().toLowerCase(Locale.ROOT);
+        return name.endsWith(".yaml")
+                || name.endsWith(".yml")
+                || (!name.endsWith(".json")
+                        && text.text()
+                                .lines()
+                                .map(String::strip)
+                                .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+                                .limit(1)
+                                .anyMatch(YAML_START.asMatchPredicate()));
+    }
+
+    /** Whether it is a Compose file and not a definition. */
+    public static boolean isCompose(Yaml yaml) {
+        return yaml.isMap() && !yaml.has("id") && (yaml.fields().containsKey("services") || yaml.has("include"));
+    }
+
+    /** @throws TextException if it is not the definition of a workload */
+    public static Definition ofYaml(Yaml yaml) {
+        if (isCompose(yaml)) {
+            throw yaml.wrong("this is a Compose file; 'slipway deploy -f' runs it, and 'slipway import' converts it");
+        }
+        return ofYaml(yaml, YamlJson.WORKLOAD_TEXTS);
+    }
+
+    private static Definition ofYaml(Yaml yaml, Set<String> texts) {
+        if (!yaml.isMap()) {
+            throw yaml.wrong("expected lines such as 'id: /hello'");
+        }
+        try {
+            return new Definition(
+                    Json.parse(YamlJson.write(yaml, texts)),
+                    path -> YamlJson.place(yaml, path).toString());
+        } catch (JsonException e) {
+            throw yaml.wrong(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static Definition read(Context context, String file, Function<Yaml, Definition> ofYaml) {
         SourceText text = text(context, file);
         try {
-            return of(context, text);
+            return isYaml(text) ? ofYaml.apply(YamlReader.read(text)) : of(context, text);
         } catch (TextException e) {
             throw new CommandException(e.getMessage() + ".");
         }
@@ -66,7 +124,7 @@ public record Definition(Json json, JsonLayout layout) {
         layout.repeats()
                 .forEach(repeat ->
                         context.terminal().note("slipway: warning: " + text.name() + ": " + repeat.inWords() + "."));
-        return new Definition(json, layout);
+        return new Definition(json, path -> new Place(text.name(), layout.line(path)).toString());
     }
 
     /**
@@ -80,9 +138,7 @@ public record Definition(Json json, JsonLayout layout) {
             String path = origin.apply(detail.path());
             String place = path.equals("/") ? "" : path + ": ";
             for (String error : detail.errors()) {
-                text.append("\n  ")
-                        .append(new TextException(layout.text().name(), layout.line(path), 0, place + error)
-                                .getMessage());
+                text.append("\n  ").append(places.apply(path) + ": " + place + error);
             }
         }
         return text.toString();

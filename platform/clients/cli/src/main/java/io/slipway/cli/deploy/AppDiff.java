@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
         },
         footer = {"%nExamples:", "  slipway app diff cart.json", "  slipway app diff shop.json --json"})
 public final class AppDiff extends ApiCommand {
-    @Parameters(index = "0", paramLabel = "FILE", description = "Definition as JSON. Use - for standard input.")
+    @Parameters(index = "0", paramLabel = "FILE", description = "Definition as JSON or YAML. Use - for standard input.")
     private String file = "";
 
     AppDiff(Context context) {

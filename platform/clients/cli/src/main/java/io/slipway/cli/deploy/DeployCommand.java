@@ -8,12 +8,17 @@ import io.slipway.client.ClientException;
 import io.slipway.runtime.files.Sha256;
 import io.slipway.runtime.text.SourceText;
 import io.slipway.runtime.text.TextException;
+import io.slipway.yaml.Yaml;
+import io.slipway.yaml.YamlReader;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -45,7 +50,7 @@ public final class DeployCommand extends ApiCommand {
             names = {"-f", "--file"},
             required = true,
             paramLabel = "FILE",
-            description = "Complete definition as JSON, as for 'app add'. Use - for standard input. Without"
+            description = "Complete definition as JSON or YAML, as for 'app add'. Use - for standard input. Without"
                     + " 'instances', the number of instances does not change. Apps of a group that are not in"
                     + " the file are kept.")
     private String file = "";
@@ -145,9 +150,6 @@ public final class DeployCommand extends ApiCommand {
     }
 
     private Definition definition(BuildInfo buildInfo) {
-        if (file.endsWith(".yaml") || file.endsWith(".yml")) {
-            throw CommandException.usage("'" + file + "' is YAML; the definition has to be JSON, as for Marathon.");
-        }
         String name = file.equals("-") ? "standard input" : "'" + file + "'";
         Map<String, String> given = Variables.ofOptions(variables, context().environment());
         Map<String, String> values = values(buildInfo, given);
@@ -156,17 +158,27 @@ public final class DeployCommand extends ApiCommand {
                 .filter(one -> !text.text().contains("${" + one + "}"))
                 .forEach(one -> terminal()
                         .note("--var " + one + " has no effect: " + name + " does not contain ${" + one + "}"));
-        Template.Filled filled = Template.fill(text.text(), values);
-        if (!filled.missing().isEmpty()) {
-            throw CommandException.usage(name + " has variables without a value: " + String.join(", ", filled.missing())
-                    + ".\nSet them with --var NAME=VALUE or --var-file"
-                    + (values.isEmpty() ? "" : " (set are " + String.join(", ", values.keySet()) + ")")
-                    + "; $${NAME} is left for the shell of the task.");
-        }
         try {
+            if (Definition.isYaml(text)) {
+                Set<String> missing = new TreeSet<>();
+                Yaml filled = Template.fill(YamlReader.read(text), values, missing);
+                requireValues(name, missing, values.keySet());
+                return Definition.ofYaml(filled);
+            }
+            Template.Filled filled = Template.fill(text.text(), values);
+            requireValues(name, filled.missing(), values.keySet());
             return Definition.of(context(), new SourceText(text.name(), filled.text()));
         } catch (TextException e) {
             throw CommandException.usage(e.getMessage() + ".");
+        }
+    }
+
+    private static void requireValues(String name, Collection<String> missing, Set<String> set) {
+        if (!missing.isEmpty()) {
+            throw CommandException.usage(name + " has variables without a value: " + String.join(", ", missing)
+                    + ".\nSet them with --var NAME=VALUE or --var-file"
+                    + (set.isEmpty() ? "" : " (set are " + String.join(", ", set) + ")")
+                    + "; $${NAME} is left for the shell of the task.");
         }
     }
 

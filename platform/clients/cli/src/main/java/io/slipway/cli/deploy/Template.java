@@ -2,9 +2,13 @@ package io.slipway.cli.deploy;
 
 import io.slipway.client.json.Json;
 import io.slipway.client.json.JsonException;
+import io.slipway.yaml.Yaml;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -33,6 +37,26 @@ final class Template {
         Filled {
             missing = List.copyOf(missing);
         }
+    }
+
+    /** Fills the names and values of a YAML document, so that no variable can change its structure. */
+    static Yaml fill(Yaml yaml, Map<String, String> values, Set<String> missing) {
+        UnaryOperator<String> inText = text -> {
+            Filled filled = fill(Json.of(text).toString(), values);
+            missing.addAll(filled.missing());
+            return Json.parse(filled.text()).text("");
+        };
+        return switch (yaml.kind()) {
+            case NULL -> yaml;
+            case PLAIN -> yaml.withPlain(inText.apply(yaml.text()));
+            case STRING -> yaml.withText(inText.apply(yaml.text()));
+            case LIST -> yaml.mapItems(item -> fill(item, values, missing));
+            case MAP -> {
+                Map<String, Yaml> fields = new LinkedHashMap<>();
+                yaml.fields().forEach((name, value) -> fields.put(inText.apply(name), fill(value, values, missing)));
+                yield yaml.withFields(fields);
+            }
+        };
     }
 
     static Filled fill(String text, Map<String, String> values) {

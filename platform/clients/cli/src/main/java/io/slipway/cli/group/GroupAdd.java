@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
         description = {"Creates a group with its apps, in the order of their dependencies."},
         footer = {"%nExamples:", "  slipway group add shop.json --wait"})
 final class GroupAdd extends ChangeCommand {
-    @Parameters(index = "0", paramLabel = "FILE", description = "Definition as JSON. Use - for standard input.")
+    @Parameters(index = "0", paramLabel = "FILE", description = "Definition as JSON or YAML. Use - for standard input.")
     private String file = "";
 
     GroupAdd(Context context) {

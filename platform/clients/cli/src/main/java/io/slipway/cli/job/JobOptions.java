@@ -21,7 +21,7 @@ final class JobOptions {
     @Option(
             names = {"-f", "--file"},
             paramLabel = "FILE",
-            description = "Definition as JSON, with its schedules. Use - for standard input.")
+            description = "Definition as JSON or YAML, with its schedules. Use - for standard input.")
     private @Nullable String file;
 
     @Option(names = "--cmd", paramLabel = "COMMAND", description = "Shell command to run.")

@@ -9,7 +9,10 @@ import picocli.CommandLine.Option;
 
 /** Package options from a file and from single options, which take precedence. */
 final class OptionsMixin {
-    @Option(names = "--options", paramLabel = "FILE", description = "Options as JSON. Use - for standard input.")
+    @Option(
+            names = "--options",
+            paramLabel = "FILE",
+            description = "Options as JSON or YAML. Use - for standard input.")
     private @Nullable String file;
 
     @Option(names = "--set", paramLabel = "NAME=VALUE", description = "Option, such as node.count=3. Repeatable.")
@@ -21,6 +24,9 @@ final class OptionsMixin {
 
     Json read(Context context) {
         return OptionValues.with(
-                file == null ? Json.object() : Definition.read(context, file).json(), settings);
+                file == null
+                        ? Json.object()
+                        : Definition.readOptions(context, file).json(),
+                settings);
     }
 }

@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
         description = {"Creates a pod."},
         footer = {"%nExamples:", "  slipway pod add cart.json --wait"})
 final class PodAdd extends ChangeCommand {
-    @Parameters(index = "0", paramLabel = "FILE", description = "Definition as JSON. Use - for standard input.")
+    @Parameters(index = "0", paramLabel = "FILE", description = "Definition as JSON or YAML. Use - for standard input.")
     private String file = "";
 
     PodAdd(Context context) {

@@ -25,7 +25,7 @@ final class PodUpdate extends ChangeCommand {
     @Parameters(index = "0", paramLabel = "POD", description = "Id of the pod.")
     private String id = "";
 
-    @Parameters(index = "1", paramLabel = "FILE", description = "Definition as JSON. Use - for standard input.")
+    @Parameters(index = "1", paramLabel = "FILE", description = "Definition as JSON or YAML. Use - for standard input.")
     private String file = "";
 
     @Option(names = "--force", description = "Cancel another deployment that is changing the pod.")

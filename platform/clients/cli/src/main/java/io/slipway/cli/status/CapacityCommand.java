@@ -32,7 +32,7 @@ public final class CapacityCommand extends ApiCommand {
     @Option(
             names = {"-f", "--file"},
             paramLabel = "FILE",
-            description = "An app, group, pod or job as JSON. Use - for standard input.")
+            description = "An app, group, pod or job as JSON or YAML. Use - for standard input.")
     private @Nullable String file;
 
     @Option(
