@@ -1,6 +1,5 @@
 package io.slipway.endpoints;
 
-import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.RunSpec;
 import java.util.List;
 import java.util.function.Predicate;
@@ -8,19 +7,19 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An app and its endpoints at one time. Each task is reached by the definition that it was started with. The endpoints
- * are computed on the first request, because most changes concern apps that nobody sends requests to. Immutable and
- * thread-safe.
+ * An app or pod and its endpoints at one time. Each task is reached by the definition that it was started with. The
+ * endpoints are computed on the first request, because most changes concern apps that nobody sends requests to.
+ * Immutable and thread-safe.
  */
 public final class AppEndpoints {
-    private final AppDefinition app;
-    private final @Nullable AppDefinition kept;
+    private final RunSpec app;
+    private final @Nullable RunSpec kept;
     private final List<? extends RunSpec> history;
     private final Supplier<List<Version>> source;
     private volatile @Nullable List<Version> versions;
 
     /** A definition of the app, and the tasks that run it. */
-    public record Version(AppDefinition app, List<Endpoint> endpoints) {
+    public record Version(RunSpec app, List<Endpoint> endpoints) {
         /** Copies the list. */
         public Version {
             endpoints = List.copyOf(endpoints);
@@ -28,7 +27,7 @@ public final class AppEndpoints {
     }
 
     /** For an app whose tasks all run its current definition. */
-    public AppEndpoints(AppDefinition app, Supplier<List<Endpoint>> source) {
+    public AppEndpoints(RunSpec app, Supplier<List<Endpoint>> source) {
         this(app, null, List.of(), () -> List.of(new Version(app, source.get())));
     }
 
@@ -38,10 +37,7 @@ public final class AppEndpoints {
      * @param source computes the {@link #versions}; must always return the same ones
      */
     public AppEndpoints(
-            AppDefinition app,
-            @Nullable AppDefinition kept,
-            List<? extends RunSpec> history,
-            Supplier<List<Version>> source) {
+            RunSpec app, @Nullable RunSpec kept, List<? extends RunSpec> history, Supplier<List<Version>> source) {
         this.app = app;
         this.kept = kept;
         this.history = history;
@@ -49,18 +45,13 @@ public final class AppEndpoints {
     }
 
     /** The current definition. */
-    public AppDefinition app() {
+    public RunSpec app() {
         return app;
     }
 
     /** The app with the autoscaling policy and the number of instances in force: those of a version that is kept. */
-    public AppDefinition scaled() {
-        return kept == null
-                ? app
-                : app.with()
-                        .autoscale(kept.autoscale())
-                        .instances(kept.instances())
-                        .build();
+    public RunSpec scaled() {
+        return kept == null ? app : app.withAutoscale(kept.autoscale()).withInstances(kept.instances());
     }
 
     /** The earlier definitions that have tasks or are kept, and last the current one. */
@@ -74,10 +65,10 @@ public final class AppEndpoints {
     }
 
     /** The definitions of those {@link #versions} that match. Cheap for an app that has never matched. */
-    public List<AppDefinition> definitions(Predicate<AppDefinition> which) {
+    public List<RunSpec> definitions(Predicate<RunSpec> which) {
         boolean possible = which.test(app)
                 || (kept != null && which.test(kept))
-                || history.stream().anyMatch(spec -> spec instanceof AppDefinition earlier && which.test(earlier));
+                || history.stream().anyMatch(which);
         return possible ? versions().stream().map(Version::app).filter(which).toList() : List.of();
     }
 

@@ -2,6 +2,7 @@ package io.slipway.endpoints;
 
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.QueueItem;
+import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.Task;
 import io.slipway.marathonapi.TaskFailure;
 import java.util.List;
@@ -9,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * An app with its tasks at one time.
+ * An app or pod with its tasks at one time. One task stands for each instance of a pod.
  *
  * @param versions its stored definitions, the newest first
  * @param members its instances that have a task, by index
@@ -20,8 +21,8 @@ import java.util.Optional;
  * @param framework the id of the scheduler's framework; empty until it is registered
  */
 public record AppView(
-        AppDefinition app,
-        List<AppDefinition> versions,
+        RunSpec app,
+        List<RunSpec> versions,
         List<Member> members,
         String deployment,
         boolean replacing,
@@ -45,5 +46,10 @@ public record AppView(
     /** Whether a task runs the present definition. */
     public boolean isCurrent(Task task) {
         return app.versionInfo().lastConfigChangeAt().equals(task.configVersion());
+    }
+
+    /** Whether it is no pod. */
+    public boolean isApp() {
+        return app instanceof AppDefinition;
     }
 }

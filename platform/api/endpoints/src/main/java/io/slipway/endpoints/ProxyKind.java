@@ -1,6 +1,5 @@
 package io.slipway.endpoints;
 
-import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.VipLabel;
 import java.util.EnumSet;
@@ -41,7 +40,7 @@ public enum ProxyKind {
                 .anyMatch(port -> !VipLabel.in(port.labels()).isEmpty())) {
             kinds.add(VIP);
         }
-        if (app instanceof AppDefinition one && one.isBalanced()) {
+        if (app.isBalanced()) {
             kinds.add(EDGE);
         }
         return kinds;

@@ -1,7 +1,7 @@
 package io.slipway.endpoints;
 
-import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.RunSpec;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
  */
 public interface SchedulerView {
 
-    /** Empty if there is no such app. */
+    /** Empty if there is no such app or pod. */
     CompletableFuture<Optional<AppView>> app(PathId id);
 
     /** Ends a task, with or without its data. A task that has ended already is no error. */
@@ -22,7 +22,7 @@ public interface SchedulerView {
     CompletableFuture<Boolean> pause(PathId app, int index, boolean pause);
 
     /** Scales an app without force, and returns the deployment; 409 if anybody has changed it since it was read. */
-    CompletableFuture<String> scale(AppDefinition read, int instances);
+    CompletableFuture<String> scale(RunSpec read, int instances);
 
     /** Ends a deployment, and leaves its apps as they are. */
     CompletableFuture<?> end(String deployment);

@@ -1,7 +1,11 @@
 package io.slipway.endpoints;
 
+import io.slipway.marathonapi.PodDefinition;
+import io.slipway.marathonapi.VipLabel;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A task that proxies are asked to report on.
@@ -36,8 +40,23 @@ public record Watch(String task, Set<ProxyKind> kinds, int weight, Purpose purpo
         Set<ProxyKind> kinds = ProxyKind.of(version.app());
         return version.endpoints().stream()
                 .filter(one -> one.state() == Endpoint.State.READY || one.state() == Endpoint.State.STANDBY)
-                .map(one ->
-                        new Watch(one.taskId(), kinds, one.state() == Endpoint.State.READY ? one.weight() : 0, purpose))
+                .flatMap(one -> {
+                    Watch whole = new Watch(
+                            one.taskId(), kinds, one.state() == Endpoint.State.READY ? one.weight() : 0, purpose);
+                    return version.app() instanceof PodDefinition pod ? whole.inPod(pod, one) : Stream.of(whole);
+                })
                 .toList();
+    }
+
+    /** A virtual IP knows an instance of a pod by the task of the container that has its label. */
+    private Stream<Watch> inPod(PodDefinition pod, Endpoint instance) {
+        Set<ProxyKind> others = new HashSet<>(kinds);
+        others.remove(ProxyKind.VIP);
+        Stream<Watch> behindVips = pod.containers().stream()
+                .filter(container -> container.endpoints().stream()
+                        .anyMatch(port -> !VipLabel.in(port.labels()).isEmpty()))
+                .flatMap(container -> Stream.ofNullable(instance.containers().get(container.name())))
+                .map(own -> new Watch(own, Set.of(ProxyKind.VIP), weight, purpose));
+        return Stream.concat(Stream.of(new Watch(task, others, weight, purpose)), behindVips);
     }
 }

@@ -77,7 +77,15 @@ public record Additions(Client client, Group root) {
                 pod.putObject("scheduling");
             }
             kept.addAll(keepScheduling(sent.path("scheduling"), current.scheduling(), id.toString()));
-            for (JsonNode stored : PodJson.write(current).path("containers")) {
+            ObjectNode whole = PodJson.write(current);
+            for (String name : List.of(AutoscaleJson.FIELD, "dependencies")) {
+                if (whole.has(name)
+                        && sent instanceof ObjectNode pod
+                        && pod.putIfAbsent(name, whole.get(name)) == null) {
+                    kept.add(warning(name, id.toString()));
+                }
+            }
+            for (JsonNode stored : whole.path("containers")) {
                 for (JsonNode container : sent.path("containers")) {
                     if (container.path("name").equals(stored.path("name"))) {
                         kept.addAll(keepInFiles(container.path("artifacts"), stored.path("artifacts"), "sha256"));

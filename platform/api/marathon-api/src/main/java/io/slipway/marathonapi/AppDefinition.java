@@ -162,11 +162,6 @@ public record AppDefinition(
         return "true".equals(labels.get(SINGLE_INSTANCE_LABEL));
     }
 
-    /** Whether it has labels for load balancers. */
-    public boolean isBalanced() {
-        return labels.keySet().stream().anyMatch(name -> name.startsWith(BALANCER_LABELS));
-    }
-
     /** Whether its tasks use the network of their host. */
     public boolean usesHostNetwork() {
         return networks.stream().allMatch(network -> network.mode() == Network.Mode.HOST);
@@ -178,9 +173,17 @@ public record AppDefinition(
         return PortRequest.of(this);
     }
 
-    /** The service port of each port, in the same order. */
-    public List<Integer> servicePorts() {
-        return portRequests().stream().map(PortRequest::servicePort).toList();
+    @Override
+    public List<Integer> httpPortIndexes() {
+        return healthChecks.stream()
+                .filter(check -> check.protocol().isHttp() && check.port() == null)
+                .map(check -> Objects.requireNonNullElse(check.portIndex(), 0))
+                .toList();
+    }
+
+    @Override
+    public AppDefinition withAutoscale(@Nullable Autoscale policy) {
+        return with().autoscale(policy).build();
     }
 
     @Override

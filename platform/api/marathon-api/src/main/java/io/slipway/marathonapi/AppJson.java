@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * deprecated fields are never written. The log has the same format with additional fields ({@link #stored}).
  */
 public final class AppJson {
-    private static final String SERVICE_NAME_SINCE = "serviceNameSince";
+    static final String SERVICE_NAME_SINCE = "serviceNameSince";
 
     private AppJson() {}
 

@@ -11,11 +11,14 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -128,35 +131,75 @@ public final class AppRequests {
         return List.copyOf(updates.values());
     }
 
-    /** Reads a request for a release: {@code apps} with whole definitions, beside the policy. */
+    /** Reads a request for a release: {@code apps} with whole definitions of apps and pods, beside the policy. */
     public ReleaseRequest release(JsonNode json) {
+        return release(json, pod -> {});
+    }
+
+    /** @param podRules further rules for each pod, which throw a {@link ValidationFailure} */
+    public ReleaseRequest release(JsonNode json, Consumer<PodDefinition> podRules) {
         Findings findings = new Findings();
         JsonFields fields = new JsonFields(json, "", findings);
         JsonNode apps = fields.get("apps");
         if (apps == null) {
             fields.missing("apps");
+        } else if (!apps.isArray()) {
+            ExpectedType.LIST.notMet("/apps", apps, findings);
         }
         ReleasePolicy policy = ReleasePolicy.read(fields);
         fields.done();
         findings.check();
         unknown.addAll(findings.unknown());
-        List<AppUpdate> updates;
+        if (json.path("apps").isEmpty()) {
+            throw ValidationFailure.notValid("/apps", "must not be empty");
+        }
         try {
-            updates = apps(json.path("apps"), Kind.WHOLE);
+            return release(json.path("apps"), policy, podRules);
         } catch (ValidationFailure e) {
             throw e.below("/apps");
         }
-        if (updates.isEmpty()) {
-            throw ValidationFailure.notValid("/apps", "must not be empty");
-        }
+    }
+
+    private ReleaseRequest release(JsonNode list, ReleasePolicy policy, Consumer<PodDefinition> podRules) {
+        List<AppUpdate> apps = new ArrayList<>();
+        List<PodDefinition> pods = new ArrayList<>();
         Map<PathId, Instant> versions = new HashMap<>();
-        for (int i = 0; i < updates.size(); i++) {
-            Instant version = new JsonFields(json.path("apps").path(i), "", new Findings()).time("version");
+        for (int i = 0; i < list.size(); i++) {
+            JsonNode json = list.get(i);
+            if (json.path("containers").isArray()) {
+                pods.add(pod(json, "(" + i + ")", podRules));
+                continue;
+            }
+            AppUpdate app = app(json, null, PathId.ROOT, Kind.WHOLE, "(" + i + ")");
+            apps.add(app);
+            Instant version = new JsonFields(json, "", new Findings()).time("version");
             if (version != null) {
-                versions.put(updates.get(i).id(), version);
+                versions.put(app.id(), version);
             }
         }
-        return new ReleaseRequest(updates, policy, versions);
+        ReleaseRequest request = new ReleaseRequest(apps, pods, policy, versions);
+        Set<PathId> seen = new HashSet<>();
+        for (PathId id : request.ids()) {
+            if (!seen.add(id)) {
+                throw ValidationFailure.notValid("/", "app " + id + " is listed more than once");
+            }
+        }
+        return request;
+    }
+
+    private PodDefinition pod(JsonNode json, String path, Consumer<PodDefinition> rules) {
+        if (additions != null) {
+            remarks.addAll(
+                    additions.keepInPod(PathId.parse(json.path("id").asText()).resolve(PathId.ROOT), json));
+        }
+        try {
+            PodSpecs.Parsed parsed = PodSpecs.read(json, null);
+            rules.accept(parsed.pod());
+            unknown.addAll(parsed.unknown());
+            return parsed.pod();
+        } catch (ValidationFailure e) {
+            throw e.below(path);
+        }
     }
 
     private AppUpdate app(JsonNode json, @Nullable PathId id, PathId base, Kind kind, String path) {
@@ -249,6 +292,9 @@ public final class AppRequests {
         }
         PathId group =
                 id != null ? id : PathId.parse(given == null ? "" : given).resolve(base);
+        if (!json.path("pods").isEmpty() && !json.has("version")) { // one that was read has its pods already
+            remarks.add("the pods of " + group + " are ignored, as in Marathon; use 'slipway deploy -f' for this file");
+        }
         List<JsonNode> apps = nodes(fields, "apps");
         List<JsonNode> groups = nodes(fields, "groups");
         TreeSet<PathId> dependencies = new TreeSet<>();

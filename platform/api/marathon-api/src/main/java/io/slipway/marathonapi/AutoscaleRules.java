@@ -18,16 +18,16 @@ final class AutoscaleRules {
     /** What Kafka allows for topics. */
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]{1,249}");
 
-    private final AppDefinition app;
+    private final RunSpec app;
     private final Autoscale policy;
     private final List<Violation> violations = new ArrayList<>();
 
-    private AutoscaleRules(AppDefinition app, Autoscale policy) {
+    private AutoscaleRules(RunSpec app, Autoscale policy) {
         this.app = app;
         this.policy = policy;
     }
 
-    static List<Violation> check(AppDefinition app) {
+    static List<Violation> check(RunSpec app) {
         Autoscale policy = app.autoscale();
         if (policy == null) {
             return List.of();
@@ -73,8 +73,8 @@ final class AutoscaleRules {
         refuseIf(
                 app.isResident(),
                 "",
-                "is not for apps with persistent volumes, because scaling down would take data out of service;"
-                        + " scale the app with 'slipway app scale'");
+                "is not for " + app.noun() + "s with persistent volumes, because scaling down would take data out of"
+                        + " service; scale the " + app.noun() + " with 'slipway " + app.noun() + " scale'");
         refuseIf(
                 app.isSingleInstance() && policy.max() > 1,
                 "/max",

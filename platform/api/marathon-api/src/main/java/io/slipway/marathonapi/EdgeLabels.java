@@ -20,7 +20,7 @@ public final class EdgeLabels {
     private EdgeLabels() {}
 
     /** Its hosts and service ports. */
-    static List<NameUse> names(AppDefinition app) {
+    static List<NameUse> names(RunSpec app) {
         Map<String, String> labels = app.labels();
         List<NameUse> uses = new ArrayList<>();
         List<Integer> ports = app.servicePorts();
@@ -41,7 +41,7 @@ public final class EdgeLabels {
     }
 
     /** The ports that its labels give it instead of its service ports. */
-    public static List<Integer> ports(AppDefinition app) {
+    public static List<Integer> ports(RunSpec app) {
         return app.labels().entrySet().stream()
                 .filter(label -> label.getKey().startsWith(PREFIX)
                         && label.getKey().matches(PREFIX + "[0-9]+_PORT")
@@ -54,7 +54,7 @@ public final class EdgeLabels {
      * The labels whose effect need not stay within the app's own names, because Marathon-LB copies them into its
      * configuration. Edge does not serve an app that has one.
      */
-    public static List<String> configuring(AppDefinition app) {
+    public static List<String> configuring(RunSpec app) {
         return app.labels().entrySet().stream()
                 .filter(label -> label.getKey().startsWith(PREFIX) && !isOfOwnRoute(label.getKey(), label.getValue()))
                 .map(Map.Entry::getKey)

@@ -189,10 +189,7 @@ public final class GroupSpecs {
         if (after == null) {
             return;
         }
-        AppSize.problem(
-                        (after instanceof PodDefinition ? "pod " : "app ") + app.id(),
-                        () -> before == null ? 0 : before.size(),
-                        after.size())
+        AppSize.problem(after.noun() + " " + app.id(), () -> before == null ? 0 : before.size(), after.size())
                 .ifPresent(problem -> violations.add(new Violation("/", problem)));
         if (scalesTo(after) > Math.max(ResourceRules.INSTANCES_MAX, scalesTo(before))) {
             violations.add(new Violation(
@@ -213,7 +210,7 @@ public final class GroupSpecs {
     }
 
     private static int scalesTo(@Nullable RunSpec spec) {
-        Autoscale policy = spec instanceof AppDefinition app ? app.autoscale() : null;
+        Autoscale policy = spec == null ? null : spec.autoscale();
         return policy == null ? 0 : policy.max();
     }
 

@@ -17,15 +17,13 @@ import java.util.stream.Stream;
 public record NameUse(NetworkName name, String field, String text) {
     private static final Pattern OLD_VIP = Pattern.compile("vip_PORT[0-9]{1,2}");
 
-    /** All names of an app or pod. Load balancers and the front door do not serve pods. */
+    /** All names of an app or pod. */
     public static List<NameUse> of(RunSpec spec) {
         List<NameUse> uses = new ArrayList<>(vips(spec));
-        if (spec instanceof AppDefinition app) {
-            uses.addAll(EdgeLabels.names(app));
-            String service = ServiceLabels.name(app.labels());
-            if (!service.isEmpty()) {
-                uses.add(of(Kind.SERVICE, ServiceLabels.NAME, service));
-            }
+        uses.addAll(EdgeLabels.names(spec));
+        String service = ServiceLabels.name(spec.labels());
+        if (!service.isEmpty()) {
+            uses.add(of(Kind.SERVICE, ServiceLabels.NAME, service));
         }
         String dotted = spec.id().reversed();
         Stream.of(DnsLabels.label(dotted, DnsLabels.MAX), dotted)

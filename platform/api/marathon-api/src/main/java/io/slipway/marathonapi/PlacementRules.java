@@ -50,7 +50,7 @@ final class PlacementRules {
 
     private static List<String> conflicts(RunSpec spec) {
         List<String> conflicts = new ArrayList<>();
-        if (spec instanceof AppDefinition app && app.autoscale() != null) {
+        if (spec.autoscale() != null) {
             conflicts.add("autoscale, because the nodes decide the number of instances; remove one of them");
         }
         if (spec.isResident()) {

@@ -1,10 +1,12 @@
 package io.slipway.marathonapi;
 
 import io.slipway.resources.Resources;
+import io.slipway.runtime.format.Since;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  * @param role the role that its resources are allocated to
  * @param shared the settings for all its containers together
  * @param scheduling what Slipway adds to its scheduling
+ * @param autoscale how its number of instances follows its load
+ * @param dependencies apps, pods and groups that are deployed before it
  * @param version when this definition was created
  * @param versionInfo times of the last changes
  * @see <a href="https://mesosphere.github.io/marathon/docs/pods.html">Marathon: pods</a>
@@ -53,6 +57,11 @@ public record PodDefinition(
         String role,
         Shared shared,
         Scheduling scheduling,
+
+        @Since(level = 2, feature = "autoscaling a pod") @Nullable
+        Autoscale autoscale,
+
+        @Since(level = 2, feature = "a dependency of a pod") List<PathId> dependencies,
         Instant version,
         VersionInfo versionInfo)
         implements RunSpec {
@@ -63,6 +72,7 @@ public record PodDefinition(
         containers = List.copyOf(containers);
         volumes = List.copyOf(volumes);
         networks = List.copyOf(networks);
+        dependencies = List.copyOf(dependencies);
         secrets = Copies.of(secrets);
         constraints = List.copyOf(constraints);
         acceptedResourceRoles = acceptedResourceRoles == null ? null : List.copyOf(acceptedResourceRoles);
@@ -149,10 +159,30 @@ public record PodDefinition(
                 .toList();
     }
 
-    /** Always empty: a pod has only the dependencies of its groups. */
     @Override
-    public List<PathId> dependencies() {
-        return List.of();
+    public List<Integer> httpPortIndexes() {
+        List<@Nullable String> names = new ArrayList<>();
+        portRequests().forEach(port -> names.add(port.name()));
+        return containers.stream()
+                .flatMap(container -> Stream.ofNullable(container.healthCheck()))
+                .filter(check -> check.protocol() != null && check.protocol() != PodContainer.HealthCheck.Protocol.TCP)
+                .map(check -> names.indexOf(check.endpoint()))
+                .toList();
+    }
+
+    @Override
+    public double cpus() {
+        return containers.stream().mapToDouble(PodContainer::cpus).sum();
+    }
+
+    @Override
+    public double mem() {
+        return containers.stream().mapToDouble(PodContainer::mem).sum();
+    }
+
+    @Override
+    public PodDefinition withAutoscale(@Nullable Autoscale policy) {
+        return with(instances, policy, role, version, versionInfo);
     }
 
     @Override
@@ -175,20 +205,21 @@ public record PodDefinition(
 
     @Override
     public PodDefinition withInstances(int count) {
-        return with(count, role, version, versionInfo);
+        return with(count, autoscale, role, version, versionInfo);
     }
 
     @Override
     public PodDefinition withVersion(Instant madeAt, VersionInfo info) {
-        return with(instances, role, madeAt, info);
+        return with(instances, autoscale, role, madeAt, info);
     }
 
     @Override
     public PodDefinition withRole(String other) {
-        return with(instances, other, version, versionInfo);
+        return with(instances, autoscale, other, version, versionInfo);
     }
 
-    private PodDefinition with(int count, String newRole, Instant madeAt, VersionInfo info) {
+    private PodDefinition with(
+            int count, @Nullable Autoscale policy, String newRole, Instant madeAt, VersionInfo info) {
         return new PodDefinition(
                 id,
                 labels,
@@ -209,6 +240,8 @@ public record PodDefinition(
                 newRole,
                 shared,
                 scheduling,
+                policy,
+                dependencies,
                 madeAt,
                 info);
     }
@@ -216,7 +249,8 @@ public record PodDefinition(
     @Override
     public boolean hasSameConfigAs(RunSpec other) {
         return other instanceof PodDefinition pod
-                && with(pod.instances, role, pod.version, pod.versionInfo).equals(pod);
+                && with(pod.instances, pod.autoscale, role, pod.version, pod.versionInfo)
+                        .equals(pod);
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.slipway.json.JsonCodec;
 import io.slipway.marathonapi.PodContainer.Command;
 import io.slipway.marathonapi.PodContainer.HealthCheck;
 import io.slipway.marathonapi.PodDefinition.PodVolume;
+import java.time.Instant;
 
 /** Writes pods as JSON in the format of Marathon 1.5 and later. */
 public final class PodJson {
@@ -27,6 +28,10 @@ public final class PodJson {
         json.putObject("versionInfo")
                 .put("lastScalingAt", Timestamps.format(pod.versionInfo().lastScalingAt()))
                 .put("lastConfigChangeAt", Timestamps.format(pod.versionInfo().lastConfigChangeAt()));
+        Instant since = pod.versionInfo().serviceNameSince();
+        if (since != null) {
+            json.withObject("/versionInfo").put(AppJson.SERVICE_NAME_SINCE, Timestamps.format(since));
+        }
         return json;
     }
 
@@ -53,6 +58,13 @@ public final class PodJson {
                 AppJson.array(pod.networks().stream().map(AppJson::network).toList()));
         json.putObject("scaling").put("kind", "fixed").put("instances", pod.instances());
         json.set("scheduling", scheduling(pod));
+        if (pod.autoscale() != null) {
+            json.set(AutoscaleJson.FIELD, AutoscaleJson.write(pod.autoscale()));
+        }
+        AppJson.putTexts(
+                json,
+                "dependencies",
+                pod.dependencies().stream().map(PathId::toString).toList());
         ExecutorResources executor = pod.executorResources();
         json.set("executorResources", resources(executor.cpus(), executor.mem(), executor.disk()));
         PodDefinition.Shared shared = pod.shared();

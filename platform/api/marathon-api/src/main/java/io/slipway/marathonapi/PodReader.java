@@ -31,7 +31,10 @@ final class PodReader {
         Instant made = version == null ? Instant.EPOCH : version;
         VersionInfo info = fields.object(
                 "versionInfo",
-                inner -> new VersionInfo(time(inner, "lastScalingAt", made), time(inner, "lastConfigChangeAt", made)));
+                inner -> new VersionInfo(
+                        time(inner, "lastScalingAt", made),
+                        time(inner, "lastConfigChangeAt", made),
+                        inner.time(AppJson.SERVICE_NAME_SINCE)));
         List<Network> networks = fields.objects("networks", AppReader::network);
         List<PodVolume> volumes = fields.objects("volumes", PodReader::volume);
         Strategies usual = volumes.stream().anyMatch(PodVolume.Persistent.class::isInstance)
@@ -62,6 +65,11 @@ final class PodReader {
                 new PodDefinition.Shared(
                         fields.object("linuxInfo", ContainerReader::linuxInfo), fields.flag("legacySharedCgroups")),
                 how.added,
+                AutoscaleJson.read(fields),
+                fields.texts("dependencies").stream()
+                        .map(text -> PathId.parse(text).resolve(PathId.ROOT))
+                        .distinct()
+                        .toList(),
                 made,
                 info == null ? VersionInfo.at(made) : info);
     }

@@ -40,6 +40,8 @@ final class PodRules {
         ResourceRules.check("/executorResources", executor.cpus(), executor.mem(), executor.disk(), rules.violations);
         ResourceRules.instances("/scaling/instances", pod.instances(), rules.violations);
         rules.scheduling();
+        rules.violations.addAll(AutoscaleRules.check(pod));
+        pod.dependencies().forEach(id -> PathRules.check("/dependencies", id, rules.violations));
         rules.violations.addAll(Scheduling.check("/scheduling", pod));
         return rules.violations;
     }

@@ -23,6 +23,37 @@ public sealed interface RunSpec permits AppDefinition, PodDefinition {
     /** The ports of each instance, in order. */
     List<PortRequest> portRequests();
 
+    /** The service port of each port, in the same order. Those of a pod are 0: it has none. */
+    default List<Integer> servicePorts() {
+        return portRequests().stream().map(PortRequest::servicePort).toList();
+    }
+
+    /** The indexes of the ports that have an HTTP health check. */
+    List<Integer> httpPortIndexes();
+
+    /** Whether it has labels for load balancers. */
+    default boolean isBalanced() {
+        return labels().keySet().stream().anyMatch(name -> name.startsWith(AppDefinition.BALANCER_LABELS));
+    }
+
+    /** The CPUs of the tasks of one instance, without those of an executor. */
+    double cpus();
+
+    /** The same for the memory, in MiB. */
+    double mem();
+
+    /** How its number of instances follows its load; null if it does not. */
+    @Nullable
+    Autoscale autoscale();
+
+    /** Returns a copy with this policy. */
+    RunSpec withAutoscale(@Nullable Autoscale policy);
+
+    /** The word for it in messages and commands: {@code app} or {@code pod}. */
+    default String noun() {
+        return this instanceof PodDefinition ? "pod" : "app";
+    }
+
     /** The container images of its tasks; empty for processes without an image. */
     List<String> images();
 
@@ -105,6 +136,6 @@ public sealed interface RunSpec permits AppDefinition, PodDefinition {
     /** The number of characters of all its texts, which is limited to keep records in the log small. */
     long size();
 
-    /** Whether the other definition differs only in the number of instances and the times. */
+    /** Whether the other definition differs only in the number of instances, its autoscaling and the times. */
     boolean hasSameConfigAs(RunSpec other);
 }

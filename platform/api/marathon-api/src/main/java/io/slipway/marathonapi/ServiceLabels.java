@@ -54,8 +54,7 @@ public record ServiceLabels(
     public static final String UNIQUE_HOSTS = "SLIPWAY_UNIQUE_HOSTS";
 
     /** If several apps have the same name, the first in this order gets it: the one that has had it longest. */
-    public static final Comparator<AppDefinition> FIRST = Comparator.comparing((AppDefinition app) ->
-                    Objects.requireNonNullElse(app.versionInfo().serviceNameSince(), Instant.MIN))
+    public static final Comparator<RunSpec> FIRST = Comparator.comparing(ServiceLabels::namedSince)
             .thenComparing(app -> app.id().toString());
 
     /** Reads the labels of an app; empty if it is not a service. */
@@ -88,5 +87,11 @@ public record ServiceLabels(
     /** The name of the service; empty if the app is not a service. */
     public static String name(Map<String, String> labels) {
         return of(labels).map(ServiceLabels::name).orElse("");
+    }
+
+    /** A pod without that time has its label from when pods were not served, and must not take a name from an app. */
+    private static Instant namedSince(RunSpec spec) {
+        return Objects.requireNonNullElse(
+                spec.versionInfo().serviceNameSince(), spec instanceof PodDefinition ? Instant.MAX : Instant.MIN);
     }
 }

@@ -119,6 +119,8 @@ class PodJsonTest {
                         "*",
                         new PodDefinition.Shared(null, null),
                         Scheduling.DEFAULT,
+                        null,
+                        List.of(),
                         Instant.EPOCH,
                         VersionInfo.at(Instant.EPOCH)));
         PodDefinition least = PodJson.read(AppSpecsTest.json("{'id':'/a','containers':[]}"));

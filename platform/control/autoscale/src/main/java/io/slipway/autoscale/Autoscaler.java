@@ -17,9 +17,9 @@ import io.slipway.endpoints.Proxies;
 import io.slipway.endpoints.SchedulerView;
 import io.slipway.endpoints.Watch;
 import io.slipway.marathonapi.ApiError;
-import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.Autoscale;
 import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.RunSpec;
 import io.slipway.replication.Decision;
 import io.slipway.replication.LogException;
 import io.slipway.replication.NotLeadingException;
@@ -108,7 +108,7 @@ public final class Autoscaler {
     }
 
     /** What is known about an app; there is no outcome before the first decision of a leader. */
-    record Status(AppDefinition app, Autoscale policy, Optional<Session.Outcome> outcome, History history) {}
+    record Status(RunSpec app, Autoscale policy, Optional<Session.Outcome> outcome, History history) {}
 
     /** All autoscaled apps. Fails with {@link NotLeadingException}. */
     CompletableFuture<List<Status>> status() {

@@ -4,7 +4,6 @@ import io.slipway.endpoints.AppView;
 import io.slipway.endpoints.SchedulerView;
 import io.slipway.json.Json;
 import io.slipway.marathonapi.ApiError;
-import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.AppUpdate;
 import io.slipway.marathonapi.ChangeReview;
 import io.slipway.marathonapi.DeploymentInfo.ActionType;
@@ -43,16 +42,13 @@ record LeaderView(SchedulerApi api, Supplier<SchedulerSnapshot> snapshots) imple
             return CompletableFuture.failedFuture(new NotLeadingException("this scheduler does not lead now"));
         }
         SchedulerSnapshot snapshot = snapshots.get();
-        return CompletableFuture.completedFuture(snapshot.root().app(id).map(app -> view(snapshot, app)));
+        return CompletableFuture.completedFuture(snapshot.root().runSpec(id).map(app -> view(snapshot, app)));
     }
 
-    private static AppView view(SchedulerSnapshot snapshot, AppDefinition app) {
+    private static AppView view(SchedulerSnapshot snapshot, RunSpec app) {
         PathId id = app.id();
         List<RunSpec> history = snapshot.versions().getOrDefault(id, List.of());
-        List<AppDefinition> versions = history.stream()
-                .filter(AppDefinition.class::isInstance)
-                .map(AppDefinition.class::cast)
-                .toList();
+
         Map<String, Task> tasks = snapshot.tasks(id).stream().collect(Collectors.toMap(Task::id, task -> task));
         List<AppView.Member> members = new ArrayList<>();
         for (Instance instance : snapshot.instances().getOrDefault(id, List.of())) {
@@ -75,7 +71,7 @@ record LeaderView(SchedulerApi api, Supplier<SchedulerSnapshot> snapshots) imple
                 .anyMatch(action -> action.app().equals(id) && action.type() == ActionType.RestartApplication);
         return new AppView(
                 app,
-                versions,
+                history,
                 List.copyOf(members),
                 deployment.map(Deployment::id).orElse(""),
                 replacing,
@@ -84,7 +80,7 @@ record LeaderView(SchedulerApi api, Supplier<SchedulerSnapshot> snapshots) imple
                 snapshot.frameworkId().orElse(""));
     }
 
-    private static boolean runs(Instance instance, AppDefinition version) {
+    private static boolean runs(Instance instance, RunSpec version) {
         return instance.configVersion().equals(version.versionInfo().lastConfigChangeAt());
     }
 
@@ -111,16 +107,22 @@ record LeaderView(SchedulerApi api, Supplier<SchedulerSnapshot> snapshots) imple
     }
 
     @Override
-    public CompletableFuture<String> scale(AppDefinition read, int instances) {
+    public CompletableFuture<String> scale(RunSpec read, int instances) {
         ChangeReview unchanged = (before, after) -> {
-            if (before.app(read.id())
+            if (before.runSpec(read.id())
                     .filter(app -> app.version().equals(read.version()))
                     .isEmpty()) {
                 throw new ApiError(409, "the app was changed during the decision");
             }
         };
         AppUpdate update = new AppUpdate(read.id(), Json.object().put("instances", instances));
-        return api.updateApps(List.of(update), AppMode.PATCH, new Options(false, false, null, unchanged))
+        Options options = new Options(false, false, null, unchanged);
+        return snapshots
+                .get()
+                .root()
+                .pod(read.id())
+                .map(pod -> api.updatePod(pod.withInstances(instances), false, options))
+                .orElseGet(() -> api.updateApps(List.of(update), AppMode.PATCH, options))
                 .thenApply(deployment -> Objects.requireNonNull(deployment.id()));
     }
 

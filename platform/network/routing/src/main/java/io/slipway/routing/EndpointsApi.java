@@ -1,7 +1,6 @@
 package io.slipway.routing;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.endpoints.AppEndpoints;
 import io.slipway.endpoints.Endpoint;
@@ -18,11 +17,11 @@ import io.slipway.json.Json;
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.DrainLabels;
 import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.Timestamps;
 import io.slipway.runtime.collections.PersistentMap;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +50,7 @@ public final class EndpointsApi implements HttpHandler, AutoCloseable {
         versions.present().ifPresent(apps -> {
             if (app != null
                     && (app.app().isBalanced()
-                            || !app.definitions(AppDefinition::isBalanced).isEmpty())) {
+                            || !app.definitions(RunSpec::isBalanced).isEmpty())) {
                 versions.publish(apps.with(id, app));
             } else if (apps.containsKey(id)) {
                 versions.publish(apps.without(id));
@@ -112,7 +111,7 @@ public final class EndpointsApi implements HttpHandler, AutoCloseable {
     }
 
     private static ObjectNode json(AppEndpoints.Version known) {
-        AppDefinition app = known.app();
+        RunSpec app = known.app();
         ObjectNode json = Json.object()
                 .put("id", app.id().toString())
                 .put("configuredAt", Timestamps.format(app.versionInfo().lastConfigChangeAt()));
@@ -124,10 +123,7 @@ public final class EndpointsApi implements HttpHandler, AutoCloseable {
             }
         });
         app.servicePorts().forEach(json.putArray("servicePorts")::add);
-        ArrayNode http = json.putArray("httpPortIndexes");
-        app.healthChecks().stream()
-                .filter(check -> check.protocol().isHttp() && check.port() == null)
-                .forEach(check -> http.add(Objects.requireNonNullElse(check.portIndex(), 0)));
+        app.httpPortIndexes().forEach(json.putArray("httpPortIndexes")::add);
         return json.set("endpoints", Json.array(known.endpoints(), EndpointsApi::json));
     }
 

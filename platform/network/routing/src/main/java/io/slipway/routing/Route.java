@@ -2,9 +2,9 @@ package io.slipway.routing;
 
 import io.slipway.endpoints.AppEndpoints;
 import io.slipway.endpoints.Endpoint;
-import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.DrainLabels;
 import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.ServiceLabels;
 import java.net.URI;
 import java.time.Duration;
@@ -83,7 +83,7 @@ record Route(ServiceLabels labels, PathId app, List<Backend> backends, String pr
                 labels.ownLogin() ? "" : proof(app.app()));
     }
 
-    private static String proof(AppDefinition app) {
+    private static String proof(RunSpec app) {
         return Optional.ofNullable(app.labels().get(ServiceLabels.PROOF))
                 .map(app.secrets()::get)
                 .orElse("");

@@ -4,8 +4,8 @@ import io.slipway.endpoints.AppEndpoints;
 import io.slipway.endpoints.Counts;
 import io.slipway.endpoints.EndpointFeed;
 import io.slipway.endpoints.TaskTraffic;
-import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.ServiceLabels;
 import io.slipway.runtime.collections.PersistentMap;
 import io.slipway.runtime.time.Clock;
@@ -91,7 +91,7 @@ final class RouteTable implements EndpointFeed.Listener {
     private record Computed(AppEndpoints from, long keepUntilNanos, List<Route> routes) {}
 
     /** @param by the version of the app that has the name */
-    private record Claim(AppDefinition by, AppEndpoints app) {}
+    private record Claim(RunSpec by, AppEndpoints app) {}
 
     @Override
     public void changed(PersistentMap<PathId, AppEndpoints> before, PersistentMap<PathId, AppEndpoints> after) {
@@ -124,7 +124,7 @@ final class RouteTable implements EndpointFeed.Listener {
         return byName;
     }
 
-    private static String name(AppDefinition app) {
+    private static String name(RunSpec app) {
         return ServiceLabels.name(app.labels());
     }
 

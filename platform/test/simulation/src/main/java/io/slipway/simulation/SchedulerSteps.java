@@ -2,8 +2,8 @@ package io.slipway.simulation;
 
 import io.slipway.endpoints.AppView;
 import io.slipway.endpoints.SchedulerView;
-import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.RunSpec;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -31,7 +31,7 @@ record SchedulerSteps(SchedulerView inside, Step step) implements SchedulerView 
     }
 
     @Override
-    public CompletableFuture<String> scale(AppDefinition read, int instances) {
+    public CompletableFuture<String> scale(RunSpec read, int instances) {
         return step.around(() -> inside.scale(read, instances));
     }
 

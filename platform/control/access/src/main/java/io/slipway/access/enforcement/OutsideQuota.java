@@ -59,9 +59,7 @@ record OutsideQuota(TeamsView teams) {
     }
 
     private static double most(RunSpec spec, String resource) {
-        int scaled = spec instanceof AppDefinition app && app.autoscale() != null
-                ? app.autoscale().max()
-                : 0;
+        int scaled = spec.autoscale() != null ? spec.autoscale().max() : 0;
         return (double) spec.resources().milli(resource) * Math.max(scaled, spec.instances());
     }
 }

@@ -3,7 +3,6 @@ package io.slipway.access.names;
 import io.slipway.access.permissions.Identity;
 import io.slipway.access.teams.TeamsView;
 import io.slipway.marathonapi.ApiError;
-import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.EdgeLabels;
 import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.GroupChanges;
@@ -79,8 +78,8 @@ public final class NameGuard {
                     judge(who, conflicts, enforces).ifPresent(warnings::add);
                 }
             }
-            if (!who.mayChange(PathId.ROOT) && change.after() instanceof AppDefinition app) {
-                checkLabels(change.before(), app, enforces).ifPresent(warnings::add);
+            if (!who.mayChange(PathId.ROOT) && change.after() != null) {
+                checkLabels(change.before(), change.after(), enforces).ifPresent(warnings::add);
             }
         }
         return warnings.stream()
@@ -120,7 +119,7 @@ public final class NameGuard {
                 .map(conflict -> who.mayChange(conflict.owner()) ? conflict.inWords() : notYet(conflict.inWords()));
     }
 
-    private Optional<String> checkLabels(@Nullable RunSpec was, AppDefinition is, boolean enforces) {
+    private Optional<String> checkLabels(@Nullable RunSpec was, RunSpec is, boolean enforces) {
         Optional<String> problem = EdgeLabels.configuring(is).stream()
                 .filter(label -> was == null
                         || !Objects.equals(was.labels().get(label), is.labels().get(label)))
@@ -181,7 +180,7 @@ public final class NameGuard {
     public List<String> report(Group root) {
         return Stream.concat(
                         conflicts(root).stream().map(NameConflict::inWords),
-                        root.allApps().values().stream()
+                        root.allRunSpecs()
                                 .flatMap(app -> EdgeLabels.configuring(app).stream()
                                         .map(label -> configuring(app.id(), label))))
                 .toList();

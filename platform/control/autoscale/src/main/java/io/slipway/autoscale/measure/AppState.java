@@ -3,8 +3,8 @@ package io.slipway.autoscale.measure;
 import io.slipway.autoscale.rule.Load;
 import io.slipway.endpoints.AppView;
 import io.slipway.endpoints.Endpoint;
-import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.Autoscale;
+import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.Task;
 import io.slipway.marathonapi.TaskFailure;
 import java.time.Instant;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * @param failures when tasks have failed lately, by their ids
  */
 public record AppState(
-        AppDefinition app,
+        RunSpec app,
         Autoscale policy,
         List<Member> tasks,
         int placed,
@@ -40,8 +40,9 @@ public record AppState(
      *
      * @param readySince empty unless it runs and passes its checks
      * @param outdated whether it runs an earlier configuration
+     * @param tasks itself, and the other containers of its pod
      */
-    public record Member(String id, String agent, Optional<Instant> readySince, boolean outdated) {}
+    public record Member(String id, String agent, Optional<Instant> readySince, boolean outdated, List<String> tasks) {}
 
     /** Copies the collections. */
     public AppState {
@@ -55,23 +56,28 @@ public record AppState(
      *
      * @param endpoints tell which tasks get requests
      */
-    public static Optional<AppState> read(AppDefinition app, AppView view, List<Endpoint> endpoints) {
+    public static Optional<AppState> read(RunSpec app, AppView view, List<Endpoint> endpoints) {
         Autoscale policy = app.autoscale();
         if (policy == null) {
             return Optional.empty();
         }
-        Map<String, Endpoint.State> states = new HashMap<>();
-        endpoints.forEach(endpoint -> states.put(endpoint.taskId(), endpoint.state()));
+        Map<String, Endpoint> byTask = new HashMap<>();
+        endpoints.forEach(endpoint -> byTask.put(endpoint.taskId(), endpoint));
         List<Member> tasks = new ArrayList<>();
         List<TaskFailure> ends = new ArrayList<>(view.lastFailure().stream().toList());
         int placed = 0;
         for (Task task : view.tasks()) {
             ends.addAll(task.lastFailures());
-            Endpoint.State state = states.getOrDefault(task.id(), Endpoint.State.UNCHECKED);
+            Endpoint endpoint = byTask.get(task.id());
+            Endpoint.State state = endpoint == null ? Endpoint.State.UNCHECKED : endpoint.state();
             if ((task.isStaged() || task.isRunning()) && state != Endpoint.State.STOPPING) {
                 placed++;
                 if (state != Endpoint.State.STANDBY) {
-                    tasks.add(member(task, state == Endpoint.State.READY, view));
+                    tasks.add(member(
+                            task,
+                            endpoint == null ? List.of(task.id()) : endpoint.tasks(),
+                            state == Endpoint.State.READY,
+                            view));
                 }
             }
         }
@@ -83,13 +89,13 @@ public record AppState(
         return Optional.of(new AppState(app, policy, tasks, placed, deployments, failures));
     }
 
-    private static Member member(Task task, boolean ready, AppView view) {
+    private static Member member(Task task, List<String> tasks, boolean ready, AppView view) {
         Optional<Instant> since = Stream.concat(
                         Stream.ofNullable(task.startedAt()),
                         task.healthCheckResults().stream().flatMap(result -> Stream.ofNullable(result.firstSuccess())))
                 .max(Comparator.naturalOrder());
         return new Member(
-                task.id(), String.valueOf(task.slaveId()), since.filter(time -> ready), !view.isCurrent(task));
+                task.id(), String.valueOf(task.slaveId()), since.filter(time -> ready), !view.isCurrent(task), tasks);
     }
 
     /** The instances without a task. */

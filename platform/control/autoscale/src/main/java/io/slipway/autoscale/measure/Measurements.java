@@ -7,8 +7,8 @@ import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.LoopbackTransport;
 import io.slipway.json.Json;
-import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.Autoscale;
+import io.slipway.marathonapi.RunSpec;
 import io.slipway.runtime.loop.EventLoop;
 import io.slipway.runtime.loop.Failures;
 import java.time.Duration;
@@ -35,7 +35,22 @@ public final class Measurements {
 
     private final EventLoop loop;
     private final Sources sources;
-    private final Map<String, CompletableFuture<Map<String, JsonNode>>> agents = new HashMap<>();
+    private final Map<String, CompletableFuture<Map<String, Usage>>> agents = new HashMap<>();
+
+    /** What a task has used until a time, or all tasks of an instance. */
+    private record Usage(double atSeconds, double cpuSeconds, double memoryBytes) {
+        static Usage read(JsonNode figures) {
+            return new Usage(
+                    figures.path("timestamp").asDouble(),
+                    figures.path("cpus_user_time_secs").asDouble()
+                            + figures.path("cpus_system_time_secs").asDouble(),
+                    figures.path("mem_rss_bytes").asDouble());
+        }
+
+        Usage plus(Usage other) {
+            return new Usage(atSeconds, cpuSeconds + other.cpuSeconds, memoryBytes + other.memoryBytes);
+        }
+    }
 
     /** @param loop completes all results */
     public Measurements(EventLoop loop, Sources sources) {
@@ -97,42 +112,37 @@ public final class Measurements {
                                 : "no instance is ready");
     }
 
-    private static Map<String, Double> cpu(AppDefinition app, Map<String, JsonNode> used, Rates rates) {
+    private static Map<String, Double> cpu(RunSpec app, Map<String, Usage> used, Rates rates) {
         Map<String, Rates.Sample> samples = new HashMap<>();
-        used.forEach((task, figures) -> samples.put(
-                task,
-                new Rates.Sample(
-                        figures.path("timestamp").asDouble(),
-                        (figures.path("cpus_user_time_secs").asDouble()
-                                        + figures.path("cpus_system_time_secs").asDouble())
-                                * 100)));
+        used.forEach((task, figures) ->
+                samples.put(task, new Rates.Sample(figures.atSeconds(), figures.cpuSeconds() * 100)));
         Map<String, Double> percent = rates.next("cpu", samples);
         percent.replaceAll((task, rate) -> rate / app.cpus());
         return percent;
     }
 
-    private static Map<String, Double> memory(AppDefinition app, Map<String, JsonNode> used) {
+    private static Map<String, Double> memory(RunSpec app, Map<String, Usage> used) {
         Map<String, Double> percent = new HashMap<>();
-        used.forEach((task, figures) ->
-                percent.put(task, figures.path("mem_rss_bytes").asDouble() / MIB / app.mem() * 100));
+        used.forEach((task, figures) -> percent.put(task, figures.memoryBytes() / MIB / app.mem() * 100));
         return percent;
     }
 
     /** The statistics of those tasks whose agents answer. */
-    private CompletableFuture<Map<String, JsonNode>> usage(List<AppState.Member> tasks) {
-        Map<String, JsonNode> used = new HashMap<>();
+    private CompletableFuture<Map<String, Usage>> usage(List<AppState.Member> tasks) {
+        Map<String, Usage> used = new HashMap<>();
         return CompletableFuture.allOf(tasks.stream()
                         .map(task -> statistics(task.agent()).thenAccept(all -> {
-                            JsonNode figures = all.get(task.id());
-                            if (figures != null) {
-                                used.put(task.id(), figures);
+                            if (all.keySet().containsAll(task.tasks())) {
+                                task.tasks()
+                                        .forEach(part -> used.merge(
+                                                task.id(), Objects.requireNonNull(all.get(part)), Usage::plus));
                             }
                         }))
                         .toArray(CompletableFuture<?>[]::new))
                 .thenApply(all -> used);
     }
 
-    private CompletableFuture<Map<String, JsonNode>> statistics(String agent) {
+    private CompletableFuture<Map<String, Usage>> statistics(String agent) {
         return agents.computeIfAbsent(agent, id -> {
             EventLoop.Timer unused = loop.schedule(SHARED, () -> agents.remove(id));
             return limited(
@@ -145,11 +155,11 @@ public final class Measurements {
         });
     }
 
-    private static Map<String, JsonNode> byTask(HttpResponse.Full response) {
-        Map<String, JsonNode> tasks = new HashMap<>();
+    private static Map<String, Usage> byTask(HttpResponse.Full response) {
+        Map<String, Usage> tasks = new HashMap<>();
         for (JsonNode task : Json.parse(response.body())) {
             if (task.has("statistics")) {
-                tasks.put(task.path("source").asText(), task.path("statistics"));
+                tasks.put(task.path("source").asText(), Usage.read(task.path("statistics")));
             }
         }
         return tasks;

@@ -5,7 +5,6 @@ import io.slipway.endpoints.EndpointFeed;
 import io.slipway.endpoints.Proxies;
 import io.slipway.endpoints.ProxyKind;
 import io.slipway.endpoints.Watch;
-import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.Staging;
@@ -104,11 +103,11 @@ public final class ReleaseObserver {
     }
 
     /** The apps for load balancers whose tasks the release replaces. */
-    private Stream<AppDefinition> balanced(Release release) {
+    private Stream<RunSpec> balanced(Release release) {
         return release.plan().before().values().stream()
                 .flatMap(old -> core
                         .root()
-                        .app(old.id())
+                        .runSpec(old.id())
                         .filter(app -> app.isBalanced()
                                 && !app.versionInfo()
                                         .lastConfigChangeAt()

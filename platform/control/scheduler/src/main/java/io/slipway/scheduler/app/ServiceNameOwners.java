@@ -1,11 +1,11 @@
 package io.slipway.scheduler.app;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.AppUpdate;
 import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.GroupUpdate;
 import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.PodDefinition;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.ServiceLabels;
 import java.time.Instant;
@@ -29,6 +29,16 @@ public final class ServiceNameOwners {
                 wanted.put(update.id(), name);
             }
         });
+        return warnings(root, wanted);
+    }
+
+    /** The same for a pod. */
+    public static List<String> warnings(Group root, PodDefinition pod) {
+        String name = ServiceLabels.name(pod.labels());
+        return name.isEmpty() ? List.of() : warnings(root, Map.of(pod.id(), name));
+    }
+
+    private static List<String> warnings(Group root, Map<PathId, String> wanted) {
         if (wanted.isEmpty()) {
             return List.of();
         }
@@ -69,8 +79,8 @@ public final class ServiceNameOwners {
     }
 
     private static Map<String, PathId> owners(Group root, Collection<String> names) {
-        Map<String, AppDefinition> first = new HashMap<>();
-        root.allApps().values().forEach(app -> {
+        Map<String, RunSpec> first = new HashMap<>();
+        root.allRunSpecs().forEach(app -> {
             String name = ServiceLabels.name(app.labels());
             if (names.contains(name)) {
                 first.merge(name, app, (one, other) -> ServiceLabels.FIRST.compare(one, other) <= 0 ? one : other);
@@ -85,7 +95,7 @@ public final class ServiceNameOwners {
     public static boolean isTaken(Group root, RunSpec app, Instant when) {
         String name = ServiceLabels.name(app.labels());
         return !name.isEmpty()
-                && root.allApps().values().stream().anyMatch(other -> {
+                && root.allRunSpecs().anyMatch(other -> {
                     Instant since = other.versionInfo().serviceNameSince();
                     return since != null
                             && since.isAfter(when)

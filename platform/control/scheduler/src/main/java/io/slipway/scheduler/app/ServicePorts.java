@@ -65,10 +65,10 @@ public final class ServicePorts {
 
     /** A port that a label takes at the load balancers must not be assigned to another app. */
     private static List<Integer> taken(@Nullable RunSpec spec) {
-        return spec instanceof AppDefinition app
-                ? Stream.concat(app.servicePorts().stream(), EdgeLabels.ports(app).stream())
-                        .toList()
-                : List.of();
+        return spec == null
+                ? List.of()
+                : Stream.concat(of(spec).stream(), EdgeLabels.ports(spec).stream())
+                        .toList();
     }
 
     private static List<Integer> of(@Nullable RunSpec spec) {

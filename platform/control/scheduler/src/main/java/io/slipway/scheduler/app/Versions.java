@@ -1,6 +1,5 @@
 package io.slipway.scheduler.app;
 
-import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.ServiceLabels;
 import io.slipway.marathonapi.VersionInfo;
@@ -31,8 +30,7 @@ public final class Versions {
         if (before == null || !before.hasSameConfigAs(after)) {
             return Change.CONFIG;
         }
-        boolean samePolicy = !(before instanceof AppDefinition was && after instanceof AppDefinition is)
-                || Objects.equals(was.autoscale(), is.autoscale());
+        boolean samePolicy = Objects.equals(before.autoscale(), after.autoscale());
         return samePolicy && before.instances() == after.instances() ? Change.NONE : Change.SCALING;
     }
 

@@ -1,6 +1,5 @@
 package io.slipway.scheduler.deployment;
 
-import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.Dependencies;
 import io.slipway.marathonapi.DeploymentInfo.ActionType;
 import io.slipway.marathonapi.Group;
@@ -94,13 +93,16 @@ public final class Planner {
 
     /** Whether a deployment only scales autoscaled apps. Another change may replace it: it can start at any time. */
     public static boolean onlyAutoscales(Deployment deployment) {
-        return deployment.affected().stream()
-                .allMatch(id -> deployment.before().get(id) instanceof AppDefinition before
-                        && deployment.after().get(id) instanceof AppDefinition after
-                        && after.autoscale() != null
-                        && after.versionInfo()
-                                .lastConfigChangeAt()
-                                .equals(before.versionInfo().lastConfigChangeAt()));
+        return deployment.affected().stream().allMatch(id -> {
+            RunSpec before = deployment.before().get(id);
+            RunSpec after = deployment.after().get(id);
+            return before != null
+                    && after != null
+                    && after.autoscale() != null
+                    && after.versionInfo()
+                            .lastConfigChangeAt()
+                            .equals(before.versionInfo().lastConfigChangeAt());
+        });
     }
 
     /** Whether an app can have this id: by now another app may have an id above or below it. */
@@ -112,7 +114,7 @@ public final class Planner {
     /** Whether a group exists or can be created: no app has its id or an id above it. */
     private static boolean isGroup(PathId group, Group root) {
         for (PathId id = group; !id.isRoot(); id = id.parent()) {
-            if (root.app(id).isPresent()) {
+            if (root.runSpec(id).isPresent()) {
                 return false;
             }
         }
@@ -177,6 +179,7 @@ public final class Planner {
                         : reverted;
             } else if (present.isPresent()
                     && present.get().apps().isEmpty()
+                    && present.get().pods().isEmpty()
                     && present.get().groups().isEmpty()
                     && !change.id().isRoot()) {
                 reverted = reverted.withoutGroup(change.id(), now);

@@ -1,6 +1,5 @@
 package io.slipway.scheduler.group;
 
-import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.runtime.collections.PersistentMap;
@@ -73,11 +72,9 @@ final class AppVersions {
      */
     private static int leastUseful(List<RunSpec> newestFirst) {
         for (int i = newestFirst.size() - 1; i > 0; i--) {
-            if (newestFirst.get(i) instanceof AppDefinition old
-                    && old.autoscale() != null
-                    && newestFirst.get(i - 1) instanceof AppDefinition next
-                    && old.autoscale().equals(next.autoscale())
-                    && old.hasSameConfigAs(next)) {
+            RunSpec old = newestFirst.get(i);
+            RunSpec next = newestFirst.get(i - 1);
+            if (old.autoscale() != null && old.autoscale().equals(next.autoscale()) && old.hasSameConfigAs(next)) {
                 return i;
             }
         }

@@ -3,6 +3,7 @@ package io.slipway.scheduler.group;
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.DrainLabels;
 import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.PodLabels;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -33,6 +34,7 @@ public final class Remarks {
             if (!id.isRoot()) {
                 index.root().runSpec(id).map(DrainLabels::warnings).ifPresent(remarks::addAll);
             }
+            index.root().pod(id).map(PodLabels::warnings).ifPresent(remarks::addAll);
             app.ifPresent(present -> ports(present, index, most, remarks));
         }
         return List.copyOf(remarks.subList(0, Math.min(most, remarks.size())));

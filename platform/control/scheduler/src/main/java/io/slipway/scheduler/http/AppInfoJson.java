@@ -7,6 +7,7 @@ import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.AppJson;
 import io.slipway.marathonapi.NodeCoverage;
 import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.Task;
 import io.slipway.marathonapi.TaskJson;
 import java.time.Duration;
@@ -29,6 +30,12 @@ final class AppInfoJson {
 
     ObjectNode write(AppDefinition app, Embeds embeds) {
         ObjectNode json = AppJson.write(app);
+        embed(json, app, embeds);
+        return json;
+    }
+
+    /** One task stands for each instance of a pod. */
+    void embed(ObjectNode json, RunSpec app, Embeds embeds) {
         List<Task> tasks = snapshot.tasks(app.id());
         if (embeds.counts()) {
             snapshot.coverage(app).ifPresent(coverage -> json.set(NodeCoverage.FIELD, coverage.json()));
@@ -57,7 +64,6 @@ final class AppInfoJson {
         if (embeds.taskStats()) {
             json.set("taskStats", stats(app, tasks));
         }
-        return json;
     }
 
     private static int count(List<Task> tasks, Predicate<Task> kind) {
@@ -65,7 +71,7 @@ final class AppInfoJson {
     }
 
     /** Counts and ages of all tasks, and of those with the current and with older configurations. */
-    private ObjectNode stats(AppDefinition app, List<Task> tasks) {
+    private ObjectNode stats(RunSpec app, List<Task> tasks) {
         ObjectNode json = Json.object();
         Instant scaled = app.versionInfo().lastScalingAt();
         Instant configured = app.versionInfo().lastConfigChangeAt();

@@ -15,6 +15,7 @@ import io.slipway.marathonapi.PodJson;
 import io.slipway.marathonapi.PodSpecs;
 import io.slipway.marathonapi.PodStatusJson;
 import io.slipway.marathonapi.RunSpec;
+import io.slipway.marathonapi.RunSpecJson;
 import io.slipway.marathonapi.Timestamps;
 import io.slipway.scheduler.http.SchedulerApi.Deployment;
 import java.time.Instant;
@@ -64,7 +65,7 @@ final class PodRoutes {
         }
         return switch (target.aspect) {
             case "" -> target.id.isRoot() ? all(route) : one(route, target.id);
-            case "status" -> route.only("GET", () -> target.id.isRoot() ? allStatus(route) : status(target.id));
+            case "status" -> route.only("GET", () -> target.id.isRoot() ? allStatus(route) : status(route, target.id));
             case "versions" ->
                 route.only(
                         "GET", () -> target.detail.isEmpty() ? versions(target.id) : version(target.id, target.detail));
@@ -107,10 +108,11 @@ final class PodRoutes {
 
     private CompletableFuture<HttpResponse> create(Route route) {
         PodSpecs.Parsed parsed = parse(AppRequests.parse(route.request().body()), null);
+        List<String> warnings = Warnings.of(parsed.pod(), scheduler.snapshot().root());
         return scheduler
                 .updatePod(parsed.pod(), true, route.options())
                 .thenApply(deployment -> Answers.with(
-                        changed(parsed, deployment, 201),
+                        changed(parsed, deployment, 201).withWarnings(warnings),
                         "Location",
                         parsed.pod().id().toString()));
     }
@@ -119,9 +121,11 @@ final class PodRoutes {
         JsonNode body = AppRequests.parse(route.request().body());
         List<String> kept = route.additions(scheduler).keepInPod(id, body);
         PodSpecs.Parsed parsed = parse(body, id);
+        List<String> warnings = Warnings.of(parsed.pod(), scheduler.snapshot().root());
         return scheduler
                 .updatePod(parsed.pod(), false, ExpectedVersion.options(route, id))
-                .thenApply(deployment -> changed(parsed, deployment, 200).withWarnings(kept));
+                .thenApply(deployment ->
+                        changed(parsed, deployment, 200).withWarnings(kept).withWarnings(warnings));
     }
 
     private static PodSpecs.Parsed parse(JsonNode body, @Nullable PathId id) {
@@ -152,11 +156,20 @@ final class PodRoutes {
         return AppRoutes.done(Answers.json(200, all));
     }
 
-    private CompletableFuture<HttpResponse> status(PathId id) {
-        return AppRoutes.done(Answers.json(200, status(scheduler.snapshot(), pod(id))));
+    private CompletableFuture<HttpResponse> status(Route route, PathId id) {
+        Snapshot snapshot = scheduler.snapshot();
+        PodDefinition pod = snapshot.root().pod(id).orElseThrow(() -> unknown(id));
+        ObjectNode json = status(snapshot, pod);
+        Embeds embeds = Embeds.of(route.request());
+        if (embeds.tasks()) {
+            ObjectNode progress = json.putObject("progress");
+            progress.set("versionInfo", RunSpecJson.stored(pod).get("versionInfo"));
+            new AppInfoJson(snapshot).embed(progress, pod, embeds.single());
+        }
+        return AppRoutes.done(Answers.json(200, json));
     }
 
-    private static JsonNode status(Snapshot snapshot, PodDefinition pod) {
+    private static ObjectNode status(Snapshot snapshot, PodDefinition pod) {
         ObjectNode json = PodStatusJson.write(
                 pod,
                 snapshot.podInstances(pod.id()),

@@ -50,9 +50,10 @@ final class ReleaseRoutes {
 
     private CompletableFuture<HttpResponse> create(Route route) {
         AppRequests requests = new AppRequests(route.additions(scheduler));
-        ReleaseRequest wanted = requests.release(requests.read(route.request().body()));
-        Warnings warnings =
-                Warnings.of(requests, wanted.apps(), scheduler.snapshot().root());
+        ReleaseRequest wanted = requests.release(requests.read(route.request().body()), UnsupportedPods::check);
+        Warnings warnings = Warnings.of(
+                        requests, wanted.apps(), scheduler.snapshot().root())
+                .and(wanted.pods(), scheduler.snapshot().root());
         return scheduler
                 .release(wanted, route.options())
                 .thenApply(started -> warnings.on(answer(started), started.deployment()));

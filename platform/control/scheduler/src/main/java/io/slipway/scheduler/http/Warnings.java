@@ -6,10 +6,12 @@ import io.slipway.marathonapi.AppUpdate;
 import io.slipway.marathonapi.AutoscaledInstances;
 import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.GroupUpdate;
+import io.slipway.marathonapi.PodDefinition;
 import io.slipway.marathonapi.UnknownField;
 import io.slipway.scheduler.app.ServiceNameOwners;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Warnings about accepted requests that are probably mistakes, one sentence each in {@code X-Slipway-Warning}. */
 final class Warnings {
@@ -72,6 +74,20 @@ final class Warnings {
         warnings.addAll(withoutEffect);
         warnings.addAll(names);
         return new Warnings(List.copyOf(warnings));
+    }
+
+    /** With those for pods. */
+    Warnings and(List<PodDefinition> pods, Group root) {
+        List<String> all = new ArrayList<>(ofRequest);
+        pods.forEach(pod -> all.addAll(of(pod, root)));
+        return new Warnings(all);
+    }
+
+    /** @param root the tree before the change */
+    static List<String> of(PodDefinition pod, Group root) {
+        return Stream.concat(
+                        AutoscaledInstances.warning(pod, root).stream(), ServiceNameOwners.warnings(root, pod).stream())
+                .toList();
     }
 
     /** Adds these warnings and those of the deployment to the response. */

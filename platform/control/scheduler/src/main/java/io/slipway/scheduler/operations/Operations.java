@@ -113,23 +113,26 @@ public final class Operations {
     public Decision<Entry, Effect, SchedulerApi.Deployment> updateApps(
             List<AppUpdate> updates, AppMode mode, Options options) {
         Group root = withApps(updates, mode);
-        if (updates.size() == 1
-                && !options.dryRun()
-                && StagedRequests.scalesOnlyOld(updates.get(0), mode != AppMode.PUT_WHOLE, core)) {
-            PathId id = updates.get(0).id();
-            Optional<Deployment> release = core.deploymentOf(id);
-            if (release.isPresent()) {
-                options.review().check(core.root(), root);
-                StagedRequests.scaleOld(builder, List.of(root.runSpec(id).orElseThrow()), version);
-                return builder.decide(view(release.get(), Set.of(), List.of()));
-            }
+        ChangeScope scope = scopeOf(updates.stream().map(AppUpdate::id).toList());
+        return updates.size() == 1 && AutoscaledInstances.onlyScales(updates.get(0), mode != AppMode.PUT_WHOLE)
+                ? scale(updates.get(0).id(), root, options, scope)
+                : deploy(root, options, scope);
+    }
+
+    private Decision<Entry, Effect, SchedulerApi.Deployment> scale(
+            PathId id, Group root, Options options, ChangeScope scope) {
+        Optional<Deployment> release = core.deploymentOf(id);
+        if (options.dryRun() || release.isEmpty() || !StagedRequests.scalesOnlyOld(id, core)) {
+            return deploy(root, options, scope);
         }
-        return deploy(root, options, scopeOf(updates));
+        options.review().check(core.root(), root);
+        StagedRequests.scaleOld(builder, List.of(root.runSpec(id).orElseThrow()), version);
+        return builder.decide(view(release.get(), Set.of(), List.of()));
     }
 
     /** Starts the deployment of a release. */
     Decision<Entry, Effect, SchedulerApi.Deployment> release(ReleaseRequest request, Options options) {
-        return deploy(withApps(request), options, scopeOf(request.apps()));
+        return deploy(withApps(request), options, scopeOf(request.ids()));
     }
 
     /** What {@link #release} would change. */
@@ -148,10 +151,10 @@ public final class Operations {
         }
     }
 
-    private ChangeScope scopeOf(List<AppUpdate> updates) {
-        Set<PathId> named = updates.stream().map(AppUpdate::id).collect(Collectors.toSet());
+    private ChangeScope scopeOf(List<PathId> specs) {
+        Set<PathId> named = Set.copyOf(specs);
         Set<PathId> created = new TreeSet<>(named);
-        created.removeIf(id -> core.root().app(id).isPresent());
+        created.removeIf(id -> core.runSpec(id).isPresent());
         return new ChangeScope(PathId.ROOT, created, named);
     }
 
@@ -160,6 +163,9 @@ public final class Operations {
                 .map(app -> request.versions().containsKey(app.id()) ? GroupScope.restoring(app, core.root()) : app)
                 .toList();
         Group root = withApps(apps, AppMode.PUT_WHOLE);
+        for (PodDefinition pod : request.pods()) {
+            root = withPod(root, pod);
+        }
         for (Map.Entry<PathId, Instant> named : request.versions().entrySet()) {
             RunSpec app = root.runSpec(named.getKey()).orElseThrow();
             root = root.withRunSpec(app.withVersion(named.getValue(), app.versionInfo()), version);
@@ -256,15 +262,31 @@ public final class Operations {
         if (!create && !exists) {
             throw unknownPod(id);
         }
-        root.pod(id).ifPresent(before -> PodSpecs.checkChange(before, pod));
-        if (!exists) {
-            checkExistence(root, id, root.app(id), AppMode.CREATE);
-            root = root.withoutGroup(id, version); // the pod replaces a group without apps
+        ChangeScope scope = new ChangeScope(id.parent(), exists ? Set.of() : Set.of(id), Set.of(id));
+        boolean scales = root.pod(id)
+                .filter(current -> AutoscaledInstances.onlyScales(pod, current))
+                .filter(current ->
+                        current.instances() != pod.instances() || core.split(id).isPresent())
+                .isPresent();
+        return scales
+                ? scale(id, root.withRunSpec(pod, version), options, scope)
+                : deploy(withPod(root, pod), options, scope);
+    }
+
+    private Group withPod(Group root, PodDefinition pod) {
+        PathId id = pod.id();
+        PodDefinition current = root.pod(id).orElse(null);
+        if (current != null) {
+            PodSpecs.checkChange(current, pod);
+        } else if (root.app(id).isPresent()) {
+            throw new ApiError(
+                    409,
+                    "An app with id [" + id + "] already exists. Give the pod another id, or remove the app first.");
+        } else {
+            checkExistence(root, id, Optional.empty(), AppMode.CREATE);
         }
-        return deploy(
-                root.withRunSpec(GroupScope.ofApp(id, root).apply(pod), version),
-                options,
-                new ChangeScope(id.parent(), exists ? Set.of() : Set.of(id), Set.of(id)));
+        return root.withoutGroup(id, version) // the pod replaces a group without apps
+                .withRunSpec(AutoscaledInstances.kept(GroupScope.ofApp(id, root).apply(pod), current), version);
     }
 
     private static ApiError unknownPod(PathId id) {

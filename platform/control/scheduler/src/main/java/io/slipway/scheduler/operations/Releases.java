@@ -6,6 +6,7 @@ import io.slipway.marathonapi.ApiEvent;
 import io.slipway.marathonapi.AppUpdate;
 import io.slipway.marathonapi.GroupChanges;
 import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.PodDefinition;
 import io.slipway.marathonapi.ReleasePolicy;
 import io.slipway.marathonapi.ReleaseRequest;
 import io.slipway.marathonapi.RunSpec;
@@ -39,6 +40,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -81,6 +83,9 @@ public final class Releases {
                     403, ACTIVE_MAX + " releases are active, which is the limit. Wait for one to end, or abort it.");
         }
         GroupChanges changes = operations.changesOf(request, options);
+        if (!options.dryRun() || !options.force()) {
+            StagedRequests.apps(request, changes).forEach(app -> StagedRequests.refuseDuringRelease(app, core));
+        }
         ReleasePolicy policy = StagedRequests.checked(request, changes, core);
         StagedRequests.enteredUnchanged(policy, changes).forEach(options.review()::checkCommandIn);
         SchedulerApi.Deployment deployment =
@@ -185,17 +190,22 @@ public final class Releases {
                     409, "Release " + id + " is " + state.text() + "; only one that has failed can be retried.");
         }
         List<AppUpdate> apps = new ArrayList<>();
+        List<PodDefinition> pods = new ArrayList<>();
         release.plan().apps().forEach((app, change) -> {
-            if (core.trees().versions(app).stream()
-                    .noneMatch(one -> one.version().equals(change.version()))) {
-                throw new ApiError(
-                        410,
-                        "The version " + Timestamps.format(change.version()) + " of " + app
-                                + " is no longer stored. Deploy it again.");
+            RunSpec stored = core.trees().versions(app).stream()
+                    .filter(one -> one.version().equals(change.version()))
+                    .findFirst()
+                    .orElseThrow(() -> new ApiError(
+                            410,
+                            "The version " + Timestamps.format(change.version()) + " of " + app
+                                    + " is no longer stored. Deploy it again."));
+            if (stored instanceof PodDefinition pod) {
+                pods.add(pod);
+            } else {
+                apps.add(new AppUpdate(app, Json.object().put("version", Timestamps.format(change.version()))));
             }
-            apps.add(new AppUpdate(app, Json.object().put("version", Timestamps.format(change.version()))));
         });
-        return begin(new ReleaseRequest(apps, release.plan().policy()), options);
+        return begin(new ReleaseRequest(apps, pods, release.plan().policy(), Map.of()), options);
     }
 
     /**

@@ -2,9 +2,6 @@ package io.slipway.scheduler.operations;
 
 import io.slipway.endpoints.ProxyKind;
 import io.slipway.marathonapi.ApiError;
-import io.slipway.marathonapi.AppDefinition;
-import io.slipway.marathonapi.AppUpdate;
-import io.slipway.marathonapi.AutoscaledInstances;
 import io.slipway.marathonapi.GroupChanges;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.ReleaseCheck;
@@ -38,7 +35,7 @@ final class StagedRequests {
      * @throws ApiError if the apps cannot be released in this way
      */
     static ReleasePolicy checked(ReleaseRequest request, GroupChanges changes, SchedulerCore core) {
-        apps(request, changes).forEach(id -> refuseDuringRelease(id, core));
+
         Staging staging = request.policy().staging();
         List<RunSpec> present = changes.apps().stream()
                 .filter(StagedRequests::restarts)
@@ -112,7 +109,7 @@ final class StagedRequests {
     /** The apps of a new release. One with steps may last for hours, so it leaves out those that it does not change. */
     static List<PathId> apps(ReleaseRequest request, GroupChanges changes) {
         return request.policy().staging() == null || changes.apps().isEmpty()
-                ? request.apps().stream().map(AppUpdate::id).toList()
+                ? request.ids()
                 : changes.apps().stream().map(GroupChanges.OfApp::id).toList();
     }
 
@@ -140,17 +137,12 @@ final class StagedRequests {
         return scaling ? core.deploymentOf(changes.apps().get(0).id()) : Optional.empty();
     }
 
-    /** Whether the update scales an app of which only the old version is autoscaled: the new one keeps its number. */
-    static boolean scalesOnlyOld(AppUpdate update, boolean partial, SchedulerCore core) {
-        return AutoscaledInstances.onlyScales(update, partial)
-                && core.split(update.id())
-                        .filter(split ->
-                                split.keepsOld() && split.old() instanceof AppDefinition old && old.autoscale() != null)
+    /** Whether only the old version of an app is autoscaled. Then the new one keeps its number when it is scaled. */
+    static boolean scalesOnlyOld(PathId app, SchedulerCore core) {
+        return core.split(app)
+                        .filter(split -> split.keepsOld() && split.old().autoscale() != null)
                         .isPresent()
-                && core.root()
-                        .app(update.id())
-                        .filter(app -> app.autoscale() == null)
-                        .isPresent();
+                && core.runSpec(app).filter(now -> now.autoscale() == null).isPresent();
     }
 
     /** Gives the old versions that releases keep the numbers of instances of these definitions. */

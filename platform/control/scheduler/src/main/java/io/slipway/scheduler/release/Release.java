@@ -1,7 +1,6 @@
 package io.slipway.scheduler.release;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.ReleasePolicy;
 import io.slipway.marathonapi.RunSpec;
@@ -102,10 +101,8 @@ public record Release(String id, @JsonUnwrapped Plan plan, ReleaseStatus status)
         if (earlier == null || change == null) {
             return Optional.empty();
         }
-        boolean byNewPolicy = present instanceof AppDefinition is
-                && earlier instanceof AppDefinition was
-                && is.autoscale() != null
-                && !is.autoscale().equals(was.autoscale());
+        boolean byNewPolicy =
+                present.autoscale() != null && !present.autoscale().equals(earlier.autoscale());
         boolean scaled = present.instances() != change.instances
                 && !byNewPolicy
                 && Split.of(this, present.id()).filter(Split::keepsOld).isEmpty();

@@ -3,13 +3,13 @@ package io.slipway.scheduler.snapshot;
 import io.slipway.endpoints.AppEndpoints;
 import io.slipway.endpoints.AppEndpoints.Version;
 import io.slipway.endpoints.Endpoint;
-import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.GroupChanges;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.runtime.collections.PersistentMap;
 import io.slipway.scheduler.instance.Condition;
 import io.slipway.scheduler.instance.Instance;
+import io.slipway.scheduler.instance.PodTask;
 import io.slipway.scheduler.instance.Run;
 import io.slipway.scheduler.release.Split;
 import java.time.Instant;
@@ -22,10 +22,11 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The endpoints of apps, computed from the instances and releases of a snapshot. */
+/** The endpoints of apps and pods, computed from the instances and releases of a snapshot. */
 public final class EndpointViews {
     private EndpointViews() {}
 
@@ -46,7 +47,7 @@ public final class EndpointViews {
                 .forEach(changed::add);
         PersistentMap<PathId, AppEndpoints> next = apps;
         for (PathId id : changed) {
-            AppDefinition app = after.root().app(id).orElse(null);
+            RunSpec app = after.root().runSpec(id).orElse(null);
             next = app == null
                     ? next.without(id)
                     : next.with(
@@ -69,12 +70,11 @@ public final class EndpointViews {
     }
 
     private static AppEndpoints of(
-            AppDefinition app, List<RunSpec> history, List<Instance> instances, @Nullable Split split) {
-        AppDefinition kept = split != null
+            RunSpec app, List<RunSpec> history, List<Instance> instances, @Nullable Split split) {
+        RunSpec kept = split != null
                         && split.keepsOld()
                         && split.configuredAt().equals(app.versionInfo().lastConfigChangeAt())
-                        && split.old() instanceof AppDefinition old
-                ? old
+                ? split.old()
                 : null;
         return new AppEndpoints(app, kept, history, () -> {
             List<Version> versions = versions(app, kept, history, instances);
@@ -83,16 +83,16 @@ public final class EndpointViews {
     }
 
     private static List<Version> versions(
-            AppDefinition app, @Nullable AppDefinition kept, List<RunSpec> history, List<Instance> instances) {
-        Map<Instant, AppDefinition> definitions = new HashMap<>(Map.of(configuredAt(app), app));
+            RunSpec app, @Nullable RunSpec kept, List<RunSpec> history, List<Instance> instances) {
+        Map<Instant, RunSpec> definitions = new HashMap<>(Map.of(configuredAt(app), app));
         if (kept != null) {
             definitions.put(configuredAt(kept), kept);
         }
         Map<Instant, List<Endpoint>> endpoints = new HashMap<>();
         instances.stream().filter(EndpointViews::isEndpoint).forEach(instance -> {
-            AppDefinition own = definitions.get(instance.configVersion());
+            RunSpec own = definitions.get(instance.configVersion());
             if (own == null) {
-                own = instance.definitionIn(history).orElse(app) instanceof AppDefinition found ? found : app;
+                own = instance.definitionIn(history).orElse(app);
                 definitions.putIfAbsent(configuredAt(own), own);
             }
             endpoints
@@ -145,7 +145,8 @@ public final class EndpointViews {
                                 standsBy && one.state() != Endpoint.State.STOPPING
                                         ? Endpoint.State.STANDBY
                                         : one.state(),
-                                (int) Math.max(1, Math.round(weight))))
+                                (int) Math.max(1, Math.round(weight)),
+                                one.containers()))
                         .toList());
     }
 
@@ -156,7 +157,22 @@ public final class EndpointViews {
 
     private static Endpoint endpoint(RunSpec app, Instance instance) {
         Run run = instance.placed();
-        return new Endpoint(instance.taskId().value(), run.hostname(), run.ports(), state(app, instance, run));
+        Map<String, String> containers = run.tasks().isEmpty()
+                ? Map.of()
+                : run.tasks().stream()
+                        .filter(task -> !task.condition().isTerminal())
+                        .collect(Collectors.toMap(
+                                PodTask::name,
+                                task -> instance.id()
+                                        .task(task.name(), instance.incarnation())
+                                        .value()));
+        return new Endpoint(
+                instance.taskId().value(),
+                run.hostname(),
+                run.ports(),
+                state(app, instance, run),
+                Endpoint.WEIGHT,
+                containers);
     }
 
     private static Endpoint.State state(RunSpec app, Instance instance, Run run) {

@@ -6,6 +6,7 @@ import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.PodDefinition;
 import io.slipway.marathonapi.ServiceLabels;
 import io.slipway.runtime.collections.PersistentMap;
 import io.slipway.services.plan.ServiceSpec;
@@ -71,7 +72,7 @@ public final class ServicePaths {
         }
         String app = matcher.group(1);
         AppEndpoints owner = feed.apps().get(PathId.absolute("/" + app));
-        return owner == null || isServedByAnApp(app, owner)
+        return owner == null || owner.app() instanceof PodDefinition || isServedByAnApp(app, owner)
                 ? Optional.empty()
                 : Optional.of(ServicesApi.PREFIX + "/" + app + matcher.group(2));
     }

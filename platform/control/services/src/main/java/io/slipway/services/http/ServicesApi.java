@@ -16,9 +16,9 @@ import io.slipway.http.paths.Sight;
 import io.slipway.json.Json;
 import io.slipway.json.JsonException;
 import io.slipway.marathonapi.ApiError;
-import io.slipway.marathonapi.AppDefinition;
-import io.slipway.marathonapi.AppJson;
 import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.RunSpec;
+import io.slipway.marathonapi.RunSpecJson;
 import io.slipway.marathonapi.Timestamps;
 import io.slipway.membership.RetryResponses;
 import io.slipway.replication.NotLeadingException;
@@ -162,7 +162,7 @@ public final class ServicesApi implements HttpHandler {
     private CompletableFuture<Service> service(PathParameters at) {
         String app = app(at);
         return scheduler.app(PathId.absolute(app)).thenApply(found -> {
-            AppView view = found.orElseThrow(() -> new NoAppException(app));
+            AppView view = found.filter(AppView::isApp).orElseThrow(() -> new NoAppException(app));
             return new Service(ServiceSpec.of(app, view.app().labels()), ServiceState.of(view), view);
         });
     }
@@ -185,7 +185,7 @@ public final class ServicesApi implements HttpHandler {
     }
 
     /** The configurations of the SDK are the definitions of the app, and their ids are its versions. */
-    private static CompletionStage<HttpResponse> configurationIds(List<AppDefinition> versions) {
+    private static CompletionStage<HttpResponse> configurationIds(List<RunSpec> versions) {
         return done(json(
                 200,
                 Json.texts(versions.stream()
@@ -197,7 +197,7 @@ public final class ServicesApi implements HttpHandler {
         return done(service.view().versions().stream()
                 .filter(app -> id.equals("target") || id.equals(Timestamps.format(app.version())))
                 .findFirst()
-                .map(app -> json(200, AppJson.write(app)))
+                .map(app -> json(200, RunSpecJson.write(app)))
                 .orElseGet(ServicesApi::notFound));
     }
 

@@ -1,8 +1,8 @@
 package io.slipway.services.plan;
 
 import io.slipway.endpoints.AppView;
-import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.QueueItem;
+import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.Task;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -42,7 +42,7 @@ public record ServiceState(
 
     /** Of an app. */
     public static ServiceState of(AppView view) {
-        AppDefinition app = view.app();
+        RunSpec app = view.app();
         List<Blocker> blockers = view.queued().stream()
                 .flatMap(item -> item.lastUnusedOffers().stream())
                 .flatMap(offer -> offer.lacks().stream()

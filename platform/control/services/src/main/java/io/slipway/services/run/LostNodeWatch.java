@@ -2,6 +2,7 @@ package io.slipway.services.run;
 
 import io.slipway.endpoints.AppEndpoints;
 import io.slipway.endpoints.EndpointFeed;
+import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.PathId;
 import io.slipway.runtime.collections.PersistentMap;
 import io.slipway.runtime.events.EventLog;
@@ -80,6 +81,7 @@ final class LostNodeWatch {
     private static boolean wantsReplacement(PathId id, @Nullable AppEndpoints app) {
         try {
             return app != null
+                    && app.app() instanceof AppDefinition
                     && app.app().labels().containsKey(ServiceSpec.LABEL)
                     && ServiceSpec.of(id.toString(), app.app().labels()).lost().isOn();
         } catch (ServiceSpec.InvalidException e) {

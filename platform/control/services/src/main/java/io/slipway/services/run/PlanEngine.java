@@ -122,7 +122,9 @@ public final class PlanEngine {
 
     /** The present state of a service; empty if there is no such app. */
     public CompletableFuture<Optional<ServiceState>> state(String app) {
-        return scheduler.app(PathId.absolute(app)).thenApply(found -> found.map(ServiceState::of));
+        return scheduler
+                .app(PathId.absolute(app))
+                .thenApply(found -> found.filter(AppView::isApp).map(ServiceState::of));
     }
 
     /**

@@ -16,6 +16,7 @@ import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.Container;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.QueueItem;
+import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.Task;
 import io.slipway.marathonapi.VersionInfo;
 import io.slipway.marathonapi.Volume;
@@ -230,7 +231,7 @@ public final class FakeService implements SchedulerView {
     }
 
     @Override
-    public CompletableFuture<String> scale(AppDefinition read, int instances) {
+    public CompletableFuture<String> scale(RunSpec read, int instances) {
         throw new AssertionError("plans do not scale");
     }
 

@@ -37,16 +37,18 @@ final class Listings {
         seen.changesTo(present, (id, before, after) -> {
             Set<String> remaining = new HashSet<>();
             for (Endpoint endpoint : endpoints(after)) {
-                Entry.Listed earlier = byTask.get(endpoint.taskId());
-                Entry.Listed next = listed(endpoint.state(), earlier);
-                remaining.add(endpoint.taskId());
-                if (next != earlier) {
-                    byTask.put(endpoint.taskId(), next);
-                    changed.add(endpoint.taskId());
+                for (String task : endpoint.tasks()) {
+                    Entry.Listed earlier = byTask.get(task);
+                    Entry.Listed next = listed(endpoint.state(), earlier);
+                    remaining.add(task);
+                    if (next != earlier) {
+                        byTask.put(task, next);
+                        changed.add(task);
+                    }
                 }
             }
             endpoints(before).stream()
-                    .map(Endpoint::taskId)
+                    .flatMap(endpoint -> endpoint.tasks().stream())
                     .filter(task -> !remaining.contains(task))
                     .forEach(byTask::remove);
         });

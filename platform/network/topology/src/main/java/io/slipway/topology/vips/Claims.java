@@ -4,9 +4,9 @@ import io.slipway.dns.names.Entry;
 import io.slipway.dns.names.Zone;
 import io.slipway.endpoints.AppEndpoints;
 import io.slipway.endpoints.Endpoint;
-import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.PortRequest;
+import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.VipLabel;
 import io.slipway.runtime.collections.PersistentMap;
 import io.slipway.topology.names.TaskLabels;
@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 final class Claims {
     private Claims() {}
 
-    /** @param stopping tasks that are about to be stopped; for pods, which have no endpoints */
+    /** @param stopping tasks that are about to be stopped; for removed apps, which have no endpoints */
     static List<Claim> of(Zone zone, PersistentMap<PathId, AppEndpoints> apps, Set<String> stopping) {
         List<Claim> claims = new ArrayList<>();
         apps.values().forEach(app -> addDefinition(app.app(), claims));
@@ -59,7 +59,7 @@ final class Claims {
     }
 
     /** So an app keeps its virtual IP while no task runs. */
-    private static void addDefinition(AppDefinition app, List<Claim> claims) {
+    private static void addDefinition(RunSpec app, List<Claim> claims) {
         for (PortRequest port : app.portRequests()) {
             for (String label : VipLabel.in(port.labels())) {
                 for (String protocol : port.protocol().split(",", -1)) {
@@ -72,7 +72,9 @@ final class Claims {
 
     private static Optional<Map<String, Endpoint>> byTask(String app, PersistentMap<PathId, AppEndpoints> apps) {
         return Optional.ofNullable(app.isEmpty() ? null : apps.get(PathId.absolute(app)))
-                .map(known -> known.endpoints().stream().collect(Collectors.toMap(Endpoint::taskId, one -> one)));
+                .map(known -> known.endpoints().stream()
+                        .flatMap(one -> one.tasks().stream().map(task -> Map.entry(task, one)))
+                        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
     }
 
     /** A task that fails or has not passed its checks does not begin to serve because it is to be stopped. */
