@@ -12,10 +12,11 @@ public final class EdgeLabels {
     private static final Pattern OWN_ROUTE =
             Pattern.compile(PREFIX + "(GROUP|APP_ID|DEPLOYMENT_\\w+|[0-9]+_(GROUP|ENABLED"
                     + "|VHOST|PATH|PORT|MODE|BALANCE|STICKY|REDIRECT_TO_HTTPS|USE_HSTS|BACKEND_NETWORK_ALLOWED_ACL"
-                    + "|HTTP_BACKEND_PROXYPASS_PATH|BACKEND_PROTOCOL|BACKEND_WEIGHT))");
+                    + "|HTTP_BACKEND_PROXYPASS_PATH|BACKEND_PROTOCOL|BACKEND_WEIGHT|BACKEND_TLS|BACKEND_TLS_NAME"
+                    + "|SERVER_TIMEOUT|TUNNEL_TIMEOUT))");
     private static final Pattern PLAIN = Pattern.compile("[\\w .,:/@~+=*-]*");
-    /** A wildcard, or an option of an ACL such as {@code -m reg}, matches hosts that the label does not name. */
-    private static final Pattern OTHER_HOSTS = Pattern.compile("\\*|(^|[, ])-");
+    /** A star that begins no wildcard, or an option of an ACL such as {@code -m reg}, matches hosts of any owner. */
+    private static final Pattern OTHER_HOSTS = Pattern.compile("[^, ]\\*|\\*(?!\\.\\w)|(^|[, ])-");
 
     private EdgeLabels() {}
 

@@ -82,6 +82,16 @@ public record NetworkName(Kind kind, String value) implements Comparable<Network
                         || (kind == Kind.SERVICE && other.value.startsWith(value + "/")));
     }
 
+    /** Whether it stands for many hosts. */
+    public boolean isWildcard() {
+        return kind == Kind.HOST && value.startsWith("*.");
+    }
+
+    /** The wildcard by which load balancers serve this host while no app names it. */
+    public NetworkName wildcard() {
+        return new NetworkName(kind, value.replaceFirst("^[^.]*", "*"));
+    }
+
     /** Whether one can get requests for the other. Of two service names the front door uses the shorter one. */
     public boolean collidesWith(NetworkName other) {
         return kind == Kind.SERVICE ? covers(other) || other.covers(this) : equals(other);

@@ -56,7 +56,11 @@ final class Edge {
         this.ports = ports;
         this.balancer = own;
         this.certificates = new Certificates(haproxy);
-        this.planner = new RoutePlanner(group, Edge::resolve, port -> own.canHave(ports, port));
+        this.planner = new RoutePlanner(
+                group,
+                Edge::resolve,
+                port -> own.canHave(ports, port),
+                !ports.settings().taskAuthority().isEmpty());
         this.routes = Routes.first(owners);
     }
 

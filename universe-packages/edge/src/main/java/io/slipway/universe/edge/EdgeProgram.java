@@ -15,6 +15,7 @@ import io.slipway.universe.discovery.health.HealthServer;
 import io.slipway.universe.edge.haproxy.Balancer;
 import io.slipway.universe.edge.haproxy.Front;
 import io.slipway.universe.edge.haproxy.HaProxy;
+import io.slipway.universe.edge.haproxy.Settings;
 import io.slipway.universe.edge.route.App;
 import io.slipway.universe.edge.route.Route;
 import io.slipway.universe.edge.tls.Acme;
@@ -84,7 +85,8 @@ public final class EdgeProgram {
                 Integer.parseInt(setting("EDGE_HTTP_PORT", "80")),
                 Integer.parseInt(setting("EDGE_HTTPS_PORT", "443")),
                 List.of(),
-                "");
+                "",
+                Settings.read(EdgeProgram::setting));
         for (int port : List.of(ports.httpPort(), ports.httpsPort())) {
             if (!Balancer.isFree(ports.address(), port)) {
                 exit("cannot listen at " + ports.address() + ":" + port + ": it is in use, or this user may not;"
@@ -103,6 +105,7 @@ public final class EdgeProgram {
         }
         HaProxy haproxy = new HaProxy(program, privateFolder(ports));
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(haproxy), "stop"));
+        check(ports.settings(), haproxy);
         try {
             new EdgeProgram(ports, haproxy).run();
         } catch (ClientException e) {
@@ -131,6 +134,20 @@ public final class EdgeProgram {
             }
         }
         return folder;
+    }
+
+    private static void check(Settings settings, HaProxy haproxy) throws InterruptedException {
+        if (settings.proxies().protocol() && settings.proxies().trusted().isEmpty()) {
+            exit("the option proxy.protocol needs proxy.trusted; set that to the networks of the proxies");
+        }
+        try {
+            if (!settings.taskAuthority().isEmpty()) {
+                haproxy.checkAuthority(settings.taskAuthority());
+            }
+        } catch (IOException e) {
+            exit("the secret of the option tls.task-ca cannot be used; expected certificates as PEM: "
+                    + e.getMessage());
+        }
     }
 
     private static String setting(String name, String otherwise) {

@@ -51,15 +51,19 @@ final class StatusPage {
                                 .filter(row -> !cell(row, "status").startsWith("MAINT") || number(row, "scur") > 0)
                                 .map(row -> counted(row, route)
                                         .with("address", cell(row, "addr"))
-                                        .with("state", state(cell(row, "status"))))
+                                        .with("state", state(row)))
                                 .toList()));
     }
 
-    private static String state(String status) {
+    private static String state(Map<String, String> row) {
+        String status = cell(row, "status");
         if (status.startsWith("MAINT")) {
             return "draining";
         }
-        return status.startsWith("DOWN") ? "unreachable" : "up";
+        if (!status.startsWith("DOWN")) {
+            return "up";
+        }
+        return cell(row, "check_status").contains("L6RSP") ? "tls-failed" : "unreachable";
     }
 
     private static Json counted(Map<String, String> row, Route route) {

@@ -1,6 +1,7 @@
 package io.slipway.universe.edge;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import io.slipway.client.json.Json;
@@ -10,6 +11,7 @@ import io.slipway.testing.Needs;
 import io.slipway.testing.Ports;
 import io.slipway.universe.edge.haproxy.Front;
 import io.slipway.universe.edge.haproxy.HaProxy;
+import io.slipway.universe.edge.haproxy.Settings;
 import io.slipway.universe.edge.haproxy.Traffic;
 import io.slipway.universe.edge.route.App;
 import io.slipway.universe.edge.tls.Acme;
@@ -24,11 +26,14 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -71,8 +76,19 @@ class EdgeTest {
 
     @BeforeEach
     void start() throws IOException, InterruptedException {
-        haproxy = new HaProxy(PROGRAM, folder);
-        edge = new Edge(new Front("127.0.0.1", http, https, List.of(), ""), "external", haproxy, Map.of());
+        haproxy = new HaProxy(
+                PROGRAM,
+                folder,
+                ProcessBuilder.Redirect.to(folder.resolve("stdout").toFile()));
+        configure(Map.of());
+    }
+
+    private void configure(Map<String, String> variables) throws IOException, InterruptedException {
+        edge = new Edge(
+                new Front("127.0.0.1", http, https, List.of(), "", Settings.read(variables::getOrDefault)),
+                "external",
+                haproxy,
+                Map.of());
         edge.takeCertificates(Map.of(), "", List.of());
     }
 
@@ -91,6 +107,11 @@ class EdgeTest {
             byte[] body = (name + " " + exchange.getRequestURI() + " "
                             + exchange.getRequestHeaders().get("X-Forwarded-Proto"))
                     .getBytes(StandardCharsets.UTF_8);
+            exchange.getResponseHeaders()
+                    .set(
+                            "Client",
+                            exchange.getRequestHeaders().get("X-Forwarded-For") + " at "
+                                    + exchange.getRequestHeaders().get("X-Forwarded-Port"));
             exchange.sendResponseHeaders(exchange.getRequestURI().getPath().equals("/fail") ? 500 : 200, body.length);
             exchange.getResponseBody().write(body);
             exchange.close();
@@ -353,6 +374,7 @@ class EdgeTest {
 
     @Test
     void speaksHttp2WithClientsAndWithTasks() throws IOException, InterruptedException, GeneralSecurityException {
+        configure(Map.of("EDGE_KEEP_ALIVE_SECONDS", "5")); // its end waits for the idle client
         String own = certificate("localhost");
         int inner = Ports.free(); // HAProxy itself is the task that speaks HTTP/2
         edge.takeCertificates(Map.of("own", own), "", List.of());
@@ -475,5 +497,183 @@ class EdgeTest {
         return status().get("backends").items().stream()
                 .map(one -> one.get("state").text(""))
                 .toList();
+    }
+
+    @Test
+    void believesTrustedProxiesAboutTheClient() throws IOException, InterruptedException {
+        configure(Map.of("EDGE_TRUSTED_PROXIES", "127.0.0.1, 10.0.0.0/8"));
+        int port = Ports.free();
+        route(
+                app("/safe", "VHOST=safe;REDIRECT_TO_HTTPS=true;USE_HSTS=true;PORT=" + port, backend("safe")),
+                app("/inner", "VHOST=inner;BACKEND_NETWORK_ALLOWED_ACL=192.0.2.0/24", backend("inner")));
+
+        assertThat(get(
+                        http,
+                        "safe",
+                        "/",
+                        "X-Forwarded-Proto: https",
+                        "X-Forwarded-For: 192.0.2.1, 203.0.113.5, 10.1.1.1"))
+                .contains("client: [203.0.113.5] at [443]", "strict-transport-security")
+                .endsWith("safe / [https]");
+        assertThat(get(http, "safe", "/a", "X-Forwarded-Proto: http")).contains("location: https://safe/a");
+        assertThat(get(port, "any", "/", "X-Forwarded-For: 2001:db8::1", "X-Forwarded-Port: 81"))
+                .contains("client: [2001:db8::1] at [81]");
+        assertThat(get(http, "inner", "/", "X-Forwarded-For: 192.0.2.1:4711")).startsWith("HTTP/1.1 200");
+        assertThat(get(http, "inner", "/", "X-Forwarded-For: 192.0.2.1, unknown"))
+                .startsWith("HTTP/1.1 403");
+        assertThat(get(http, "10.0.0.7", "/_haproxy_health_check")).startsWith("HTTP/1.1 200");
+        try (Socket shared = new Socket(LOOPBACK, http)) {
+            write(shared, "GET / HTTP/1.1\r\nHost: inner\r\nX-Forwarded-For: 192.0.2.1\r\n\r\n");
+            assertThat(head(shared)).startsWith("HTTP/1.1 200");
+            assertThat(get(shared, "inner", "/", "X-Forwarded-For: 203.0.113.5"))
+                    .as("the next client of the same connection")
+                    .contains("HTTP/1.1 403");
+        }
+    }
+
+    @Test
+    void believesNobodyElse() throws IOException, InterruptedException {
+        configure(Map.of("EDGE_TRUSTED_PROXIES", "10.0.0.0/8", "EDGE_PROXY_PROTOCOL", "true"));
+        route(app("/web", "VHOST=a", backend("web")));
+
+        assertThat(get(http, "a", "/", "X-Forwarded-Proto: https", "X-Forwarded-For: 10.0.0.1", "X-Forwarded-Port: 1"))
+                .contains("client: [127.0.0.1] at [" + http + "]")
+                .endsWith("[http]");
+        try (Socket client = proxied(http, 443)) {
+            assertThat(head(client)).startsWith("HTTP/1.1 400");
+        }
+    }
+
+    private static Socket proxied(int port, int publicPort) throws IOException {
+        Socket socket = new Socket(LOOPBACK, port);
+        write(socket, "PROXY TCP4 192.0.2.1 198.51.100.1 4711 " + publicPort + "\r\n");
+        return socket;
+    }
+
+    @Test
+    void takesTheProxyProtocolAtAllPorts() throws IOException, InterruptedException, GeneralSecurityException {
+        configure(Map.of("EDGE_TRUSTED_PROXIES", "127.0.0.0/8", "EDGE_PROXY_PROTOCOL", "true"));
+        String own = certificate("a");
+        edge.takeCertificates(Map.of("own", own), "", List.of());
+        int port = Ports.free();
+        route(
+                app("/web", "VHOST=a", backend("web")),
+                app("/raw", "BACKEND_NETWORK_ALLOWED_ACL=192.0.2.1;PORT=" + port, backend("raw")));
+
+        try (Socket plain = proxied(http, 80)) {
+            assertThat(get(plain, "a", "/", "X-Forwarded-For: 203.0.113.5", "X-Forwarded-Proto: https"))
+                    .contains("client: [192.0.2.1] at [80]")
+                    .endsWith("[http]");
+        }
+        try (Socket decrypted = proxied(http, 443)) {
+            assertThat(get(decrypted, "a", "/")).endsWith("[https]");
+        }
+        try (Socket passed = trusting(own).getSocketFactory().createSocket(proxied(https, 8443), "a", https, true)) {
+            assertThat(get(passed, "a", "/")).contains("client: [192.0.2.1]").endsWith("[https]");
+        }
+        try (Socket version2 = new Socket(LOOPBACK, port)) {
+            version2.getOutputStream()
+                    .write(HexFormat.of().parseHex("0d0a0d0a000d0a515549540a2111000cc0000201c633640112670050"));
+            assertThat(get(version2, "a", "/")).endsWith("raw / null");
+        }
+    }
+
+    @Test
+    void aWildcardGetsTheHostsOfOneLevelThatNoAppNames() throws IOException, InterruptedException {
+        route(
+                app("/all", "VHOST=*.Shop.example", backend("all")),
+                app("/api", "VHOST=*.shop.example;PATH=/api/v1", backend("api")),
+                app("/pay", "VHOST=pay.shop.example;PATH=/api", backend("pay")));
+
+        assertThat(get(http, "Ann.shop.example:80", "/")).endsWith("all / [http]");
+        assertThat(get(http, "ann.shop.example", "/api/v1")).endsWith("api /api/v1 [http]");
+        assertThat(get(http, "pay.shop.example", "/api/v1")).endsWith("pay /api/v1 [http]");
+        for (String host : List.of("pay.shop.example", "shop.example", "a.b.shop.example", "a.myshop.example")) {
+            assertThat(get(http, host, "/")).as(host).startsWith("HTTP/1.1 404");
+        }
+    }
+
+    @Test
+    void theTimeoutOfAnAppReplacesThatOfAll() throws IOException, InterruptedException {
+        configure(Map.of("EDGE_SERVER_SECONDS", "1"));
+        try (ServerSocket slow = new ServerSocket(0, 500, LOOPBACK);
+                ServerSocket silent = new ServerSocket(0, 500, LOOPBACK)) {
+            route(
+                    app("/slow", "VHOST=slow;SERVER_TIMEOUT=600;TUNNEL_TIMEOUT=600", slow.getLocalPort()),
+                    app("/usual", "VHOST=usual", silent.getLocalPort()));
+            try (Socket patient = new Socket(LOOPBACK, http);
+                    Socket other = new Socket(LOOPBACK, http)) {
+                write(patient, "GET / HTTP/1.1\r\nHost: slow\r\n\r\n");
+                try (Socket task = acceptRequest(slow)) {
+                    other.setSoTimeout(45_000); // less than the default
+                    assertThat(get(other, "usual", "/")).startsWith("HTTP/1.1 504");
+                    write(task, "HTTP/1.1 204 No Content\r\n\r\n");
+                    assertThat(head(patient)).startsWith("HTTP/1.1 204");
+                }
+            }
+        }
+    }
+
+    @Test
+    void logsRequestsAndConnectionsAsJson() throws IOException, InterruptedException {
+        configure(Map.of("EDGE_ACCESS_LOG", "true", "EDGE_TRUSTED_PROXIES", "127.0.0.1"));
+        int port = Ports.free();
+        int task = backend("web");
+        route(app("/shop/web", "VHOST=a", task));
+        get(http, "any", "/_haproxy_health_check");
+        get(http, "a", "/fail?token=secret", "X-Forwarded-For: 192.0.2.1", "User-Agent: a \"b\", c\\");
+        Json request = logged(0);
+        assertThat(Stream.of("client", "route", "backend", "method", "host", "path", "agent")
+                        .map(name -> request.get(name).text("")))
+                .containsExactly("192.0.2.1", "shop_web", "127.0.0.1:" + task, "GET", "a", "/fail", "a \"b\", c\\");
+        assertThat(request.get("status").number(0)).isEqualTo(500);
+        assertThat(Instant.parse(request.get("time").text(""))).isAfter(Instant.EPOCH);
+
+        get(http, "other", "/" + "x".repeat(9000));
+        assertThat(logged(1).get("status").number(0)).isEqualTo(404);
+        get(http, "a", "not a path");
+        assertThat(logged(2).get("status").number(0)).isEqualTo(400);
+        route(app("/raw", "PORT=" + port, task));
+        int bytes = get(port, "a", "/").length();
+        assertThat(logged(3).get("bytes").number(0)).isEqualTo(bytes);
+    }
+
+    private Json logged(int line) throws IOException {
+        Await.until("line " + line, () -> accessLog().size() > line);
+        return Json.parse(accessLog().get(line));
+    }
+
+    private List<String> accessLog() throws IOException {
+        return Files.readAllLines(folder.resolve("stdout")).stream()
+                .filter(line -> line.endsWith("}"))
+                .toList();
+    }
+
+    @Test
+    void speaksTlsWithTasksAndVerifiesThem() throws IOException, InterruptedException {
+        String known = certificate("known.example");
+        String authority = known.substring(known.indexOf("-----BEGIN CERTIFICATE"));
+        assertThatThrownBy(() -> haproxy.checkAuthority("text")).isInstanceOf(IOException.class);
+        haproxy.checkAuthority(authority);
+        configure(Map.of("EDGE_TASK_CA", authority, "EDGE_KEEP_ALIVE_SECONDS", "3"));
+        edge.takeCertificates(Map.of("known", known, "other", certificate("other.example")), "", List.of());
+        String tls = "VHOST=known.example;PATH=/%1$s;HTTP_BACKEND_PROXYPASS_PATH=/%1$s;BACKEND_TLS=";
+        // HAProxy's own port for HTTPS is the task.
+        route(
+                app("/foreign", tls.formatted("foreign") + "true;BACKEND_TLS_NAME=other.example", https),
+                app("/misnamed", tls.formatted("misnamed") + "true;BACKEND_TLS_NAME=third.example", https),
+                app("/any", tls.formatted("any") + "unverified;BACKEND_TLS_NAME=other.example", https),
+                app("/h1", tls.formatted("h1") + "true", https),
+                app("/h2", tls.formatted("h2") + "true;BACKEND_PROTOCOL=h2", https),
+                app("/inner", "VHOST=known.example", backend("inner")));
+
+        for (String path : List.of("/any", "/h1", "/h2")) {
+            Await.until(
+                    "an answer at " + path,
+                    () -> get(http, "known.example", path).endsWith("inner / [https]"));
+        }
+        Await.until("the failed check", () -> states().equals(List.of("tls-failed")));
+        assertThat(get(http, "known.example", "/foreign")).startsWith("HTTP/1.1 503");
+        assertThat(get(http, "known.example", "/misnamed")).startsWith("HTTP/1.1 503");
     }
 }

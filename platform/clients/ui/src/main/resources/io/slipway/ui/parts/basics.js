@@ -19,7 +19,8 @@ export function announce(text) {
 
 const TONES = {
   ok: 'running ready healthy active live succeeded success complete good done up valid busy used',
-  bad: 'unavailable failing failed unhealthy unreachable disconnected rollback-failed error lost refused down bad critical',
+  bad: 'unavailable failing failed unhealthy unreachable disconnected rollback-failed error lost refused down bad critical'
+    + ' tls-failed',
   wait: 'waiting degraded draining awaited rolling-back rolled-back delayed stopping killing no-data warning',
   go: 'deploying releasing starting started staging in_progress unchecked connecting requested',
 };

@@ -38,7 +38,9 @@ export const change = (service, fields, force) =>
 
 export async function scale(service, instances, force) {
   if (!isPod(service)) return change(service, { instances }, force);
-  return replace(service, withValue(await definition(service), instancesPath(service), instances), { force });
+  // Without its version, the number would only be the start value of an autoscaled pod.
+  const pod = { ...await definition(service), version: service.version };
+  return replace(service, withValue(pod, instancesPath(service), instances), { force });
 }
 
 /** Starts as many instances as it had before it was stopped. */

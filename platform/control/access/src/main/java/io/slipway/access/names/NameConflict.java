@@ -18,7 +18,9 @@ public record NameConflict(PathId workload, NameUse use, PathId owner, Title tit
         /** It is made of the owner's path. */
         PATH,
         /** The owner has it already. */
-        USE
+        USE,
+        /** It is a wildcard that nobody has reserved. The owner is the root. */
+        WILDCARD
     }
 
     /** Whether owner and workload have different top-level paths. */
@@ -32,11 +34,12 @@ public record NameConflict(PathId workload, NameUse use, PathId owner, Title tit
         String written = use.text().equals(use.name().value()) ? "" : " " + use.text();
         return use.name().inWords() + " of " + workload + " (" + use.field() + written + ") "
                 + switch (title) {
-                    case RESERVATION -> "is reserved for ";
-                    case PATH -> "is named after ";
-                    case USE -> "is taken by ";
-                }
-                + whose;
+                    case RESERVATION ->
+                        (use.name().isWildcard() ? "has hosts that are" : "is") + " reserved for " + whose;
+                    case PATH -> "is named after " + whose;
+                    case USE -> "is taken by " + whose;
+                    case WILDCARD -> "is a wildcard that is not reserved for /" + TeamsView.topLevel(workload);
+                };
     }
 
     /** What the developer or an admin can do. */
@@ -48,7 +51,8 @@ public record NameConflict(PathId workload, NameUse use, PathId owner, Title tit
         if (!isBetweenTeams()) {
             return "Choose another name";
         }
-        String option = " --" + name.kind().word() + " " + name.value();
+        String option =
+                " --" + name.kind().word() + " " + (name.isWildcard() ? "'" + name.value() + "'" : name.value());
         String own = TeamsView.topLevel(workload);
         String create = "slipway team create " + own;
         return "Choose another name, or ask an admin for: "

@@ -115,6 +115,7 @@ public final class NameGuard {
         }
         return conflicts.stream()
                 .filter(NameConflict::isBetweenTeams)
+                .filter(conflict -> conflict.title() != NameConflict.Title.WILDCARD || !who.mayChange(PathId.ROOT))
                 .findFirst()
                 .map(conflict -> who.mayChange(conflict.owner()) ? conflict.inWords() : notYet(conflict.inWords()));
     }

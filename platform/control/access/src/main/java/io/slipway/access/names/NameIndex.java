@@ -76,6 +76,10 @@ record NameIndex(Group root, PersistentMap<NetworkName, PersistentMap<PathId, Bo
                 byId.forEach((id, uses) -> found.add(new Holder(id, held, uses)));
             }
         });
+        if (name.kind() == Kind.HOST && !name.isWildcard()) { // it would take requests from a wildcard
+            holders.getOrDefault(name.wildcard(), PersistentMap.of())
+                    .forEach((id, uses) -> found.add(new Holder(id, name.wildcard(), uses)));
+        }
         return found;
     }
 }

@@ -27,6 +27,7 @@ import java.util.stream.IntStream;
  * </ol>
  *
  * <p>Service names also have owners within a team, because a service gets the requests of the cluster's users.
+ * A wildcard host needs a reservation, because it takes all free hosts of its domain.
  *
  * @param granted whether somebody is a developer in this top-level name
  */
@@ -41,6 +42,14 @@ record NameOwners(TeamsView teams, NameIndex index, Predicate<String> granted) {
                 .forEach(team -> conflicts.add(new NameConflict(workload, use, team.path(), Title.RESERVATION)));
         boolean admitted =
                 conflicts.isEmpty() && reserving.stream().anyMatch(team -> specificity(team, use.name()) > 0);
+        if (use.name().isWildcard()) {
+            teams.all().stream()
+                    .filter(team -> losesHostsTo(team, own, use.name()))
+                    .forEach(team -> conflicts.add(new NameConflict(workload, use, team.path(), Title.RESERVATION)));
+            if (reserving.isEmpty()) {
+                conflicts.add(new NameConflict(workload, use, PathId.ROOT, Title.WILDCARD));
+            }
+        }
         List<String> namesakes = namesakes(use);
         if (!admitted && !namesakes.contains(own) && !namesakes.contains(own.replace('.', '-'))) {
             namesakes.stream()
@@ -55,6 +64,12 @@ record NameOwners(TeamsView teams, NameIndex index, Predicate<String> granted) {
             }
         }
         return conflicts;
+    }
+
+    private static boolean losesHostsTo(Team team, String other, NetworkName wildcard) {
+        return team.names().stream()
+                .map(Team.Reserved::name)
+                .anyMatch(host -> host.wildcard().equals(wildcard) && !team.lets(other, host));
     }
 
     /** The team whose reservation decides, and those with service names that this one would hide. */

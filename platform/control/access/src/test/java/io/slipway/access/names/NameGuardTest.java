@@ -20,6 +20,7 @@ import io.slipway.marathonapi.NetworkName;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.PodJson;
 import io.slipway.marathonapi.RunSpec;
+import io.slipway.marathonapi.RunSpecJson;
 import io.slipway.runtime.metrics.Metrics;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -233,7 +234,8 @@ class NameGuardTest {
     @CsvSource({
         "HTTP_FRONTEND_ACL,use_backend shop",
         "BALANCE,first\\n  use_backend shop",
-        "VHOST,*.example",
+        "VHOST,*",
+        "VHOST,a*.example",
         "VHOST,-m reg ."
     })
     void onlyOperatorsSetLabelsThatConfigureTheLoadBalancer(String label, String value) {
@@ -253,5 +255,39 @@ class NameGuardTest {
         assertThat(NameGuard.refusal(job, vips, teams)).get().asString().contains("not reserved for /shop");
         reserve("bank", "vip:203.0.113.9", "shop");
         assertThat(NameGuard.refusal(job, vips, teams)).isEmpty();
+    }
+
+    @Test
+    void aWildcardNeedsAReservationAndTakesNoHostOfAnotherTeam() {
+        refused("VHOST", "*.apps.example", "is a wildcard that is not reserved for /shop");
+        refused("VHOST", "*.apps.example", "slipway team create shop --host '*.apps.example'");
+        assertThat(guard.check(OPERATOR, root, with(app("/shop/new", "VHOST", "*.apps.example")), true))
+                .isEmpty();
+        reserve("shop", "host:*.apps.example");
+        allowed("VHOST", "*.apps.example, *.eu.apps.example");
+        reserve("bank", "host:pay.apps.example");
+        refused("VHOST", "*.apps.example", "has hosts that are reserved for /bank");
+    }
+
+    @Test
+    void aHostIsNotTakenFromTheWildcardOfAnotherPath() {
+        root = with(app("/bank/all", "VHOST", "*.bank.example"));
+        refused("VHOST", "login.bank.example", "is taken by /bank");
+        reserve("shop", "host:login.bank.example");
+        allowed("VHOST", "login.bank.example");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "VHOST,bank.example,is taken by /bank",
+        "PORT,5432,is taken by /bank",
+        "service,ci/web,is taken by /bank",
+        "AUTH,x,the label HAPROXY_0_AUTH"
+    })
+    void theLabelsOfAPodFollowTheSameRules(String kind, String value, String why) {
+        ObjectNode pod = RunSpecJson.write(app("/shop/new", "pod", "/shop/new:80"));
+        app("/shop/new", kind, value).labels().forEach(pod.putObject("labels")::put);
+        assertThatThrownBy(() -> guard.check(ANN, root, with(PodJson.read(pod)), true))
+                .hasMessageContaining(why);
     }
 }

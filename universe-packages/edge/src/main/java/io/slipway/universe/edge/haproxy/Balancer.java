@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,7 +69,13 @@ public final class Balancer {
         Map<String, Slots> fresh = routes.stream().collect(Collectors.toMap(Route::name, Slots::new));
         Files.writeString(haproxy.folder().resolve(ConfigText.CERTIFICATES), next.get(1));
         structure = List.of();
-        rememberConnections();
+        Files.write(
+                haproxy.folder().resolve(ClientRules.TRUSTED),
+                front.settings().proxies().trusted());
+        Files.writeString(
+                haproxy.folder().resolve(ConfigText.TASK_AUTHORITY),
+                front.settings().taskAuthority() + "\n");
+        rememberConnections(front.settings().timeouts().keepAlive());
         haproxy.load(ConfigText.of(
                 front,
                 routes,
@@ -84,10 +91,10 @@ public final class Balancer {
                 front.certificates().size());
     }
 
-    private void rememberConnections() {
+    private void rememberConnections(Duration keepAlive) {
         try {
             Map<String, Traffic> present = slots.isEmpty() ? Map.of() : measured(haproxy.statistics());
-            long until = Clock.system().nanoTime() + ConfigText.KEEP_ALIVE.toNanos();
+            long until = Clock.system().nanoTime() + keepAlive.toNanos();
             present.forEach((task, traffic) -> {
                 beforeReload.put(task, traffic.open());
                 if (traffic.weight() > 0) {

@@ -6,13 +6,14 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Writes the configuration of HAProxy 2.6 or later. Files are relative to its working folder. Pure. */
 final class ConfigText {
-    static final Duration KEEP_ALIVE = Duration.ofSeconds(15);
+    static final String TASK_AUTHORITY = "tasks.crt";
     static final String SOCKET = "admin.sock";
     static final String CERTIFICATES = "certificates.list";
 
@@ -27,14 +28,9 @@ final class ConfigText {
               option abortonclose
               option http-server-close
               option idle-close-on-response
-              timeout connect 2s
-              timeout client 50s
-              timeout server 50s
               timeout queue 30s
               timeout http-request 15s
-              timeout http-keep-alive %ds
-              timeout tunnel 1h
-            """.formatted(SOCKET, KEEP_ALIVE.toSeconds());
+            """.formatted(SOCKET);
 
     private final StringBuilder text = new StringBuilder(HEAD);
 
@@ -43,6 +39,7 @@ final class ConfigText {
     /** @param servers the lines of a route's servers */
     static String of(Front front, List<Route> routes, Function<Route, List<String>> servers) {
         ConfigText config = new ConfigText();
+        config.timeouts(front.settings().timeouts());
         config.hosts(front, routes);
         routes.stream()
                 .filter(route -> route.port() > 0)
@@ -55,10 +52,34 @@ final class ConfigText {
         return config.text.toString();
     }
 
-    private void port(Front front, int port, List<Route> versions) {
-        section("frontend port:" + port);
+    private void timeouts(Settings.Timeouts timeouts) {
+        timeout("connect", timeouts.connect());
+        timeout("client", timeouts.client());
+        timeout("server", timeouts.server());
+        timeout("http-keep-alive", timeouts.keepAlive());
+        timeout("tunnel", timeouts.tunnel());
+    }
+
+    private void timeout(String name, Duration time) {
+        line("timeout " + name + " " + time.toSeconds() + "s");
+    }
+
+    private void frontend(String name, Front front, int port, boolean http) {
+        section("frontend " + name);
         line("bind " + front.address() + ":" + port);
-        line(versions.stream().allMatch(route -> route.options().http()) ? "mode http" : "mode tcp");
+        line(http ? "mode http" : "mode tcp");
+        ClientRules.of(front.settings().proxies(), http).forEach(this::line);
+        if (front.settings().accessLog()) {
+            AccessLog.rules(http).forEach(this::line);
+        }
+    }
+
+    private void port(Front front, int port, List<Route> versions) {
+        frontend(
+                "port:" + port,
+                front,
+                port,
+                versions.stream().allMatch(route -> route.options().http()));
         divide(versions, "");
     }
 
@@ -93,9 +114,7 @@ final class ConfigText {
     }
 
     private void hosts(Front front, List<Route> routes) {
-        section("frontend hosts");
-        line("mode http");
-        line("bind " + front.address() + ":" + front.httpPort());
+        frontend("hosts", front, front.httpPort(), true);
         if (!front.certificates().isEmpty()) {
             line("bind " + front.address() + ":" + front.httpsPort() + " ssl crt-list " + CERTIFICATES
                     + " alpn h2,http/1.1");
@@ -110,14 +129,47 @@ final class ConfigText {
         routes.forEach(route -> route.rules()
                 .forEach(rule ->
                         rules.computeIfAbsent(rule, any -> new ArrayList<>()).add(route)));
-        rules.forEach((rule, versions) -> divide(
-                versions,
-                " { var(txn.host) -m str -- " + rule.host() + " }"
-                        + (rule.path().isEmpty() ? "" : " { path_beg " + rule.path() + " }")));
+        wildcards(rules.keySet());
+        rules.forEach((rule, versions) ->
+                divide(versions, isHost(rule) + (rule.path().isEmpty() ? "" : " { path_beg " + rule.path() + " }")));
         line("default_backend unknown");
         section("backend unknown");
         line("mode http");
+        line("acl probe path /_haproxy_health_check");
+        line("http-request set-log-level silent if probe");
+        line("http-request return status 200 content-type text/plain string \"OK\\n\" if probe");
         line("http-request return status 404 content-type text/plain string \"No app has this host and path.\\n\"");
+    }
+
+    /** A host that a route names gets nothing from a wildcard, whatever the path: that may be another team's. */
+    private void wildcards(Set<Route.Rule> rules) {
+        Set<String> domains = rules.stream()
+                .filter(Route.Rule::isWildcard)
+                .map(Route.Rule::domain)
+                .collect(Collectors.toSet());
+        if (!domains.isEmpty()) {
+            line("http-request set-var(txn.domain) var(txn.host),field(2,.,0)");
+        }
+        rules.stream()
+                .filter(rule -> !rule.isWildcard() && domains.contains(rule.domain()))
+                .map(ConfigText::isHost)
+                .distinct()
+                .forEach(named -> line("http-request unset-var(txn.domain) if" + named));
+    }
+
+    private static String isHost(Route.Rule rule) {
+        return rule.isWildcard()
+                ? " { var(txn.domain) -m str -- " + rule.domain() + " }"
+                : " { var(txn.host) -m str -- " + rule.host() + " }";
+    }
+
+    private static String tls(Route.Tls tls, boolean h2) {
+        return " ssl inter 2s" // its checks include a handshake
+                + (h2 ? " alpn h2 check-alpn h2" : "")
+                + (tls.name().isEmpty() ? "" : " sni str(" + tls.name() + ") check-sni " + tls.name())
+                + (tls.verified()
+                        ? " verify required ca-file " + TASK_AUTHORITY + " verifyhost " + tls.name()
+                        : " verify none");
     }
 
     private void backend(Front front, Route route) {
@@ -129,7 +181,10 @@ final class ConfigText {
         line("balance " + (inTurn ? "roundrobin" : options.balance()));
         line("hash-type consistent");
         // A check waits as long as its interval, so a silent server is out after 2.5 s at most.
-        line("default-server check inter 800ms fastinter 100ms fall 2 rise 1" + (options.h2() ? " proto h2" : ""));
+        line("default-server check inter 800ms fastinter 100ms fall 2 rise 1" + (options.h2() ? " proto h2" : "")
+                + options.tls().map(tls -> tls(tls, options.h2())).orElse(""));
+        options.serverTimeout().ifPresent(time -> timeout("server", time));
+        options.tunnelTimeout().ifPresent(time -> timeout("tunnel", time));
         options.networks().forEach(network -> line("acl allowed src " + network));
         if (!options.networks().isEmpty()) {
             line(options.http() ? "http-request deny unless allowed" : "tcp-request content reject unless allowed");
@@ -142,20 +197,21 @@ final class ConfigText {
     }
 
     private void http(Front front, Route.Options options) {
-
+        line("acl secure var(txn.proto) -m str https");
         if (options.toHttps()) {
             line("http-request redirect code 301 location https://%[var(txn.host)]"
-                    + (front.httpsPort() == 443 ? "" : ":" + front.httpsPort())
-                    + "%[pathq] if !{ ssl_fc } { var(txn.host) -m found }");
+                    + (front.publicHttpsPort() == 443 ? "" : ":" + front.publicHttpsPort())
+                    + "%[pathq] if !secure { var(txn.host) -m found }");
         }
         line("http-request set-header X-Forwarded-For %[src]");
         line("http-request set-header X-Forwarded-Port %[dst_port]");
-        line("http-request set-header X-Forwarded-Proto %[ssl_fc,iif(https,http)]");
+        line("http-request set-header X-Forwarded-Port %[var(txn.port)] if { var(txn.port) -m found }");
+        line("http-request set-header X-Forwarded-Proto %[var(txn.proto,http)]");
         if (!options.strip().isEmpty()) {
             line("http-request replace-path '^\\Q" + options.strip() + "\\E(?:/|$)(.*)' '/\\1'");
         }
         if (options.hsts()) {
-            line("http-response set-header Strict-Transport-Security max-age=15768000 if { ssl_fc }");
+            line("http-response set-header Strict-Transport-Security max-age=15768000 if secure");
         }
         if (options.sticky()) { // by the task's address, so that all instances agree
             line("cookie slipway_task insert indirect nocache httponly dynamic");

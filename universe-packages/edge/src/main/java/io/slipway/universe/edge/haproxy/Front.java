@@ -9,9 +9,17 @@ import java.util.List;
  * @param certificates the names of their files; without any the port for HTTPS stays closed
  * @param thumbprint of the key of its ACME account; empty without one
  */
-public record Front(String address, int httpPort, int httpsPort, List<String> certificates, String thumbprint) {
+public record Front(
+        String address, int httpPort, int httpsPort, List<String> certificates, String thumbprint, Settings settings) {
     /** With these certificates and this thumbprint. */
     public Front with(List<String> files, String ofAccount) {
-        return new Front(address, httpPort, httpsPort, files, ofAccount);
+        return new Front(address, httpPort, httpsPort, files, ofAccount, settings);
+    }
+
+    /** Where clients are redirected to. */
+    int publicHttpsPort() {
+        return settings.proxies().trusted().isEmpty()
+                ? httpsPort
+                : settings.proxies().httpsPort();
     }
 }

@@ -36,10 +36,17 @@ public final class HaProxy implements AutoCloseable {
 
     private final String program;
     private final Path folder;
+    private final ProcessBuilder.Redirect accessLog;
     private volatile @Nullable Process master;
 
     /** @param folder for its files and its socket: private, and with a short path */
     public HaProxy(String program, Path folder) {
+        this(program, folder, ProcessBuilder.Redirect.INHERIT);
+    }
+
+    /** With another place for the access log than the stdout of this process. */
+    public HaProxy(String program, Path folder, ProcessBuilder.Redirect accessLog) {
+        this.accessLog = accessLog;
         this.program = program;
         this.folder = folder;
     }
@@ -79,6 +86,13 @@ public final class HaProxy implements AutoCloseable {
         }
     }
 
+    /** @throws IOException if it cannot verify tasks with this text; one route would then stop all changes */
+    public void checkAuthority(String pem) throws IOException, InterruptedException {
+        Files.writeString(folder.resolve(ConfigText.TASK_AUTHORITY), pem + "\n");
+        check("listen trial\n  bind unix@trial.sock\n  server task unix@task.sock ssl verify required ca-file "
+                + ConfigText.TASK_AUTHORITY + "\n");
+    }
+
     /** Starts it, or lets a new worker take over while the old one finishes its connections. */
     void load(String config) throws IOException, InterruptedException {
         check(config);
@@ -89,6 +103,7 @@ public final class HaProxy implements AutoCloseable {
             master = new ProcessBuilder(command())
                     .directory(folder.toFile())
                     .inheritIO()
+                    .redirectOutput(accessLog)
                     .start();
         } else {
             signal("USR2", present);

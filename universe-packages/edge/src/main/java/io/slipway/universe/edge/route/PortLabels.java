@@ -1,8 +1,10 @@
 package io.slipway.universe.edge.route;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Matcher;
@@ -30,8 +32,13 @@ record PortLabels(App app, int index) {
             "BACKEND_NETWORK_ALLOWED_ACL",
             "HTTP_BACKEND_PROXYPASS_PATH",
             "BACKEND_PROTOCOL",
+            "BACKEND_TLS",
+            "BACKEND_TLS_NAME",
+            "SERVER_TIMEOUT",
+            "TUNNEL_TIMEOUT",
             "BACKEND_WEIGHT");
     private static final Pattern HOST = Pattern.compile("(?=.{1,253}$)[a-zA-Z0-9_-]{1,63}(\\.[a-zA-Z0-9_-]{1,63})*");
+    private static final Pattern HOSTS = Pattern.compile("(\\*\\.)?" + HOST.pattern());
     private static final Pattern PATH = Pattern.compile("/[A-Za-z0-9._~/@:+=-]{0,200}");
     private static final String OCTET = "(25[0-5]|2[0-4][0-9]|1[0-9]{2}|[1-9]?[0-9])";
     private static final Pattern NETWORK = Pattern.compile(OCTET + "(\\." + OCTET + "){3}(/(3[0-2]|[12]?[0-9]))?");
@@ -64,9 +71,13 @@ record PortLabels(App app, int index) {
         return flag("ENABLED", true);
     }
 
-    /** Without servers. */
-    Route route() {
-        List<String> hosts = list("VHOST", HOST, "names such as shop.example.com");
+    /**
+     * Without servers.
+     *
+     * @param verifies whether the load balancer knows an authority for tasks
+     */
+    Route route(boolean verifies) {
+        List<String> hosts = list("VHOST", HOSTS, "names such as shop.example.com or *.example.com");
         List<String> paths = list("PATH", PATH, "paths such as /api");
         check("PATH", paths.isEmpty() || !hosts.isEmpty(), name("VHOST") + " too");
         check(
@@ -82,7 +93,11 @@ record PortLabels(App app, int index) {
         int port = Integer.parseInt(
                 one("PORT", "[0-9]{1,5}", app.servicePorts().get(index).toString(), "a port"));
         check("PORT", port <= PORT_MAX, "a port");
-        Route.Options options = options(!hosts.isEmpty());
+        Route.Options options = options(hosts);
+        check(
+                "BACKEND_TLS",
+                verifies || options.tls().filter(Route.Tls::verified).isEmpty(),
+                "unverified, or that edge has the option tls.task-ca");
         // Versions with other labels get other backends, and a backend never changes its meaning.
         UUID meaning = UUID.nameUUIDFromBytes((port + " " + rules + options).getBytes(StandardCharsets.UTF_8));
         return new Route(
@@ -103,10 +118,10 @@ record PortLabels(App app, int index) {
         return own + ":" + index;
     }
 
-    private Route.Options options(boolean hasHosts) {
+    private Route.Options options(List<String> hosts) {
         boolean h2 = one("BACKEND_PROTOCOL", "h1|h2", "h1", "h1 or h2").equals("h2");
         String usual = h2 || app.httpPorts().contains(index) ? "http" : "tcp";
-        boolean http = one("MODE", "http|tcp", usual, "http or tcp").equals("http") || hasHosts;
+        boolean http = one("MODE", "http|tcp", usual, "http or tcp").equals("http") || !hosts.isEmpty();
         Route.Options options = new Route.Options(
                 http,
                 h2,
@@ -120,12 +135,36 @@ record PortLabels(App app, int index) {
                 flag("USE_HSTS", false),
                 list("BACKEND_NETWORK_ALLOWED_ACL", NETWORK, "IPv4 networks such as 10.0.0.0/8"),
                 one("HTTP_BACKEND_PROXYPASS_PATH", PATH.pattern(), "", "a path such as /api")
-                        .replaceAll("/+$", ""));
+                        .replaceAll("/+$", ""),
+                seconds("SERVER_TIMEOUT"),
+                seconds("TUNNEL_TIMEOUT"),
+                tls(hosts));
         check(
                 "MODE",
                 http || !(h2 || options.sticky() || !options.strip().isEmpty()),
                 "http, for the other labels of this port");
         return options;
+    }
+
+    private Optional<Duration> seconds(String label) {
+        return Optional.of(one(label, "[1-9][0-9]{0,5}", "", "seconds from 1 to 999999"))
+                .filter(text -> !text.isEmpty())
+                .map(text -> Duration.ofSeconds(Long.parseLong(text)));
+    }
+
+    private Optional<Route.Tls> tls(List<String> hosts) {
+        String mode = one("BACKEND_TLS", "true|false|unverified", "false", "true, false or unverified");
+        String first =
+                hosts.stream().filter(HOST.asMatchPredicate()).findFirst().orElse("");
+        String expected = "the name in the certificate of the tasks";
+        String name = one("BACKEND_TLS_NAME", HOST.pattern(), first, expected);
+        check("BACKEND_TLS_NAME", !mode.equals("true") || !name.isEmpty(), expected);
+        check(
+                "BACKEND_TLS_NAME",
+                !app.labels().containsKey(name("BACKEND_TLS_NAME"))
+                        || app.labels().containsKey(name("BACKEND_TLS")),
+                name("BACKEND_TLS") + " too");
+        return mode.equals("false") ? Optional.empty() : Optional.of(new Route.Tls(mode.equals("true"), name));
     }
 
     private String name(String label) {

@@ -2,6 +2,7 @@ package io.slipway.universe.edge.route;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What leads to one port of a service. Its texts have been checked, and can stand in a configuration.
@@ -16,6 +17,16 @@ public record Route(String name, String service, int port, List<Rule> rules, Opt
 
     /** @param path how the path begins; empty for any */
     public record Rule(String host, String path) {
+        /** Whether it is for all hosts directly below its {@link #domain}. */
+        public boolean isWildcard() {
+            return host.startsWith("*.");
+        }
+
+        /** The host without its first part. */
+        public String domain() {
+            return host.replaceFirst("^[^.]*[.]?", "");
+        }
+
         @Override
         public String toString() {
             return host + path;
@@ -23,7 +34,7 @@ public record Route(String name, String service, int port, List<Rule> rules, Opt
     }
 
     /**
-     * @param h2 whether its tasks speak HTTP/2 without TLS, as gRPC does
+     * @param h2 whether its tasks speak HTTP/2, as gRPC does
      * @param networks the clients that may use it; empty for all
      * @param strip what is removed from the beginning of paths
      */
@@ -35,7 +46,17 @@ public record Route(String name, String service, int port, List<Rule> rules, Opt
             boolean toHttps,
             boolean hsts,
             List<String> networks,
-            String strip) {}
+            String strip,
+            Optional<Duration> serverTimeout,
+            Optional<Duration> tunnelTimeout,
+            Optional<Tls> tls) {}
+
+    /**
+     * TLS to tasks.
+     *
+     * @param name that it asks them for; may be empty unless their certificates are verified
+     */
+    public record Tls(boolean verified, String name) {}
 
     /** A port of a task, and its share of the requests. */
     public record Server(String task, String ip, int port, int weight, Duration responseTime) {

@@ -20,8 +20,10 @@ import java.util.stream.Stream;
  * @param group the apps of this {@code HAPROXY_GROUP}
  * @param resolver the address of an agent
  * @param free whether the load balancer can have a port
+ * @param verifies whether it knows an authority for the certificates of tasks
  */
-public record RoutePlanner(String group, Function<String, Optional<String>> resolver, IntPredicate free) {
+public record RoutePlanner(
+        String group, Function<String, Optional<String>> resolver, IntPredicate free, boolean verifies) {
     /** One port of one version. */
     private record Wish(PortLabels labels, Route route) {}
 
@@ -103,7 +105,7 @@ public record RoutePlanner(String group, Function<String, Optional<String>> reso
         }
         return ports.stream()
                 .filter(PortLabels::isEnabled)
-                .map(port -> new Wish(port, port.route()))
+                .map(port -> new Wish(port, port.route(verifies)))
                 .toList();
     }
 

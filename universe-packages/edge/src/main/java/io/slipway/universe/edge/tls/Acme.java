@@ -23,6 +23,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.bouncycastle.jce.provider.BouncyCastleProvider;
@@ -61,6 +63,7 @@ public final class Acme {
     private final Settings settings;
     private final SecretFolder secrets;
     private final Map<String, Attempt> attempts = new TreeMap<>();
+    private final Set<String> wildcards = new TreeSet<>();
     private @Nullable KeyPair key;
 
     /**
@@ -110,6 +113,7 @@ public final class Acme {
     /** Orders one for a host that has none, or whose own is due. Returns whether there is a new one. */
     public boolean renew(Set<String> hosts, List<Certificate> present, Instant now) throws InterruptedException {
         attempts.keySet().retainAll(hosts);
+        wildcards.clear();
         KeyPair account = key;
         for (String host : hosts) {
             String secret = "acme-" + host;
@@ -119,6 +123,8 @@ public final class Acme {
             Attempt last = attempts.getOrDefault(host, new Attempt(Instant.MIN, PAUSE, ""));
             if (has) {
                 attempts.computeIfPresent(host, (any, attempt) -> new Attempt(attempt.next(), PAUSE, ""));
+            } else if (host.startsWith("*")) {
+                wildcards.add(host);
             } else if (account != null && settings.orders() && now.isAfter(last.next())) {
                 try {
                     secrets.put(Certificates.FOLDER + "/" + secret, order(host, account));
@@ -133,14 +139,17 @@ public final class Acme {
         return false;
     }
 
-    /** One sentence for each host whose last order has failed. */
+    /** One sentence for each host whose last order has failed, or that cannot have one. */
     public List<String> problems() {
-        return attempts.entrySet().stream()
+        Stream<String> failed = attempts.entrySet().stream()
                 .filter(one -> !one.getValue().problem().isEmpty())
                 .map(one -> one.getKey() + " gets no certificate from " + settings.directory() + " (next try at "
                         + one.getValue().next().truncatedTo(ChronoUnit.SECONDS) + ", or when edge is restarted): "
-                        + one.getValue().problem())
-                .toList();
+                        + one.getValue().problem());
+        Stream<String> impossible = wildcards.stream()
+                .map(host -> host + " has no certificate, and ACME over HTTP gives"
+                        + " none for a wildcard; store one as a secret in the folder " + Certificates.FOLDER);
+        return Stream.concat(failed, impossible).toList();
     }
 
     /** acme4j builds its own HTTP client. */

@@ -17,7 +17,7 @@ class RoutePlannerTest {
     private static final Routes NONE = Routes.first(Map.of());
 
     private final RoutePlanner planner =
-            new RoutePlanner("external", host -> Optional.of("10.0.0.1"), port -> port != 80);
+            new RoutePlanner("external", host -> Optional.of("10.0.0.1"), port -> port != 80, false);
 
     private static App app(String id, int port, String labels, String... states) {
         Map<String, String> all = new TreeMap<>(Map.of("HAPROXY_GROUP", "external"));
@@ -48,7 +48,12 @@ class RoutePlannerTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         0_VHOST=a.example }               | HAPROXY_0_VHOST is 'a.example }': expected names
-        0_PATH=/api                       | expected HAPROXY_0_VHOST too
+        0_VHOST=a.*.example               | or *.example.com
+            0_SERVER_TIMEOUT=5m               | expected seconds
+            0_BACKEND_TLS=true                | expected the name in the certificate
+            0_BACKEND_TLS_NAME=a              | expected HAPROXY_0_BACKEND_TLS too
+            0_VHOST=a;0_BACKEND_TLS=true      | the option tls.task-ca
+            0_PATH=/api                       | expected HAPROXY_0_VHOST too
         0_VHOST=a;0_PATH=api              | expected paths such as /api
         0_PORT=70000                      | expected a port
         0_BACKEND_WEIGHT=heavy            | expected a whole number

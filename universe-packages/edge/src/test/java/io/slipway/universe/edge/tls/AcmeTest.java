@@ -118,4 +118,15 @@ class AcmeTest {
         acme.renew(Set.of(HOST), List.of(present), BEGIN.plus(age));
         return requests.get() > before;
     }
+
+    @Test
+    void aWildcardIsNotOrderedButAsksForACertificate() throws InterruptedException {
+        acme.renew(Set.of("*.example"), List.of(), BEGIN);
+        assertThat(acme.problems()).singleElement().asString().startsWith("*.example has no certificate");
+
+        Certificate bought = new Certificate("bought", "a.pem", List.of("*.example"), BEGIN, BEGIN.plusSeconds(9));
+        acme.renew(Set.of("*.example", HOST), List.of(bought), BEGIN);
+        assertThat(acme.problems()).isEmpty();
+        assertThat(requests).hasValue(0);
+    }
 }
