@@ -35,7 +35,9 @@ import org.slf4j.LoggerFactory;
  * @param disks the roots of its further disks
  */
 public record Volumes(Path work, List<String> disks) {
-    private static final Object CREATING = new Object();
+    /** Held while the folder of a volume is created or exchanged. */
+    static final Object CREATING = new Object();
+
     private static final Logger LOG = LoggerFactory.getLogger(Volumes.class);
 
     /** Without further disks. */
@@ -156,6 +158,7 @@ public record Volumes(Path work, List<String> disks) {
     }
 
     private static Path make(AgentId agent, Path root, Path folder) throws IOException {
+        StagedVolume.finish(folder);
         Path owner = owner(folder);
         String madeFor = Files.exists(owner) ? Files.readString(owner).strip() : "";
         if (Files.isDirectory(folder) && !madeFor.isEmpty() && !madeFor.equals(agent.value())) {
@@ -180,7 +183,17 @@ public record Volumes(Path work, List<String> disks) {
 
     /** The file with the id of the volume's agent; volumes of earlier versions have none. */
     private static Path owner(Path folder) {
-        return folder.resolveSibling(PathNames.shortened("." + folder.getFileName() + ".agent"));
+        return beside(folder, "agent");
+    }
+
+    /** A hidden file or folder that belongs to a volume. */
+    static Path beside(Path folder, String kind) {
+        return folder.resolveSibling(PathNames.shortened("." + folder.getFileName() + "." + kind));
+    }
+
+    /** Whether a folder that the agent has provided for a task is a persistent volume. */
+    public static boolean isPersistent(Path folder) {
+        return Files.exists(owner(folder));
     }
 
     /** Deletes a volume with all its data, if it exists. */

@@ -1,5 +1,6 @@
 package io.slipway.marathonapi;
 
+import io.slipway.runtime.format.Since;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -19,12 +20,13 @@ public sealed interface Volume {
     /**
      * A folder on the agent that is kept when the task ends.
      *
-     * @param containerPath without slashes, relative to the sandbox
+     * @param containerPath a name in the sandbox, or an absolute path in a container with an image
      * @param type the kind of disk
      * @param size size in MiB
      * @param maxSize maximum size in MiB, for mount disks
      * @param profileName the disk profile
      * @param constraints on the disk's path
+     * @param absolute follows from the path
      */
     record Persistent(
             String containerPath,
@@ -32,11 +34,27 @@ public sealed interface Volume {
             long size,
             @Nullable Long maxSize,
             @Nullable String profileName,
-            List<Constraint> constraints)
+            List<Constraint> constraints,
+
+            @Since(level = 2, feature = "a persistent volume at an absolute path")
+            boolean absolute)
             implements Volume {
-        /** Copies the list. */
+        /** Copies the list. The path identifies the data, so surplus slashes are removed from it. */
         public Persistent {
             constraints = List.copyOf(constraints);
+            absolute = containerPath.startsWith("/");
+            containerPath = absolute ? containerPath.replaceAll("/+", "/").replaceFirst("(.)/$", "$1") : containerPath;
+        }
+
+        /** With the fields of the API. */
+        public Persistent(
+                String containerPath,
+                DiskType type,
+                long size,
+                @Nullable Long maxSize,
+                @Nullable String profileName,
+                List<Constraint> constraints) {
+            this(containerPath, type, size, maxSize, profileName, constraints, false);
         }
     }
 

@@ -1,13 +1,18 @@
 package io.slipway.marathonapi;
 
 import io.slipway.marathonapi.ValidationFailure.Violation;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /** Rules for containers and volumes. */
 final class VolumeRules {
+    /** The path becomes the name of a link in the sandbox. */
+    private static final int PATH_BYTES_MAX = 200;
+
     private final AppDefinition app;
     private final List<Violation> violations = new ArrayList<>();
 
@@ -100,10 +105,30 @@ final class VolumeRules {
         if (at.isEmpty() || isDots(at)) {
             add(path + "/containerPath", at.isEmpty() ? "must not be empty" : "can not be one of (.,..)");
         }
-        if (at.contains("/")) {
-            add(path + "/containerPath", "value must not contain \"/\"");
+        if (volume.absolute() && !app.images().isEmpty()) {
+            absolutePath(path + "/containerPath", at);
+        } else if (at.contains("/")) {
+            violations.add(new Violation(
+                    path + "/containerPath",
+                    "value must not contain \"/\"",
+                    "value must not contain \"/\": expected a name in the sandbox, such as data, or with an image an"
+                            + " absolute path, such as /data"));
         }
         checkDisk(path + "/persistent", volume, violations);
+    }
+
+    private void absolutePath(String field, String path) {
+        if (path.equals("/")
+                || path.contains("\0")
+                || Stream.of(path.split("/")).anyMatch(VolumeRules::isDots)) {
+            add(field, "got '" + path + "', expected a folder below /, without . or .., such as /var/lib/data");
+        } else if (path.getBytes(StandardCharsets.UTF_8).length > PATH_BYTES_MAX) {
+            add(field, "expected a path of at most " + PATH_BYTES_MAX + " bytes");
+        } else if (Objects.requireNonNull(app.container()).volumes().stream()
+                .anyMatch(other -> !(other instanceof Volume.Persistent)
+                        && other.containerPath().equals(path))) {
+            add(field, "another volume is at '" + path + "' too; keep one of them");
+        }
     }
 
     /** The rules for the size and the disk of a persistent volume, of an app or a pod. */

@@ -342,12 +342,12 @@ class ContainersSystemTest {
         add("memory", "'args':['tail','/dev/zero'],'container':{'docker':{" + NGINX + "}}");
         add("program", "'args':['nothing'],'container':{'docker':{" + NGINX + "}}");
         add("missing", "'container':{'docker':{'image':'127.0.0.1:5000/library/nginx:0'}}");
-        add("option", "'container':{'docker':{" + NGINX + ",'parameters':[{'key':'restart','value':'always'}]}}");
+        add("option", "'container':{'docker':{" + NGINX + ",'parameters':[{'key':'shm-size','value':'much'}]}}");
         assertThat(awaitFailure("code")).contains("exited with 3");
         assertThat(awaitFailure("memory")).contains("out of memory", "limit of 32 MiB");
         assertThat(awaitFailure("program")).contains("cannot start the container", "nothing", "not found");
         assertThat(awaitFailure("missing")).contains("cannot pull 127.0.0.1:5000/library/nginx:0", "manifest unknown");
-        assertThat(awaitFailure("option")).contains("docker parameter 'restart' is not supported");
+        assertThat(awaitFailure("option")).contains("docker parameter 'shm-size' is 'much'");
     }
 
     @Test

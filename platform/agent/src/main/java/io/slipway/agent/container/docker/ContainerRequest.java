@@ -210,7 +210,7 @@ record ContainerRequest(
     private void addHostPath(ObjectNode host, String source, String target, boolean readOnly) {
         boolean hasDriver = image.container().parameters().stream()
                 .anyMatch(parameter -> parameter.key().equals("volume-driver"));
-        if (source.startsWith("/") || hasDriver) {
+        if (source.startsWith("/") || (hasDriver && !source.startsWith("."))) {
             // In this form the engine creates a missing folder.
             host.withArrayProperty("Binds").add(source + ":" + target + (readOnly ? ":ro" : ":rw"));
         } else {

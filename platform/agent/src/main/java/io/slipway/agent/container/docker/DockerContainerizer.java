@@ -168,6 +168,7 @@ public final class DockerContainerizer implements Containerizer {
         ContainerOutput output = output(spec, records);
         output.create();
         records.saveCreating();
+        new VolumeSeeds(engine, settings.agent(), spec).fill(present.name(), image.container());
         String name = ContainerRequest.name(spec.id());
         NewVolumes volumes = NewVolumes.of(engine, image.container());
         JsonNode created = gpus.create("/containers/create?name=" + Engine.encode(name), request, image.gpus());

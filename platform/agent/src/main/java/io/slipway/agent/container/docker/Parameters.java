@@ -2,12 +2,12 @@ package io.slipway.agent.container.docker;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.mesosapi.ContainerInfo.Parameter;
+import io.slipway.mesosapi.DockerParameters;
 import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -24,7 +24,7 @@ final class Parameters {
 
     private static final Pattern SIZE = Pattern.compile("(-1|[0-9]+(?:\\.[0-9]+)?) ?([kmgt]?)i?b?");
     private static final Pattern PUBLISH = Pattern.compile("(?:(?:(.+):)?([0-9]*):)?([0-9]+)(?:/(tcp|udp|sctp))?");
-    private static final Map<String, BiConsumer<ObjectNode, String>> OPTIONS = options();
+    static final Map<String, BiConsumer<ObjectNode, String>> OPTIONS = options();
 
     private Parameters() {}
 
@@ -33,8 +33,7 @@ final class Parameters {
         for (Parameter parameter : parameters) {
             BiConsumer<ObjectNode, String> option = OPTIONS.get(parameter.key());
             if (option == null) {
-                throw new IllegalArgumentException("docker parameter '" + parameter.key()
-                        + "' is not supported; expected one of " + String.join(", ", new TreeSet<>(OPTIONS.keySet())));
+                throw new IllegalArgumentException(DockerParameters.unsupported(parameter.key()));
             }
             try {
                 option.accept(request, parameter.value());

@@ -16,6 +16,7 @@ import io.slipway.mesosapi.ContainerInfo.Mount;
 import io.slipway.mesosapi.ContainerInfo.Network;
 import io.slipway.mesosapi.ContainerInfo.Parameter;
 import io.slipway.mesosapi.ContainerInfo.Source;
+import io.slipway.mesosapi.DockerParameters;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskOptions;
 import java.nio.file.Path;
@@ -214,5 +215,10 @@ class ContainerRequestTest {
         canIdle = false;
         engine.put("CgroupDriver", "systemd");
         assertThat(text(with())).contains("'CgroupParent':'slipway-agent1.slice'", "'CpuShares':2,");
+    }
+
+    @Test
+    void theApiAcceptsExactlyTheParametersThatAgentsApply() {
+        assertThat(Parameters.OPTIONS).containsOnlyKeys(DockerParameters.KEYS);
     }
 }

@@ -35,6 +35,7 @@ public final class Remarks {
                 index.root().runSpec(id).map(DrainLabels::warnings).ifPresent(remarks::addAll);
             }
             index.root().pod(id).map(PodLabels::warnings).ifPresent(remarks::addAll);
+            app.map(VolumeRemarks::on).ifPresent(remarks::addAll);
             app.ifPresent(present -> ports(present, index, most, remarks));
         }
         return List.copyOf(remarks.subList(0, Math.min(most, remarks.size())));

@@ -6,6 +6,7 @@ import io.slipway.marathonapi.GroupUpdate;
 import io.slipway.marathonapi.ValidationFailure;
 import io.slipway.marathonapi.ValidationFailure.Violation;
 import io.slipway.mesosapi.CommandSecrets;
+import io.slipway.mesosapi.DockerParameters;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -71,6 +72,7 @@ final class Unsupported {
             add(path + "/networks", "a container with an image can join one network; keep one of them");
         }
         volumes(container.path("volumes"), hasImage, path + "/container/volumes");
+        parameters(container.at("/docker/parameters"), path + "/container/docker/parameters");
         secrets(app.path("env"), path + "/env");
         String executor = app.path("executor").asText("");
         if (!executor.isEmpty() && !executor.equals("//cmd")) {
@@ -126,6 +128,15 @@ final class Unsupported {
         } else if (!external.path("provider").asText().equals("dvdi")
                 || external.path("name").asText("").isEmpty()) {
             add(path, "expected the provider dvdi and a name: only volumes of the container engine are available");
+        }
+    }
+
+    private void parameters(JsonNode parameters, String path) {
+        for (int i = 0; i < parameters.size(); i++) {
+            String key = parameters.path(i).path("key").asText();
+            if (!DockerParameters.KEYS.contains(key)) {
+                add(path + "(" + i + ")/key", DockerParameters.unsupported(key));
+            }
         }
     }
 

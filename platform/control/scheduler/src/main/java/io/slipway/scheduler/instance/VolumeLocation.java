@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param persistenceId the volume's id
  * @param app the app that it belongs to
  * @param index the index of the instance that uses it
- * @param containerPath its path in the sandbox
+ * @param containerPath its path in the definition
  * @param agentId the agent that has it
  * @param hostname that agent's host name
  * @param ports the last host ports of the instance, in the order of the app's ports

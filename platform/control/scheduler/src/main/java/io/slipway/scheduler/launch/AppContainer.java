@@ -9,6 +9,7 @@ import io.slipway.marathonapi.Volume;
 import io.slipway.mesosapi.ContainerInfo;
 import io.slipway.mesosapi.ContainerInfo.Mount;
 import io.slipway.mesosapi.ContainerInfo.Source;
+import io.slipway.scheduler.instance.VolumeNames;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -74,13 +75,15 @@ final class AppContainer {
         return mappings;
     }
 
-    /** Persistent volumes, and secrets with relative paths, are in the sandbox already. */
+    /** Persistent volumes and secrets with relative paths are in the sandbox already. */
     private static List<Mount> mounts(List<Volume> volumes) {
         List<Mount> mounts = new ArrayList<>();
         for (Volume volume : volumes) {
             String path = volume.containerPath();
             if (volume instanceof Volume.Host host) {
                 mounts.add(new Mount(path, host.readOnly(), new Source.HostPath(host.hostPath())));
+            } else if (volume instanceof Volume.Persistent kept && kept.absolute()) {
+                mounts.add(new Mount(path, false, new Source.HostPath(VolumeNames.link(path))));
             } else if (volume instanceof Volume.External external) {
                 mounts.add(new Mount(path, external.readOnly(), source(external)));
             } else if (volume instanceof Volume.Secret && path.startsWith("/")) {
@@ -101,7 +104,7 @@ final class AppContainer {
                 .forEach((name, value) ->
                         options.put(name.startsWith(DVDI) ? name.substring(DVDI.length()) : name, value));
         String driver = Objects.requireNonNullElse(options.remove("driver"), "");
-        if (volume.size() != null) {
+        if (volume.size() != null && !driver.equals("local")) { // which refuses it on most file systems
             options.put("size", String.valueOf(volume.size()));
         }
         return new Source.EngineVolume(driver, Objects.requireNonNullElse(volume.name(), ""), options);

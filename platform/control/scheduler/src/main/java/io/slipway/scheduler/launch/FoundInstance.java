@@ -14,6 +14,7 @@ import io.slipway.scheduler.instance.InstanceId;
 import io.slipway.scheduler.instance.PodTask;
 import io.slipway.scheduler.instance.Run;
 import io.slipway.scheduler.instance.VolumeLocation;
+import io.slipway.scheduler.instance.VolumeNames;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
@@ -113,7 +114,7 @@ public record FoundInstance(InstanceId id, int incarnation, AgentInfo agent, Lis
                 tasks.stream().map(task -> task.task().resources()).reduce(Resources.EMPTY, Resources::plus),
                 ports(definition),
                 first().volumes().stream()
-                        .map(volume -> isPod() ? PodTaskFactory.shown(volume) : volume)
+                        .map(volume -> isPod() ? PodTaskFactory.shown(volume) : VolumeNames.defined(volume))
                         .toList(),
                 agent.attributes(),
                 since,

@@ -12,6 +12,7 @@ import io.slipway.resources.Value;
 import io.slipway.scheduler.instance.Claims;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.instance.VolumeLocation;
+import io.slipway.scheduler.instance.VolumeNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -51,8 +52,8 @@ record Residence(List<Conversion> conversions, Resources resources, List<Persist
             volumes.add(new PersistentVolume(ids.get(i), path, disk.milli() / 1000));
             if (disk.traits().volume() == null) {
                 Resource own = claimed(disk, claim);
-                Resources volume =
-                        Resources.of(own.with(own.traits().withVolume(new Traits.Volume(ids.get(i), "", path, ""))));
+                Resources volume = Resources.of(own.with(
+                        own.traits().withVolume(new Traits.Volume(ids.get(i), "", VolumeNames.link(path), ""))));
                 all = all.minus(Resources.of(own)).plus(volume);
                 created = created.plus(volume);
             }
@@ -117,8 +118,11 @@ record Residence(List<Conversion> conversions, Resources resources, List<Persist
                 .filter(volume -> volume.containerPath().equals(path))
                 .map(VolumeLocation::persistenceId)
                 .reduce((one, other) -> other)
-                .orElseGet(() -> instance.app().safe() + "#" + path + "#" + instance.index() + "-"
-                        + String.format("%08x", instance.taskId().value().hashCode()));
+                .orElseGet(() -> VolumeNames.id(
+                        instance.app(),
+                        path,
+                        instance.index(),
+                        String.format("%08x", instance.taskId().value().hashCode())));
     }
 
     /** The root of the further disk that a volume is on; null for the agent's own. */

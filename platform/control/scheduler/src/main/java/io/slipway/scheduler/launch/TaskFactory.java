@@ -19,6 +19,7 @@ import io.slipway.mesosapi.TaskInfo;
 import io.slipway.mesosapi.TaskOptions;
 import io.slipway.placement.Match;
 import io.slipway.scheduler.health.HealthChecks;
+import io.slipway.scheduler.instance.VolumeNames;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -76,7 +77,7 @@ public final class TaskFactory {
                 spec.agentId(),
                 spec.resources(),
                 command(spec),
-                spec.volumes(),
+                spec.volumes().stream().map(VolumeNames::linked).toList(),
                 HealthChecks.of(app, reachable).orElse(null),
                 killPolicy,
                 portless == null ? discovery(spec) : portless,

@@ -1,0 +1,83 @@
+package io.slipway.scheduler.group;
+
+import io.slipway.marathonapi.AppDefinition;
+import io.slipway.marathonapi.Container;
+import io.slipway.marathonapi.UnreachableStrategy;
+import io.slipway.marathonapi.Volume;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** Warnings about volumes that are valid, but do not keep or protect data as their author may expect. Pure. */
+final class VolumeRemarks {
+    private VolumeRemarks() {}
+
+    static List<String> on(AppDefinition app) {
+        Container container = app.container();
+        if (container == null) {
+            return List.of();
+        }
+        List<String> remarks = new ArrayList<>();
+        for (Volume volume : container.volumes()) {
+            if (volume instanceof Volume.Host host && isEmptyAtStart(app, container, host.hostPath())) {
+                remarks.add("hostPath '" + host.hostPath() + "' of " + app.id()
+                        + " is in the sandbox, so each task gets a new, empty folder"
+                        + (app.fetch().isEmpty() ? "" : " unless 'fetch' provides it")
+                        + "; use 'persistent' in its place for data, or 'files' for a file of your machine");
+            } else if (volume instanceof Volume.External external) {
+                external(app, external)
+                        .forEach(remark ->
+                                remarks.add("external volume '" + external.name() + "' of " + app.id() + " " + remark));
+            }
+        }
+        return remarks;
+    }
+
+    private static boolean isEmptyAtStart(AppDefinition app, Container container, String path) {
+        Container.Docker docker = container.docker();
+        boolean named = docker != null
+                && docker.parameters().stream().anyMatch(one -> one.key().equals("volume-driver"));
+        Stream<String> provided = Stream.of(
+                        container.volumes().stream()
+                                .filter(one -> !(one instanceof Volume.Host))
+                                .map(Volume::containerPath),
+                        app.fetch().stream()
+                                .map(one -> Objects.requireNonNullElse(
+                                        one.destPath(), one.uri().replaceAll("[?#].*|.*/", ""))))
+                .flatMap(some -> some);
+        return !named && !top(path).matches("\\.*") && provided.noneMatch(one -> top(one).equals(top(path)));
+    }
+
+    /** The first name of a relative path; empty for an absolute one. */
+    private static String top(String path) {
+        return path.replaceFirst("^\\./", "").split("/", 2)[0];
+    }
+
+    private static List<String> external(AppDefinition app, Volume.External volume) {
+        List<String> remarks = new ArrayList<>();
+        String driver =
+                volume.options().getOrDefault("dvdi/driver", volume.options().getOrDefault("driver", ""));
+        if (driver.isEmpty()) {
+            remarks.add("has no option dvdi/driver, so its options are ignored, and each node creates a local volume"
+                    + " of its own; name a driver, or 'local'");
+        }
+        boolean local = driver.isEmpty() || driver.equals("local");
+        if (volume.size() != null) {
+            remarks.add(
+                    local
+                            ? "has a size, which is ignored for local volumes"
+                            : "has a size, which is ignored unless the driver '" + driver
+                                    + "' creates the volume and knows the option size");
+        }
+        boolean remote = !local || volume.options().containsKey("dvdi/device");
+        if (remote
+                && !volume.shared()
+                && !volume.readOnly()
+                && !(app.unreachableStrategy() instanceof UnreachableStrategy.Disabled)) {
+            remarks.add("can get two writers, because a task on an unreachable node is replaced while it may still"
+                    + " run; set \"unreachableStrategy\": \"disabled\" unless its driver prevents that");
+        }
+        return remarks;
+    }
+}
