@@ -163,6 +163,7 @@ public record AppDefinition(
     }
 
     /** Whether its tasks use the network of their host. */
+    @Override
     public boolean usesHostNetwork() {
         return networks.stream().allMatch(network -> network.mode() == Network.Mode.HOST);
     }

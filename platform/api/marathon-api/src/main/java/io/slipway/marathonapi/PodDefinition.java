@@ -136,6 +136,7 @@ public record PodDefinition(
     }
 
     /** Whether its containers use the network of their host. */
+    @Override
     public boolean usesHostNetwork() {
         return networks.stream().allMatch(network -> network.mode() == Network.Mode.HOST);
     }

@@ -54,6 +54,9 @@ public sealed interface RunSpec permits AppDefinition, PodDefinition {
         return this instanceof PodDefinition ? "pod" : "app";
     }
 
+    /** Whether its tasks share the network of their agent. */
+    boolean usesHostNetwork();
+
     /** The container images of its tasks; empty for processes without an image. */
     List<String> images();
 

@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Which offers an app uses, and which resources of them. An offer is made to one role of the scheduler. It contains
@@ -28,6 +30,9 @@ import java.util.TreeSet;
 public record AcceptedRoles(String role, Set<String> resources, boolean borrows) {
     /** The role for which the resources of public agents are reserved. */
     public static final String PUBLIC = "slave_public";
+
+    /** The attribute of an agent whose unreserved resources also serve apps that only accept public ones. */
+    public static final String ALSO_PUBLIC = "also-public";
 
     /** Copies the set. */
     public AcceptedRoles {
@@ -54,6 +59,19 @@ public record AcceptedRoles(String role, Set<String> resources, boolean borrows)
             all.add(app.role());
         }
         return new AcceptedRoles(app.role(), all, app.scheduling().revocable());
+    }
+
+    /** Those that hold on a node. As on a public agent, what is used by {@link #ALSO_PUBLIC} counts for that role. */
+    AcceptedRoles on(Node node) {
+        return resources.contains(PUBLIC)
+                        && !resources.contains(Resources.UNRESERVED)
+                        && node.attributes().values().containsKey(ALSO_PUBLIC)
+                ? new AcceptedRoles(
+                        PUBLIC,
+                        Stream.concat(resources.stream(), Stream.of(Resources.UNRESERVED))
+                                .collect(Collectors.toSet()),
+                        borrows)
+                : this;
     }
 
     /** The roles whose offers the app can use. */

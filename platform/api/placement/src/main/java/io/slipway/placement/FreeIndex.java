@@ -68,7 +68,7 @@ final class FreeIndex {
     }
 
     private Resources usable(int offer, Resources left) {
-        return roles.usable(offers.get(offer).role(), left);
+        return roles.on(offers.get(offer).node()).usable(offers.get(offer).role(), left);
     }
 
     long cpus(int offer) {

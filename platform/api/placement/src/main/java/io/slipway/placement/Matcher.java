@@ -5,6 +5,7 @@ import io.slipway.marathonapi.JdkRange;
 import io.slipway.marathonapi.PortRequest;
 import io.slipway.marathonapi.QueueItem.RejectReason;
 import io.slipway.marathonapi.ServiceLabels;
+import io.slipway.mesosapi.AgentFeature;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.resources.Resource;
 import io.slipway.resources.Resources;
@@ -70,8 +71,11 @@ final class Matcher {
         this.node = offer.node();
         this.free = offer.free();
         if (requirements.keepsData()) {
-            Resources available =
-                    requirements.roles().accepted(offer.role(), free).filter(one -> isAvailable(one, dataLocation));
+            Resources available = requirements
+                    .roles()
+                    .on(node)
+                    .accepted(offer.role(), free)
+                    .filter(one -> isAvailable(one, dataLocation));
             this.disks = Disks.choose(requirements.volumes(), dataLocation, available, offer.claimedVolumes());
             this.usable = available
                     .minus(Resources.of(disks.chosen()))
@@ -80,7 +84,7 @@ final class Matcher {
             this.wantedScalars = requirements.scalarsWithout(volume -> true);
         } else {
             this.disks = Disks.NONE;
-            this.usable = requirements.roles().usable(offer.role(), free);
+            this.usable = requirements.roles().on(node).usable(offer.role(), free);
             this.wantedScalars = requirements.scalars();
         }
         this.valueCounts = valueCounts;
@@ -122,6 +126,11 @@ final class Matcher {
         checkJdk();
         checkConstraints();
         checkDataLocation();
+        if (first == RejectReason.UnfulfilledRole
+                && !borrows()
+                && !free.filter(Matcher::isForTasks).isEmpty()) {
+            return List.of(); // the agent lacks the role, not the amounts
+        }
         SCALARS.forEach(this::checkScalar);
         checkDisks();
         return choosePorts();
@@ -220,7 +229,9 @@ final class Matcher {
                                 text,
                                 here == null ? "" : here,
                                 0,
-                                "violates the constraint [" + text + "]: " + broken.get()));
+                                NeededFeatures.behind(constraint)
+                                        .map(AgentFeature::lack)
+                                        .orElse("violates the constraint [" + text + "]: " + broken.get())));
             }
         }
     }

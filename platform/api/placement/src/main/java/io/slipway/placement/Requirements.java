@@ -78,7 +78,7 @@ public record Requirements(
     public boolean matches(Fleet.Member agent) {
         return agent.total().entries().stream()
                         .anyMatch(one -> one.name().equals(Resources.CPUS)
-                                && roles.resources().contains(one.role()))
+                                && roles.on(Node.of(agent)).resources().contains(one.role()))
                 && !Constraints.breaksAlone(constraints, Node.of(agent));
     }
 
@@ -97,7 +97,7 @@ public record Requirements(
                 app.resources(),
                 app.portRequests(),
                 AcceptedRoles.of(app, defaultRoles),
-                app.constraints(),
+                NeededFeatures.withConstraintsOf(app),
                 app.labels().get(AppDefinition.JDK_LABEL),
                 app.images().stream().findFirst().orElse(null),
                 app.persistentVolumes(),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slipway.marathonapi.AppBuilder;
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.Constraint;
+import io.slipway.marathonapi.Network;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.PortDefinition;
 import io.slipway.marathonapi.QueueItem.RejectReason;
@@ -84,6 +85,26 @@ class MatcherTest {
         assertThat(taken(edge, "slave_public", "cpus(slave_public):2;mem(slave_public):99;" + open))
                 .as("ports have no quota")
                 .isEqualTo("cpus(slave_public):1;mem(slave_public):64;ports:[31000-31000]");
+    }
+
+    @Test
+    void anAgentThatIsAlsoPublicRunsPublicApps() {
+        AppBuilder web = app().acceptedResourceRoles(List.of("slave_public"));
+
+        assertThat(match(web, null, "slave_public", FREE, 0, "also-public:yes")).isInstanceOf(Match.Fit.class);
+        assertThat(match(app(), null, "*", FREE, 0, "also-public:yes")).isInstanceOf(Match.Fit.class);
+        assertThat(((Match.NoFit) match(web, null, "slave_public", FREE, 0, "")).rejections())
+                .as("an idle agent does not lack CPUs")
+                .extracting(Rejection::rule)
+                .containsExactly(RejectReason.UnfulfilledRole);
+    }
+
+    @Test
+    void aProcessWithANetworkWaitsForAnAgentThatCanProvideIt() {
+        AppBuilder app = app().networks(List.of(new Network(Network.Mode.BRIDGE, null, Map.of())));
+
+        assertThat(taken(app, "*", FREE)).startsWith("agent host1 cannot give a network of its own");
+        assertThat(match(app, null, FREE, 0, "process-networks:yes")).isInstanceOf(Match.Fit.class);
     }
 
     private static String taken(AppBuilder app, String offeredTo, String free) {

@@ -6,6 +6,7 @@ import io.slipway.agent.logs.forward.ForwardSettings;
 import io.slipway.http.CrossOrigin;
 import io.slipway.node.process.Home;
 import io.slipway.node.process.Logging;
+import io.slipway.placement.AcceptedRoles;
 import io.slipway.resources.Attributes;
 import io.slipway.resources.OfferedResources;
 import io.slipway.resources.Resources;
@@ -202,7 +203,9 @@ public record UpSettings(
                 MachineResources.address(index),
                 actualPort,
                 offered,
-                Attributes.NONE,
+                agents == 1 && !offered.roles().contains(AcceptedRoles.PUBLIC)
+                        ? Attributes.parse(AcceptedRoles.ALSO_PUBLIC + ":yes")
+                        : Attributes.NONE,
                 Build.own().text(),
                 Logging.file(home),
                 AgentConfig.Containment.DEFAULT,

@@ -1,0 +1,43 @@
+package io.slipway.mesosapi;
+
+import io.slipway.resources.Attributes;
+import io.slipway.resources.Value;
+
+/**
+ * What only some agents can do for a task. Such an agent has the feature's attribute with the value {@link #YES}, and
+ * tasks that need it wait for one. Agents of earlier releases have none.
+ */
+public enum AgentFeature {
+    /** A network namespace for a task without an image. */
+    PROCESS_NETWORKS(
+            "process-networks",
+            "cannot give a network of its own to a task without an image; that needs"
+                    + " Slipway 0.2 as root on Linux, with a container engine. Or use the network mode host"),
+    ;
+
+    /** The value of the attribute. */
+    public static final String YES = "yes";
+
+    private final String attribute;
+    private final String lack;
+
+    AgentFeature(String attribute, String lack) {
+        this.attribute = attribute;
+        this.lack = lack;
+    }
+
+    /** The name of its attribute. */
+    public String attribute() {
+        return attribute;
+    }
+
+    /** What an agent without it cannot do, and the remedy; follows the agent's name in a sentence. */
+    public String lack() {
+        return lack;
+    }
+
+    /** An agent's attributes, with that of this feature if the agent has it. */
+    public Attributes describe(Attributes attributes, boolean present) {
+        return present ? attributes.with(attribute, new Value.Text(YES)) : attributes;
+    }
+}
