@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * An app, as returned by the scheduler.
+ * An app, as returned by the scheduler; or a pod, from {@link Pods#findAsApp}.
  *
  * @param json the complete object
  */
@@ -24,7 +24,12 @@ public record App(Json json) {
 
     /** The requested number of instances. */
     public int instances() {
-        return (int) json.get("instances").number(1);
+        return (int) (isPod() ? json.at("scaling", "instances") : json.get("instances")).number(1);
+    }
+
+    /** Whether it has the definition of a pod. */
+    public boolean isPod() {
+        return json.get("containers").isArray();
     }
 
     /** How many instances it should have now: {@link #instances}, or its number of nodes if it runs on every node. */
@@ -91,7 +96,9 @@ public record App(Json json) {
     }
 
     public boolean hasHealthChecks() {
-        return !json.get("healthChecks").items().isEmpty();
+        return !json.get("healthChecks").items().isEmpty()
+                || json.get("containers").items().stream()
+                        .anyMatch(container -> container.get("healthCheck").isObject());
     }
 
     /** Whether all instances are running, and healthy if there are health checks, and no deployment changes the app. */

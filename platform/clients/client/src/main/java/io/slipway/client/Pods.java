@@ -1,7 +1,9 @@
 package io.slipway.client;
 
 import io.slipway.client.json.Json;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Pods: {@code /v2/pods}. Thread-safe. */
@@ -32,6 +34,34 @@ public final class Pods {
         return list().stream().filter(pod -> pod.id().equals(absolute)).findFirst();
     }
 
+    /**
+     * The definition of a pod with the tasks, counts and deployments that an app has, for code that follows both. One
+     * task stands for each instance. Empty if the pod does not exist.
+     */
+    public Optional<App> findAsApp(String id) {
+        try {
+            Json status = api.get(Paths.below(PODS, id) + "::status?embed=tasks");
+            Map<String, Json> fields = new LinkedHashMap<>(status.get("spec").fields());
+            fields.putAll(status.get("progress").fields());
+            return Optional.of(new App(Json.object(fields))).filter(App::isPod);
+        } catch (ClientException e) {
+            if (e.status() == 404 || e.status() == 501) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    /** The versions, newest first. */
+    public List<String> versions(String id) {
+        return api.get(Paths.below(PODS, id) + "::versions").texts();
+    }
+
+    /** The definition of a version. */
+    public Json version(String id, String version) {
+        return api.get(Paths.below(PODS, id) + "::versions/" + Paths.segment(version));
+    }
+
     /** Creates a pod. */
     public Change create(Json definition) {
         return api.deploy("POST", PODS, definition, "");
@@ -45,10 +75,19 @@ public final class Pods {
     /** Changes the number of instances. It is refused if somebody else has changed the pod since it was read. */
     public Change scale(Pod pod, int instances, boolean force) {
         Json scaling = Json.object().with("kind", "fixed").with("instances", instances);
+        return change(pod, "scaling", scaling, force);
+    }
+
+    /** Sets the field {@code autoscale}; an empty object removes it. It is refused like {@link #scale}. */
+    public Change autoscale(Pod pod, Json policy, boolean force) {
+        return change(pod, "autoscale", policy, force);
+    }
+
+    private Change change(Pod pod, String field, Json value, boolean force) {
         return api.deploy(
                 "PUT",
                 Paths.below(PODS, pod.id()) + "?force=" + force,
-                pod.definition().with("scaling", scaling),
+                pod.definition().with(field, value),
                 pod.definition().get("version").text(""));
     }
 

@@ -17,13 +17,19 @@ public final class Releases {
     /**
      * Starts a release. Retries if there is no response; the release is still started only once.
      *
-     * @param definitions the complete definitions of the apps, each with its id
+     * @param definitions the complete definitions of the apps and pods, each with its id
      * @param force cancels other deployments of the apps
      * @param retry called after each attempt without a response: whether to retry
      */
     public Release begin(List<Json> definitions, ReleasePolicy policy, boolean force, BooleanSupplier retry) {
         Json body = policy.json().with("apps", Json.array(definitions));
         return new Release(api.change("POST", RELEASES + "?force=" + force, body, retry));
+    }
+
+    /** The steps that a deployment of these apps and pods would take. Nothing is changed. */
+    public List<List<Deployment.Action>> plan(List<Json> definitions) {
+        Json body = Json.object().with("apps", Json.array(definitions));
+        return new Deployment(api.send("POST", RELEASES + "?dryRun=true&force=true", body)).steps();
     }
 
     /** The running releases and the last ones that ended, newest first. */

@@ -9,7 +9,6 @@ import io.slipway.testing.Needs;
 import io.slipway.testing.Ports;
 import io.slipway.testing.SystemTest;
 import java.io.IOException;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,6 +41,7 @@ class ReleaseSystemTest {
     static Path folder;
 
     private static Slipway cluster;
+    private static final int HTTP = Ports.free();
     private static final int VIP = Ports.free();
     private static final int SERVICE_PORT = Ports.free();
     private static final Map<String, String> URLS = new TreeMap<>();
@@ -57,7 +57,9 @@ class ReleaseSystemTest {
                 "--set",
                 "listen.address=" + LOOPBACK,
                 "--set",
-                "listen.http-port=" + Ports.free(),
+                "log.access=true",
+                "--set",
+                "listen.http-port=" + HTTP,
                 "--set",
                 "listen.https-port=" + Ports.free());
         assertThat(deploy("good", "rolling").exitCode()).isZero();
@@ -248,32 +250,105 @@ class ReleaseSystemTest {
         assertThat(killed.lost()).as("at most one for each client: %s", killed).isLessThanOrEqualTo(2L * URLS.size());
     }
 
-    @Test
-    void aPodBehindAVirtualIpLosesNoRequestWhenItIsReplaced() {
-        int port = Ports.free();
-        String pod = """
-{'id':'/pod','scaling':{'kind':'fixed','instances':2},'networks':[{'mode':'host'}],'environment':{'VERSION':'VALUE'},'containers':[
- {'name':'side','resources':{'cpus':0.1,'mem':32},'exec':{'command':{'shell':'sleep 1000'}}},
- {'name':'web','resources':{'cpus':0.1,'mem':128},'exec':{'command':{'shell':'PORT0=$ENDPOINT_HTTP exec %s'}},
-  'endpoints':[{'name':'http','hostPort':0,'labels':{'VIP_0':'/pod:%d'}}],
-  'healthCheck':{'http':{'endpoint':'http','path':'/health'},'intervalSeconds':1,'delaySeconds':0,'gracePeriodSeconds':120}}]}
-""".formatted(String.join(" ", program()), port).replace('\'', '"');
-        HttpResponse<String> created = cluster.send("POST", "/v2/pods", pod.replace("VALUE", "first"));
-        assertThat(created.statusCode()).as(created.body()).isEqualTo(201);
-        awaitDeployments();
-        String url = "http://" + vip("pod") + ":" + port;
-        Slipway.await("an answer", SOON, () -> ConstantLoad.get(url + "/").startsWith("200") ? true : null);
+    /** A group with one pod, whose server is its second container. */
+    private static String pod(String version) throws IOException {
+        return Files.writeString(folder.resolve("pod.json"), """
+                {'id':'/shop','pods':[{'id':'pod','scaling':{'instances':2},'environment':{'VERSION':'%s'},
+                 'labels':{'DCOS_SERVICE_NAME':'pod','DCOS_SERVICE_PORT_INDEX':'0','DCOS_SERVICE_SCHEME':'http',
+                  'HAPROXY_GROUP':'external','HAPROXY_0_VHOST':'localhost'},'containers':[
+                 {'name':'side','resources':{'cpus':0.1,'mem':32},'exec':{'command':{'shell':'sleep 1000'}}},
+                 {'name':'web','resources':{'cpus':0.1,'mem':128},
+                  'exec':{'command':{'shell':'PORT0=$ENDPOINT_HTTP exec %s'}},
+                  'endpoints':[{'name':'http','hostPort':0,'labels':{'VIP_0':'/pod:%d'}}],
+                  'healthCheck':{'http':{'endpoint':'http','path':'/health'},'intervalSeconds':1,'delaySeconds':0}}]}]}
+                """.formatted(version, String.join(" ", program()), VIP)
+                        .replace('\'', '"'))
+                .toString();
+    }
 
-        ConstantLoad load = new ConstantLoad(Map.of("vip", url));
+    /** Returns its address at each proxy. */
+    private static Map<String, String> startPod() throws IOException {
+        cli("deploy", "-f", pod("first"));
+        Map<String, String> urls = Map.of(
+                "edge",
+                "http://localhost:" + HTTP,
+                "vip",
+                "http://" + vip("pod") + ":" + VIP,
+                "door",
+                cluster.url() + "/service/pod");
+        awaitAnswer(urls, "first");
+        return urls;
+    }
+
+    private static void awaitAnswer(Map<String, String> urls, String version) {
+        urls.forEach((proxy, url) -> Slipway.await(
+                version + " through " + proxy,
+                SOON,
+                () -> ConstantLoad.get(url + "/").equals("200 " + version) ? true : null));
+    }
+
+    @Test
+    void aPodLosesNoRequestAtAnyProxyWhenItIsReplaced() throws IOException {
+        Map<String, String> urls = startPod();
+        ConstantLoad load = new ConstantLoad(urls);
         try (load) {
-            cluster.send("PUT", "/v2/pods/pod", pod.replace("VALUE", "second"));
+            assertThat(cli("deploy", "-f", pod("second"))).contains("slipway pod rollback /shop/pod");
+            awaitAnswer(urls, "second");
+        }
+        assertThat(load.lost()).as("%s", load).isZero();
+        cluster.send("DELETE", "/v2/pods/shop/pod", "");
+        awaitDeployments();
+    }
+
+    @Test
+    @LongTest(seconds = 90)
+    void aPodIsReleasedInStepsRolledBackAndAutoscaled() throws IOException {
+        Map<String, String> urls = startPod();
+        assertThat(cli("deploy", "-f", pod("second"), "--dry-run"))
+                .contains("/shop/pod: env ~VERSION\n", "RestartPod /shop/pod");
+        ConstantLoad load = new ConstantLoad(urls);
+        try (load) {
+            Slipway.Outcome held = cluster.cli(
+                    SOON,
+                    "deploy",
+                    "-f",
+                    pod("second"),
+                    "--strategy=canary",
+                    "--steps=25:manual",
+                    "--keep-old=0",
+                    "--until-hold",
+                    "--check=command: test $VERSION = second");
+            assertThat(held.exitCode()).as(held.err()).isEqualTo(5);
+            urls.forEach((proxy, url) -> assertThat(IntStream.range(0, 200)
+                            .filter(any -> ConstantLoad.get(url + "/").contains("second"))
+                            .count())
+                    .as(proxy)
+                    .isBetween(20L, 80L));
+            cli("release", "promote", "/shop/pod");
+            cli("release", "wait", "/shop/pod");
+
+            Slipway.Outcome failed = cluster.cli(SOON, "deploy", "-f", pod("errors"), "--strategy=blue-green");
+            assertThat(failed.exitCode()).as(failed.err()).isEqualTo(4);
+            assertThat(failed.err()).contains("error-rate: 100 % of", "is healthy");
+            assertThat(cli("pod", "history", "/shop/pod")).contains("env ~VERSION");
+            cli("pod", "rollback", "/shop/pod");
+            awaitAnswer(urls, "first");
+
+            cli("pod", "autoscale", "/shop/pod", "--max=3", "--requests=0.1");
+            Slipway.await(
+                    "a third instance",
+                    SOON,
+                    () -> cluster.json("/v2/pods/shop/pod")
+                                            .at("/scaling/instances")
+                                            .asInt()
+                                    == 3
+                            ? true
+                            : null);
             awaitDeployments();
         }
-        cluster.send("DELETE", "/v2/pods/pod", "");
-
-        assertThat(load.count(".* second")).isPositive();
         assertThat(load.lost()).as("%s", load).isZero();
-        awaitDeployments();
+        assertThat(cli("app", "log", "/edge", "--grep", "\"status\":500")).contains("\"route\":\"shop_pod\"");
+        cli("pod", "remove", "/shop/pod", "--wait");
     }
 
     private static void awaitDeployments() {

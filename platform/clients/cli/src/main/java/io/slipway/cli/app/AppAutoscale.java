@@ -33,8 +33,11 @@ import picocli.CommandLine.Parameters;
             "  slipway app autoscale /shop/cart",
             "  slipway app autoscale /shop/cart --off"
         })
-final class AppAutoscale extends ApiCommand {
-    @Parameters(arity = "0..1", paramLabel = "APP", description = "Id of the app. Default: list all autoscaled apps.")
+public class AppAutoscale extends ApiCommand {
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "APP",
+            description = "Id of the app or pod. Default: list all that are autoscaled.")
     private @Nullable String id;
 
     @Mixin
@@ -46,7 +49,7 @@ final class AppAutoscale extends ApiCommand {
     @Option(names = "--force", description = "Cancel another deployment that is changing the app.")
     private boolean force;
 
-    AppAutoscale(Context context) {
+    protected AppAutoscale(Context context) {
         super(context);
     }
 
@@ -64,9 +67,9 @@ final class AppAutoscale extends ApiCommand {
         if (id == null) {
             list();
         } else if (off || changes) {
-            change(Apps.get(client(), id));
+            change(find(id));
         } else {
-            show(Apps.get(client(), id).id());
+            show(find(id));
         }
     }
 
@@ -76,7 +79,13 @@ final class AppAutoscale extends ApiCommand {
         if (!off) {
             AutoscaleOptions.checkComplete(policy);
         }
-        Change change = client().apps().update(app.id(), Json.object().with("autoscale", policy), force);
+        Change change = app.isPod()
+                ? client().pods()
+                        .autoscale(
+                                client().pods().find(app.id()).orElseThrow(() -> Apps.unknown(client(), app.id())),
+                                policy,
+                                force)
+                : client().apps().update(app.id(), Json.object().with("autoscale", policy), force);
         if (json()) {
             terminal()
                     .json(Json.object()
@@ -85,12 +94,13 @@ final class AppAutoscale extends ApiCommand {
                             .with("autoscale", off ? Json.NULL : policy));
         } else if (off) {
             terminal()
-                    .line("App " + app.id() + " is not autoscaled; it keeps "
+                    .line((app.isPod() ? "Pod " : "App ") + app.id() + " is not autoscaled; it keeps "
                             + Format.count(app.instances(), "instance") + ".");
         } else {
             terminal()
-                    .line("App " + app.id() + " is autoscaled from " + range(policy)
-                            + " instances. 'slipway app autoscale " + app.id() + "' shows the decisions.");
+                    .line((app.isPod() ? "Pod " : "App ") + app.id() + " is autoscaled from " + range(policy)
+                            + " instances. 'slipway " + Apps.noun(app) + " autoscale " + app.id()
+                            + "' shows the decisions.");
         }
     }
 
@@ -122,12 +132,14 @@ final class AppAutoscale extends ApiCommand {
         return EscapedText.line(decision.get("reason").text("none yet"));
     }
 
-    private void show(String app) {
+    private void show(App found) {
+        String app = found.id();
         Json status = client().apps().autoscaled().stream()
                 .filter(one -> one.get("id").text("").equals(app))
                 .findFirst()
-                .orElseThrow(() -> new CommandException("app " + app
-                        + " is not autoscaled. Start with 'slipway app autoscale " + app + " --max 10 --cpu 70'."));
+                .orElseThrow(() ->
+                        new CommandException(Apps.noun(found) + " " + app + " is not autoscaled. Start with 'slipway "
+                                + Apps.noun(found) + " autoscale " + app + " --max 10 --cpu 70'."));
         if (json()) {
             terminal().json(status);
             return;
@@ -156,5 +168,10 @@ final class AppAutoscale extends ApiCommand {
             terminal().line("");
             table.print(terminal());
         }
+    }
+
+    /** @throws CommandException if nothing has this id */
+    protected App find(String given) {
+        return Apps.getAppOrPod(client(), given);
     }
 }

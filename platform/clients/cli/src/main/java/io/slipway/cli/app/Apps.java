@@ -5,6 +5,7 @@ import io.slipway.client.App;
 import io.slipway.client.SlipwayClient;
 import io.slipway.runtime.words.Suggestions;
 import java.util.List;
+import java.util.Optional;
 
 /** Finds apps by the id that the user typed. */
 public final class Apps {
@@ -13,6 +14,21 @@ public final class Apps {
     /** @throws CommandException if there is no app with this id; the message suggests a similar one */
     public static App get(SlipwayClient client, String id) {
         return client.apps().find(id).orElseThrow(() -> unknown(client, id));
+    }
+
+    /** The same for commands that treat pods as apps. */
+    public static App getAppOrPod(SlipwayClient client, String id) {
+        return findAppOrPod(client, id).orElseThrow(() -> unknown(client, id));
+    }
+
+    /** Empty if neither has this id. */
+    public static Optional<App> findAppOrPod(SlipwayClient client, String id) {
+        return client.apps().find(id).or(() -> client.pods().findAsApp(id));
+    }
+
+    /** The word for it in commands. */
+    public static String noun(App app) {
+        return app.isPod() ? "pod" : "app";
     }
 
     /** The id with a leading slash, as in the scheduler. */

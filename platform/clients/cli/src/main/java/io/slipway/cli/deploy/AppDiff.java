@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "diff",
         description = {
-            "Shows what a definition of an app or a group would change, and the steps of its deployment.",
+            "Shows what a definition of an app, a pod or a group would change, and the steps of its deployment.",
             "Nothing is changed. For files with variables, use 'slipway deploy --dry-run'."
         },
         footer = {"%nExamples:", "  slipway app diff cart.json", "  slipway app diff shop.json --json"})

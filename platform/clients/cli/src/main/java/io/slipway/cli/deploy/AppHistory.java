@@ -1,6 +1,7 @@
 package io.slipway.cli.deploy;
 
 import io.slipway.cli.app.Apps;
+import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Format;
@@ -30,8 +31,8 @@ import picocli.CommandLine.Parameters;
             "  slipway app history /shop/cart",
             "  slipway app rollback /shop/cart --to 2026-01-31T12:00:00.000Z"
         })
-public final class AppHistory extends ApiCommand {
-    @Parameters(paramLabel = "APP", description = "Id of the app.")
+public class AppHistory extends ApiCommand {
+    @Parameters(paramLabel = "APP", description = "Id of the app or pod.")
     private String id = "";
 
     @Option(
@@ -42,14 +43,14 @@ public final class AppHistory extends ApiCommand {
     private int last;
 
     /** Created by the command tree. */
-    AppHistory(Context context) {
+    protected AppHistory(Context context) {
         super(context);
     }
 
     @Override
     protected void run() {
-        App app = Apps.get(client(), id);
-        VersionHistory line = read(client(), app.id(), last);
+        App app = find(id);
+        VersionHistory line = read(client(), app, last);
         ChangeAuthors authors = authors(app.id());
         if (json()) {
             List<Json> all = new ArrayList<>();
@@ -85,10 +86,15 @@ public final class AppHistory extends ApiCommand {
     }
 
     /** Reads one more version than requested: changes are shown relative to the previous one. */
-    static VersionHistory read(SlipwayClient client, String id, int last) {
-        return new VersionHistory(client.apps().versions(id).stream()
+    static VersionHistory read(SlipwayClient client, App app, int last) {
+        String id = app.id();
+        List<String> versions =
+                app.isPod() ? client.pods().versions(id) : client.apps().versions(id);
+        return new VersionHistory(versions.stream()
                 .limit(last + 1L)
-                .map(version -> client.apps().version(id, version))
+                .map(version -> app.isPod()
+                        ? client.pods().version(id, version)
+                        : client.apps().version(id, version))
                 .toList());
     }
 
@@ -133,5 +139,10 @@ public final class AppHistory extends ApiCommand {
             json = json.with(label.getKey().toLowerCase(java.util.Locale.ROOT), label.getValue());
         }
         return json;
+    }
+
+    /** @throws CommandException if nothing has this id */
+    protected App find(String given) {
+        return Apps.getAppOrPod(client(), given);
     }
 }

@@ -29,11 +29,11 @@ import picocli.CommandLine.Parameters;
             "  slipway app rollback /shop/cart --dry-run",
             "  slipway app rollback /shop/cart --to 2026-01-31T12:00:00.000Z"
         })
-public final class AppRollback extends ApiCommand {
+public class AppRollback extends ApiCommand {
     /** The number of versions that the scheduler keeps. */
     private static final int ALL = 50;
 
-    @Parameters(paramLabel = "APP", description = "Id of the app.")
+    @Parameters(paramLabel = "APP", description = "Id of the app or pod.")
     private String id = "";
 
     @Option(
@@ -46,15 +46,15 @@ public final class AppRollback extends ApiCommand {
     private ReleaseOptions options = new ReleaseOptions();
 
     /** Created by the command tree. */
-    AppRollback(Context context) {
+    protected AppRollback(Context context) {
         super(context);
     }
 
     @Override
     protected void run() {
         OutageRetry outageRetry = options.outageRetry(context(), isClusterConfigured());
-        App app = outageRetry.retry(() -> Apps.get(client(), id));
-        VersionHistory line = outageRetry.retry(() -> AppHistory.read(client(), app.id(), ALL));
+        App app = outageRetry.retry(() -> find(id));
+        VersionHistory line = outageRetry.retry(() -> AppHistory.read(client(), app, ALL));
         Json version = to == null ? before(app, line) : chosen(app, line, to);
         Specification desired = new Specification(Specification.withInstancesOf(app, version));
         BuildInfo buildInfo = BuildInfo.of(new App(version).labels());
@@ -69,8 +69,8 @@ public final class AppRollback extends ApiCommand {
 
     private static Json before(App app, VersionHistory line) {
         return line.rollbackTarget()
-                .orElseThrow(() -> new CommandException(app.id() + " has no previous version. 'slipway app history "
-                        + app.id() + "' lists its versions."));
+                .orElseThrow(() -> new CommandException(app.id() + " has no previous version. 'slipway "
+                        + Apps.noun(app) + " history " + app.id() + "' lists its versions."));
     }
 
     private static Json chosen(App app, VersionHistory line, String version) {
@@ -82,5 +82,10 @@ public final class AppRollback extends ApiCommand {
         throw CommandException.usage((matches.isEmpty() ? "there is no version '" : "several versions begin with '")
                 + version + "' of " + app.id() + "; there " + (shown.size() == 1 ? "is " : "are ")
                 + shown.stream().limit(10).map(one -> new App(one).version()).collect(Collectors.joining(", ")) + ".");
+    }
+
+    /** @throws CommandException if nothing has this id */
+    protected App find(String given) {
+        return Apps.getAppOrPod(client(), given);
     }
 }

@@ -7,6 +7,7 @@ import io.slipway.client.ReleasePolicy;
 import io.slipway.client.SlipwayClient;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,7 @@ final class ClusterRelease {
 
     private final SlipwayClient client;
     private volatile @Nullable Release started;
+    private volatile UnaryOperator<String> statusCommand = id -> "slipway app status " + id;
 
     ClusterRelease(SlipwayClient client) {
         this.client = client;
@@ -32,6 +34,7 @@ final class ClusterRelease {
     Release start(Specification desired, ReleasePolicy policy, boolean force, BooleanSupplier again) {
         try {
             Release release = client.releases().begin(desired.apps(), policy, force, again);
+            statusCommand = desired::statusCommand;
             started = release;
             return release;
         } catch (ClientException e) {
@@ -82,8 +85,8 @@ final class ClusterRelease {
                 isUnderWay(last)
                         ? "deployment " + last + " continues in the cluster; 'slipway deployment show " + last
                                 + "' shows it, 'slipway deployment cancel " + last + "' rolls it back"
-                        : first + " has ended, and nothing was rolled back; 'slipway app status "
-                                + release.apps().get(0) + "' shows its state";
+                        : first + " has ended, and nothing was rolled back; '"
+                                + statusCommand.apply(release.apps().get(0)) + "' shows its state";
         };
     }
 

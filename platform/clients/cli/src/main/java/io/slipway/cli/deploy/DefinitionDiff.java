@@ -1,5 +1,6 @@
 package io.slipway.cli.deploy;
 
+import io.slipway.client.App;
 import io.slipway.client.json.Json;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -58,6 +59,9 @@ final class DefinitionDiff {
 
     /** Between two versions from the scheduler. */
     static List<String> between(Json before, Json after) {
+        if (new App(after).isPod()) {
+            return PodDiff.of(before, after, DefinitionDiff::between);
+        }
         List<String> lines = new ArrayList<>();
         for (String field : names(before, after)) {
             compare(field, before.get(field), after.get(field), lines);
@@ -67,6 +71,9 @@ final class DefinitionDiff {
 
     /** From a version of the scheduler, with all defaults, to a definition of the user. */
     static List<String> to(Json before, Json definition) {
+        if (new App(definition).isPod()) {
+            return PodDiff.of(before, definition, DefinitionDiff::to);
+        }
         List<String> lines = new ArrayList<>();
         Json complete = withFetch(definition);
         for (String field : names(before, complete)) {
@@ -75,7 +82,7 @@ final class DefinitionDiff {
                     ? Json.MISSING
                     : complete.get(field); // Marathon treats null like a missing field
             Json desired = given.isMissing() && defaultValue != null ? Json.of(defaultValue) : given;
-            boolean counts = !desired.isMissing() || ABSENT.contains(field);
+            boolean counts = !desired.isMissing() || ABSENT.contains(field) || PodDiff.ABSENT.contains(field);
             if (field.equals("instances") && isOnlyTheStartValue(before, definition)) {
                 continue;
             }

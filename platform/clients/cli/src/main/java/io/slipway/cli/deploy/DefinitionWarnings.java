@@ -1,5 +1,6 @@
 package io.slipway.cli.deploy;
 
+import io.slipway.client.App;
 import io.slipway.client.json.Json;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,8 +22,9 @@ final class DefinitionWarnings {
      */
     static List<String> on(Json app, Duration settleTime) {
         List<String> advice = new ArrayList<>();
-        if (app.get("healthChecks").items().isEmpty() && serves(app)) {
-            advice.add("it has no healthChecks: instances count as live after running for " + settleTime.toSeconds()
+        if (!new App(app).hasHealthChecks() && serves(app)) {
+            advice.add((new App(app).isPod() ? "no container has a healthCheck" : "it has no healthChecks")
+                    + ": instances count as live after running for " + settleTime.toSeconds()
                     + " s, and old ones are stopped as soon as new ones run");
         }
         if (commands(app).stream().anyMatch(text -> text.indexOf('\r') >= 0)) {
@@ -36,6 +38,9 @@ final class DefinitionWarnings {
     private static boolean serves(Json app) {
         boolean ports = !app.get("portDefinitions").items().isEmpty()
                 || !app.get("ports").items().isEmpty()
+                || app.get("containers").items().stream()
+                        .anyMatch(
+                                container -> !container.get("endpoints").items().isEmpty())
                 || !app.at("container", "portMappings").items().isEmpty();
         return ports
                 || commands(app).stream().anyMatch(text -> PORT.matcher(text).find())
@@ -46,6 +51,10 @@ final class DefinitionWarnings {
     private static List<String> commands(Json app) {
         List<String> commands = new ArrayList<>(app.get("args").texts());
         app.get("cmd").text().ifPresent(commands::add);
+        app.get("containers")
+                .items()
+                .forEach(container ->
+                        container.at("exec", "command", "shell").text().ifPresent(commands::add));
         return commands;
     }
 }

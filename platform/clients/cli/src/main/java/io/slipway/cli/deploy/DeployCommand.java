@@ -28,8 +28,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "deploy",
         description = {
-            "Deploys an app or a group of apps from a file, and waits until all instances are running and"
-                    + " healthy.",
+            "Deploys an app, a pod or a group from a file, and waits until all instances are running and" + " healthy.",
             "Made for build pipelines: it prints a line for each event and has specific exit codes."
         },
         footer = {

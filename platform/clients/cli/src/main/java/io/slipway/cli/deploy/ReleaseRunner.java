@@ -1,6 +1,7 @@
 package io.slipway.cli.deploy;
 
 import io.slipway.cli.app.AppReport;
+import io.slipway.cli.app.Apps;
 import io.slipway.cli.app.LastOutput;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Context;
@@ -10,6 +11,7 @@ import io.slipway.cli.terminal.Format;
 import io.slipway.client.App;
 import io.slipway.client.Capacity;
 import io.slipway.client.ClientException;
+import io.slipway.client.Deployment;
 import io.slipway.client.Master;
 import io.slipway.client.Release;
 import io.slipway.client.ReleasePolicy;
@@ -91,10 +93,10 @@ final class ReleaseRunner {
                 .map(app -> BuildInfo.of(app.labels()).labels())
                 .orElse(labels);
         Set<String> restarted = outageRetry
-                .retry(() -> client.apps().plan(given.withLabels(present).apps()))
+                .retry(() -> plan(given.withLabels(present).apps()))
                 .stream()
                 .flatMap(List::stream)
-                .filter(action -> action.action().equals("RestartApplication"))
+                .filter(action -> action.action().startsWith("Restart"))
                 .map(action -> action.app())
                 .collect(Collectors.toSet());
         if (restarted.isEmpty() && given.ids().stream().map(present).noneMatch(labels::equals)) {
@@ -105,9 +107,16 @@ final class ReleaseRunner {
         return given.withLabels(id -> restarted.contains(id) ? labels : present.apply(id));
     }
 
+    private List<List<Deployment.Action>> plan(List<Json> definitions) {
+        return definitions.stream().map(App::new).anyMatch(App::isPod)
+                ? client.releases().plan(definitions)
+                : client.apps().plan(definitions);
+    }
+
     private static boolean hasVolumes(App app) {
-        return app.json().at("container", "volumes").items().stream()
-                .anyMatch(volume -> volume.get("persistent").isObject());
+        return (app.isPod() ? app.json() : app.json().get("container"))
+                .get("volumes").items().stream()
+                        .anyMatch(volume -> volume.get("persistent").isObject());
     }
 
     /** A build on an agent of the cluster uses the agent's local port; links need the URL of the leading master. */
@@ -129,7 +138,7 @@ final class ReleaseRunner {
 
     /** Shows what would change, without changing anything. */
     void dryRun() {
-        List<String> steps = client.apps().plan(desired.apps()).stream()
+        List<String> steps = plan(desired.apps()).stream()
                 .map(step -> String.join(
                         ", ",
                         step.stream()
@@ -285,8 +294,8 @@ final class ReleaseRunner {
         return new CommandException(
                 FAILED,
                 desired.id() + " was not released: " + reason + ".\nThe rollback failed, too: "
-                        + reason(now.rollbackProblem(), false) + ".\n'slipway app status "
-                        + desired.ids().get(0)
+                        + reason(now.rollbackProblem(), false) + ".\n'"
+                        + desired.statusCommand(desired.ids().get(0))
                         + "' shows its state.");
     }
 
@@ -333,13 +342,16 @@ final class ReleaseRunner {
             context.terminal().line("  version    " + address(app));
             App old = before.get(app.id());
             if (old != null && !old.version().equals(app.version())) {
-                context.terminal().line("  roll back  slipway app rollback " + app.id() + " --to " + old.version());
+                context.terminal()
+                        .line("  roll back  slipway " + Apps.noun(app) + " rollback " + app.id() + " --to "
+                                + old.version());
             }
         }
     }
 
     private String address(App app) {
-        return url + "/v2/apps" + app.id() + "/versions/" + app.version();
+        return url + (app.isPod() ? "/v2/pods" + app.id() + "::" : "/v2/apps" + app.id() + "/") + "versions/"
+                + app.version();
     }
 
     private static String outcome(int exitCode) {

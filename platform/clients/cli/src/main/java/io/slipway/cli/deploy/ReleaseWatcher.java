@@ -1,6 +1,7 @@
 package io.slipway.cli.deploy;
 
 import io.slipway.cli.app.AppReport;
+import io.slipway.cli.app.Apps;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.connection.Poller;
 import io.slipway.cli.release.ReleaseProgress;
@@ -153,7 +154,7 @@ final class ReleaseWatcher {
 
     private ReleaseState readState() {
         List<App> apps = new ArrayList<>();
-        ids.forEach(id -> client.apps().find(id).ifPresent(apps::add));
+        ids.forEach(id -> Apps.findAppOrPod(client, id).ifPresent(apps::add));
         boolean complete = apps.stream().allMatch(app -> app.tasks().size() >= app.wanted());
         List<QueueEntry> waiting = complete
                 ? List.of()

@@ -11,13 +11,14 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * What to run: complete definitions of apps. Apps that are not in the definition of a group are ignored, so a release
  * never deletes apps of others. Pure.
  *
  * @param id of the app or group
- * @param apps with absolute ids, at least one
+ * @param apps apps and pods with absolute ids, at least one
  * @param places the position of each app in the user's definition, such as {@code /groups(0)/apps(1)}
  */
 record Specification(String id, List<Json> apps, List<String> places) {
@@ -45,7 +46,8 @@ record Specification(String id, List<Json> apps, List<String> places) {
                     "the definition has no 'id'; expected, for example, {\"id\": \"/shop/cart\", ...}.");
         }
         String id = resolved("/", given);
-        if (!definition.get("apps").isArray() && !definition.get("groups").isArray()) {
+        if (Stream.of("apps", "pods", "groups")
+                .noneMatch(list -> definition.get(list).isArray())) {
             return new Specification(definition.with("id", id));
         }
         List<Json> apps = new ArrayList<>();
@@ -64,20 +66,21 @@ record Specification(String id, List<Json> apps, List<String> places) {
         String id = place.id;
         TreeSet<String> unsupported = new TreeSet<>(group.fields().keySet());
         unsupported.removeAll(GROUP_FIELDS);
-        if (!unsupported.isEmpty() || !group.get("pods").items().isEmpty()) {
-            throw CommandException.usage(
-                    "the group " + id + " has " + (unsupported.isEmpty() ? "pods" : String.join(", ", unsupported))
-                            + ", which a release cannot change; expected 'apps', 'groups' and 'dependencies'.");
+        if (!unsupported.isEmpty()) {
+            throw CommandException.usage("the group " + id + " has " + String.join(", ", unsupported)
+                    + ", which a release cannot change; expected 'apps', 'pods', 'groups' and 'dependencies'.");
         }
         List<String> dependencies = new ArrayList<>(inherited);
         group.get("dependencies").texts().forEach(one -> dependencies.add(resolved(id, one)));
-        int index = 0;
-        for (Json app : group.get("apps").items()) {
-            String appId = resolved(id, app.get("id").text(""));
-            apps.add(depending(app.with("id", appId), dependencies));
-            places.add(place.path + "/apps(" + index++ + ")");
+        for (String list : List.of("apps", "pods")) {
+            int index = 0;
+            for (Json app : group.get(list).items()) {
+                String appId = resolved(id, app.get("id").text(""));
+                apps.add(depending(inGroup(id, app).with("id", appId), dependencies));
+                places.add(place.path + "/" + list + "(" + index++ + ")");
+            }
         }
-        index = 0;
+        int index = 0;
         for (Json inner : group.get("groups").items()) {
             Place below = new Place(resolved(id, inner.get("id").text("")), place.path + "/groups(" + index++ + ")");
             collect(below, inner, dependencies, apps, places);
@@ -94,6 +97,26 @@ record Specification(String id, List<Json> apps, List<String> places) {
         }
         int index = Integer.parseInt(several.group(1));
         return index < places.size() ? places.get(index) + several.group(2) : path;
+    }
+
+    /** The cluster gets a flat list, in which relative dependencies would begin at the root. */
+    private static Json inGroup(String group, Json app) {
+        List<Json> given = app.get("dependencies").items();
+        return given.isEmpty()
+                ? app
+                : app.with(
+                        "dependencies",
+                        Json.array(given.stream()
+                                .map(one -> one.text()
+                                        .map(text -> Json.of(resolved(group, text)))
+                                        .orElse(one))
+                                .toList()));
+    }
+
+    /** The command that shows the state of one of them. */
+    String statusCommand(String member) {
+        boolean pod = apps.stream().map(App::new).anyMatch(app -> app.id().equals(member) && app.isPod());
+        return (pod ? "slipway pod show " : "slipway app status ") + member;
     }
 
     /** The apps of a group inherit its dependencies. */
@@ -156,7 +179,11 @@ record Specification(String id, List<Json> apps, List<String> places) {
                 apps.stream()
                         .map(app -> {
                             App now = present.get(app.get("id").text(""));
-                            return now == null || app.get("instances").number().isPresent()
+                            return now == null
+                                            || (now.isPod() ? app.get("scaling") : app)
+                                                    .get("instances")
+                                                    .number()
+                                                    .isPresent()
                                     ? app
                                     : withInstancesOf(now, app);
                         })
@@ -167,6 +194,14 @@ record Specification(String id, List<Json> apps, List<String> places) {
     /** The definition with the number of instances that the app has now, also if only one of them is for every node. */
     static Json withInstancesOf(App now, Json definition) {
         int running = Math.max(now.instances(), now.wanted());
-        return definition.with("instances", definition.get("everyNode").flag(false) ? Math.min(1, running) : running);
+        boolean pod = new App(definition).isPod();
+        int count = (pod ? definition.get("scheduling") : definition)
+                        .get("everyNode")
+                        .flag(false)
+                ? Math.min(1, running)
+                : running;
+        return pod
+                ? definition.with("scaling", Json.object().with("kind", "fixed").with("instances", count))
+                : definition.with("instances", count);
     }
 }

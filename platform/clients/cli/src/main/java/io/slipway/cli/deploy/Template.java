@@ -22,7 +22,8 @@ final class Template {
 
     /** The variables in the environment of every task: from the scheduler, Mesos, Marathon and the agent. */
     private static final Pattern TASKS_OWN = Pattern.compile(
-            "HOST|PORTS?|PORT\\d+|PORT_[A-Z0-9_]+|(MESOS|MARATHON|SLIPWAY)_[A-Z0-9_]+|JAVA_HOME|PATH|HOME|PWD|USER");
+            "HOST|PORTS?|PORT\\d+|PORT_[A-Z0-9_]+|(MESOS|MARATHON|SLIPWAY)_[A-Z0-9_]+|EP_(HOST|CONTAINER)_[A-Z0-9_]+"
+                    + "|JAVA_HOME|PATH|HOME|PWD|USER");
 
     private Template() {}
 

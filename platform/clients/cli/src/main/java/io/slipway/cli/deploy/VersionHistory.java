@@ -46,7 +46,8 @@ record VersionHistory(List<Json> versions) {
     private static Json content(Json version) {
         return version.with("version", Json.MISSING)
                 .with("versionInfo", Json.MISSING)
-                .with("instances", Json.MISSING);
+                .with("instances", Json.MISSING)
+                .with("scaling", Json.MISSING);
     }
 
     /** The versions whose name begins with this text. */

@@ -13,6 +13,9 @@ import picocli.CommandLine.Command;
             PodAdd.class,
             PodUpdate.class,
             PodScale.class,
+            PodAutoscale.class,
+            PodHistory.class,
+            PodRollback.class,
             PodRemove.class,
             PodLog.class
         })

@@ -63,4 +63,29 @@ class DefinitionDiffTest {
                 .containsExactly("autoscale changed");
         assertThat(DefinitionDiff.to(runs, RUNS)).containsExactly("autoscale removed", "instances 7 -> 2");
     }
+
+    @Test
+    void comparesPodsByTheirContainers() {
+        Json runs = Json.parse("""
+                {"id":"/p","scaling":{"kind":"fixed","instances":2},"environment":{"PASSWORD":"old"},"containers":[
+                 {"name":"web","image":{"kind":"DOCKER","id":"web:1","forcePull":false},"healthCheck":{"tcp":{}},
+                  "resources":{"cpus":0.5,"mem":64,"disk":0}},{"name":"log","resources":{"cpus":1,"mem":32,"disk":0}}]}
+                """);
+        Json written = Json.parse("""
+                {"id":"/p","scaling":{"instances":3},"environment":{"PASSWORD":"new"},"containers":[{"name":"proxy"},
+                 {"name":"web","image":{"id":"web:2"},"resources":{"cpus":0.5,"mem":96},"environment":{"KEY":"k"}}]}
+                """);
+
+        assertThat(DefinitionDiff.to(runs, runs)).isEmpty();
+        assertThat(DefinitionDiff.to(runs, written))
+                .containsExactly(
+                        "env ~PASSWORD",
+                        "instances 2 -> 3",
+                        "container proxy added",
+                        "web: image web:1 -> web:2",
+                        "web: env +KEY",
+                        "web: healthCheck removed",
+                        "web: mem 64 -> 96",
+                        "container log removed");
+    }
 }

@@ -74,4 +74,17 @@ class SpecificationTest {
         assertThatThrownBy(() -> Specification.of(Json.parse("{\"id\":\"/a\",\"apps\":[],\"scaleBy\":2}")))
                 .hasMessageContaining("scaleBy");
     }
+
+    @Test
+    void aGroupHasPodsWhichKeepTheirInstances() {
+        Specification shop = Specification.of(Json.parse("""
+                {"id":"shop","apps":[{"id":"db"}],"pods":[{"id":"web","containers":[],"dependencies":["db"]}]}
+                """));
+        App runs = new App(shop.apps().get(1).with("scaling", Json.object().with("instances", 7)));
+
+        Json pod = shop.keepingInstances(Map.of("/shop/web", runs)).apps().get(1);
+        assertThat(pod.at("scaling", "instances").number(0)).isEqualTo(7);
+        assertThat(pod.get("dependencies").texts()).containsExactly("/shop/db");
+        assertThat(shop.written("/apps(1)/containers")).isEqualTo("/pods(0)/containers");
+    }
 }

@@ -18,6 +18,8 @@ import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.AppJson;
 import io.slipway.marathonapi.Health;
 import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.PodJson;
+import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.Task;
 import io.slipway.marathonapi.VersionInfo;
 import io.slipway.runtime.testing.SimulatedTime;
@@ -121,8 +123,12 @@ class MeasurementsTest {
                         Endpoint.State.STANDBY)
                 .forEach((id, state) -> endpoints.add(new Endpoint(id, "host", List.of(), state)));
         AppView view = new AppView(app, List.of(app), tasks, "", false, Optional.empty(), Optional.empty(), "");
+        return read(view, endpoints);
+    }
+
+    private List<String> read(AppView view, List<Endpoint> endpoints) {
         CompletableFuture<List<Reading>> readings =
-                measurements.read(AppState.read(app, view, endpoints).orElseThrow(), rates);
+                measurements.read(AppState.read(view.app(), view, endpoints).orElseThrow(), rates);
         time.advance(Duration.ofSeconds(10));
         assertThat(readings).isDone();
         return readings.join().stream().map(Reading::text).toList();
@@ -181,5 +187,21 @@ class MeasurementsTest {
         assertThat(read(query)).containsExactly("no data: the query returns -2.0, expected 0 or more");
         value = CompletableFuture.completedFuture(OptionalDouble.of(0.5));
         assertThat(read(query)).containsExactly("0.5 on 2 instances, 1 warming up, 1 not ready, target 0.2");
+    }
+
+    @Test
+    void theContainersOfAPodAreAddedUp() {
+        RunSpec pod = PodJson.read(Json.parse("""
+                {"id":"/a","autoscale":{"max":9,"cpu":10,"mem":10},"containers":[
+                 {"name":"a","resources":{"cpus":0.5,"mem":100}},{"name":"b","resources":{"cpus":1.5,"mem":400}}]}
+                """)).withVersion(begin, VersionInfo.at(begin));
+        AppView view = new AppView(
+                pod, List.of(pod), List.of(task("old", "one", 100)), "", false, Optional.empty(), Optional.empty(), "");
+        Endpoint instance =
+                new Endpoint("old", "host", List.of(), Endpoint.State.READY, 1, Map.of("a", "old", "b", "young"));
+
+        read(view, List.of(instance));
+        assertThat(read(view, List.of(instance)))
+                .containsExactly("40 % on 1 instance, target 10 %", "20 % on 1 instance, target 10 %");
     }
 }

@@ -1,11 +1,14 @@
 package io.slipway.overview.capacity;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.jobs.definition.Job;
 import io.slipway.jobs.definition.JobJson;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.AppRequests;
 import io.slipway.marathonapi.AppUpdate;
+import io.slipway.marathonapi.AutoscaledInstances;
 import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.GroupScope;
 import io.slipway.marathonapi.GroupSpecs;
@@ -21,6 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The definitions in a file. As with {@code slipway deploy}, apps that it does not name stay, and an app without {@code
@@ -30,7 +34,7 @@ import java.util.function.UnaryOperator;
  */
 record Draft(List<PathId> ids, UnaryOperator<Group> change, Optional<Job> job) {
     /**
-     * Reads an app, a list of apps, a group, a pod or a job.
+     * Reads an app, a pod, a list or group of them, or a job.
      *
      * @throws io.slipway.marathonapi.ApiError if it is not valid
      */
@@ -41,15 +45,51 @@ record Draft(List<PathId> ids, UnaryOperator<Group> change, Optional<Job> job) {
                     UnaryOperator.identity(),
                     Optional.of(JobJson.job(json, null).job()));
         }
-        if (json.has("containers")) {
-            PodDefinition pod = PodSpecs.read(json, null).pod();
-            return new Draft(
-                    List.of(pod.id()),
-                    root -> with(root, GroupScope.ofApp(pod.id(), root).apply(pod)),
-                    Optional.empty());
+        JsonNode rest = json.deepCopy();
+        List<JsonNode> pods = json.has("containers") ? List.of(json) : takePods(rest, PathId.ROOT);
+        Draft draft = json.has("containers")
+                ? new Draft(List.of(), UnaryOperator.identity(), Optional.empty())
+                : ofApps(rest);
+        for (JsonNode pod : pods) {
+            draft = draft.plus(
+                    PodSpecs.read(pod, null).pod(), pod.path("scaling").has("instances"));
         }
+        if (draft.ids.isEmpty() || draft.ids.contains(PathId.ROOT)) {
+            throw ValidationFailure.notValid("/", "expected at least one app, each with an id such as /shop/cart");
+        }
+        return draft;
+    }
+
+    /** Returns the pods of a group with absolute ids, or removes those of a list. */
+    private static List<JsonNode> takePods(JsonNode json, PathId base) {
+        List<JsonNode> pods = new ArrayList<>();
+        if (json instanceof ArrayNode list) {
+            list.removeIf(one -> one.has("containers") && pods.add(one));
+        }
+        PathId group = PathId.parse(json.path("id").asText()).resolve(base);
+        for (JsonNode pod : json.path("pods")) {
+            String id = PathId.parse(pod.path("id").asText()).resolve(group).toString();
+            pods.add(pod instanceof ObjectNode object ? object.put("id", id) : pod);
+        }
+        json.path("groups").forEach(inner -> pods.addAll(takePods(inner, group)));
+        return pods;
+    }
+
+    private Draft plus(PodDefinition pod, boolean givesInstances) {
+        UnaryOperator<Group> both = root -> {
+            PodDefinition now = root.pod(pod.id()).orElse(null);
+            PodDefinition sized =
+                    now == null || givesInstances || pod.isOnEveryNode() ? pod : pod.withInstances(now.instances());
+            return with(
+                    change.apply(root),
+                    AutoscaledInstances.kept(GroupScope.ofApp(pod.id(), root).apply(sized), now));
+        };
+        return new Draft(Stream.concat(ids.stream(), Stream.of(pod.id())).toList(), both, job);
+    }
+
+    private static Draft ofApps(JsonNode json) {
         AppRequests requests = new AppRequests();
-        if (json.has("apps") || json.has("groups")) {
+        if (json.has("apps") || json.has("pods") || json.has("groups")) {
             GroupUpdate group = requests.group(json, null);
             return of(apps(group), root -> {
                 Group all = GroupSpecs.unchecked(group, root, root.version(), version -> Optional.empty());
@@ -73,9 +113,7 @@ record Draft(List<PathId> ids, UnaryOperator<Group> change, Optional<Job> job) {
     /** @param reader completes the definitions, given the present tree */
     private static Draft of(List<AppUpdate> apps, Function<Group, Function<AppUpdate, RunSpec>> reader) {
         List<PathId> ids = apps.stream().map(AppUpdate::id).toList();
-        if (ids.isEmpty() || ids.contains(PathId.ROOT)) {
-            throw ValidationFailure.notValid("/", "expected at least one app, each with an id such as /shop/cart");
-        }
+
         UnaryOperator<Group> change = root -> {
             Function<AppUpdate, RunSpec> complete = reader.apply(root);
             Group changed = root;

@@ -69,7 +69,8 @@ class ReleaseApiTest extends MarathonApiCalls {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
         {}                                                    | /apps              | error.path.missing
-        {'apps':[]}                                           | /apps              | must not be empty
+        {'apps':[{'id':'/a','cmd':'run'},{'id':'/p','containers':[]}]} | /apps(1)/containers | must not be empty
+            {'apps':[]}                                           | /apps              | must not be empty
         {'apps':{}}                                           | /apps              | error.expected.jsarray
         {'apps':[{'id':'/a','cmd':'x','cpus':'many'}]}        | /apps(0)/cpus      | error.expected.jsnumber
         {'apps':[{'id':'/a','cmd':'x','cpus':-1}]}            | /apps(0)/cpus      | 0
