@@ -147,6 +147,7 @@ public final class AppRequests {
             ExpectedType.LIST.notMet("/apps", apps, findings);
         }
         ReleasePolicy policy = ReleasePolicy.read(fields);
+        List<ReleaseJob> jobs = ReleaseJob.readAll(nodes(fields, "jobs"), this);
         fields.done();
         findings.check();
         unknown.addAll(findings.unknown());
@@ -154,7 +155,7 @@ public final class AppRequests {
             throw ValidationFailure.notValid("/apps", "must not be empty");
         }
         try {
-            return release(json.path("apps"), policy, podRules);
+            return release(json.path("apps"), policy, podRules).withJobs(jobs);
         } catch (ValidationFailure e) {
             throw e.below("/apps");
         }

@@ -12,12 +12,23 @@ import java.util.stream.Stream;
  * @param versions the versions that definitions name, as those do that were read from the history
  */
 public record ReleaseRequest(
-        List<AppUpdate> apps, List<PodDefinition> pods, ReleasePolicy policy, Map<PathId, Instant> versions) {
+        List<AppUpdate> apps,
+        List<PodDefinition> pods,
+        ReleasePolicy policy,
+        Map<PathId, Instant> versions,
+        List<ReleaseJob> jobs) {
     /** Copies the collections. */
     public ReleaseRequest {
         apps = List.copyOf(apps);
         pods = List.copyOf(pods);
         versions = Map.copyOf(versions);
+        jobs = List.copyOf(jobs);
+    }
+
+    /** Without jobs. */
+    public ReleaseRequest(
+            List<AppUpdate> apps, List<PodDefinition> pods, ReleasePolicy policy, Map<PathId, Instant> versions) {
+        this(apps, pods, policy, versions, List.of());
     }
 
     /** For definitions that name no version. */
@@ -29,5 +40,10 @@ public record ReleaseRequest(
     public List<PathId> ids() {
         return Stream.concat(apps.stream().map(AppUpdate::id), pods.stream().map(PodDefinition::id))
                 .toList();
+    }
+
+    /** With jobs that have to succeed first. */
+    public ReleaseRequest withJobs(List<ReleaseJob> others) {
+        return new ReleaseRequest(apps, pods, policy, versions, others);
     }
 }

@@ -60,7 +60,7 @@ public final class ValidationFailure extends ApiError {
     }
 
     /** The same, found in the value at {@code path}. */
-    ValidationFailure below(String path) {
+    public ValidationFailure below(String path) {
         return new ValidationFailure(
                 body().path("message").asText(),
                 violations.stream()

@@ -1,6 +1,7 @@
 package io.slipway.client;
 
 import io.slipway.client.json.Json;
+import java.time.Instant;
 import java.util.List;
 
 /** Jobs that run by schedule or on request: {@code /v1/jobs}. Thread-safe. */
@@ -55,6 +56,26 @@ public final class Jobs {
     /** Starts a run now. */
     public JobRun start(String id) {
         return new JobRun(api.send("POST", path(id) + "/runs", Json.MISSING));
+    }
+
+    /** @param request may have an interval ({@code from} and {@code to}) and variables ({@code env}) */
+    public JobRun start(String id, Json request) {
+        return new JobRun(api.send("POST", path(id) + "/runs", request));
+    }
+
+    /**
+     * Queues a run for each time of a schedule after {@code from}, up to {@code to}. They run one at a time.
+     *
+     * @param schedule empty for the job's only one
+     */
+    public List<JobRun> backfill(String id, String schedule, Instant from, Instant to) {
+        Json body = Json.object()
+                .with("schedule", schedule)
+                .with("from", from.toString())
+                .with("to", to.toString());
+        return api.send("POST", path(id) + "/backfill", body).items().stream()
+                .map(JobRun::new)
+                .toList();
     }
 
     /**

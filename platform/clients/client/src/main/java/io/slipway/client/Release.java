@@ -103,6 +103,31 @@ public record Release(Json json) {
      */
     public record CheckResult(String check, String verdict, String message) {}
 
+    /** The jobs that have to succeed before requests move. */
+    public List<JobStatus> jobs() {
+        return json.get("jobs").items().stream()
+                .map(job -> new JobStatus(
+                        job.get("id").text(""),
+                        job.get("run").text(""),
+                        job.get("state").text(""),
+                        job.get("note").text("")))
+                .toList();
+    }
+
+    /** Whether it deploys, and not all its jobs have succeeded. */
+    public boolean awaitsJobs() {
+        return state().equals(DEPLOYING)
+                && jobs().stream().anyMatch(job -> !job.state().equals("succeeded"));
+    }
+
+    /**
+     * A job of a release, with the ids for {@link Jobs#run}.
+     *
+     * @param state waiting, starting, running, succeeded, failed or skipped
+     * @param note what it waits for, or why it failed; may be empty
+     */
+    public record JobStatus(String id, String run, String state, String note) {}
+
     /** Why the release failed. */
     public Optional<Problem> problem() {
         return problem("problem");

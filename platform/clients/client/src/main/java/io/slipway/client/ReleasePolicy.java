@@ -3,6 +3,7 @@ package io.slipway.client;
 import io.slipway.client.json.Json;
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * The settings of a release.
@@ -33,5 +34,21 @@ public record ReleasePolicy(
     /** A time as the API has it. */
     public static Json seconds(Duration duration) {
         return Json.of(BigDecimal.valueOf(duration.toMillis(), 3));
+    }
+
+    /** With jobs that have to succeed before requests move, as in the field {@code jobs} of the API. */
+    public ReleasePolicy withJobs(List<Json> jobs) {
+        return new ReleasePolicy(
+                strategy,
+                autoRollback,
+                timeout,
+                maxFailures,
+                minRunning,
+                staging.with("jobs", jobs.isEmpty() ? Json.MISSING : Json.array(jobs)));
+    }
+
+    /** Those of {@link #withJobs}. */
+    public List<Json> jobs() {
+        return staging.get("jobs").items();
     }
 }

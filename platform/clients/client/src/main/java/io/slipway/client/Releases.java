@@ -22,6 +22,7 @@ public final class Releases {
      * @param retry called after each attempt without a response: whether to retry
      */
     public Release begin(List<Json> definitions, ReleasePolicy policy, boolean force, BooleanSupplier retry) {
+        checkJobs(definitions, policy, retry);
         Json body = policy.json().with("apps", Json.array(definitions));
         return new Release(api.change("POST", RELEASES + "?force=" + force, body, retry));
     }
@@ -30,6 +31,24 @@ public final class Releases {
     public List<List<Deployment.Action>> plan(List<Json> definitions) {
         Json body = Json.object().with("apps", Json.array(definitions));
         return new Deployment(api.send("POST", RELEASES + "?dryRun=true&force=true", body)).steps();
+    }
+
+    /**
+     * Lets the cluster check the jobs of a release, if it has any. Changes nothing.
+     *
+     * @throws ClientException if they are refused, or if the cluster is so old that it would release without them
+     */
+    public void checkJobs(List<Json> definitions, ReleasePolicy policy, BooleanSupplier retry) {
+        Json body = policy.json().with("apps", Json.array(definitions));
+        if (!policy.jobs().isEmpty()
+                && !api.change("POST", RELEASES + "?dryRun=true&force=true", body, retry)
+                        .get("runsJobs")
+                        .flag(false)) {
+            throw ClientException.refused(
+                    409,
+                    "this cluster cannot run jobs in a release, so nothing was changed; upgrade it first",
+                    Json.MISSING);
+        }
     }
 
     /** The running releases and the last ones that ended, newest first. */

@@ -13,6 +13,7 @@ import io.slipway.jobs.state.Attempt;
 import io.slipway.jobs.state.HistoryBudget;
 import io.slipway.jobs.state.JobsCore;
 import io.slipway.jobs.state.JobsRecord;
+import io.slipway.jobs.state.JobsState;
 import io.slipway.jobs.state.Run;
 import io.slipway.marathonapi.Group;
 import io.slipway.mesosapi.Call;
@@ -129,8 +130,12 @@ final class Engine implements Shell.LeadershipListener<JobsCore>, MasterConnecti
         });
     }
 
+    JobsState state() {
+        return core.state();
+    }
+
     private Changes changes(Instant now) {
-        return new Changes(core.state(), now, context.ids());
+        return new Changes(core.state(), now, context.ids(), shell.formatLevel());
     }
 
     /** Decides without a reply. */

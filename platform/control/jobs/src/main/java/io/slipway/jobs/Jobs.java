@@ -62,6 +62,11 @@ public final class Jobs implements AutoCloseable {
         });
     }
 
+    /** All jobs, as far as this master knows them now. */
+    public JobsState known() {
+        return engine.state();
+    }
+
     /** Why a run has not been launched yet; empty if it has, or if the reason is not known. */
     public String waitReason(Run run) {
         return engine.waitReason(run);

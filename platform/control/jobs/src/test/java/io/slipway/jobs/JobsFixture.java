@@ -8,6 +8,7 @@ import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.jobs.definition.Job;
 import io.slipway.jobs.http.JobsApi;
+import io.slipway.jobs.http.ReleaseRuns;
 import io.slipway.json.Json;
 import io.slipway.marathonapi.EnvValue;
 import io.slipway.marathonapi.Group;
@@ -155,5 +156,10 @@ public final class JobsFixture {
         time.advance(Duration.ofSeconds(10));
         assertThat(notes).isDone();
         return notes.join();
+    }
+
+    /** The way of the scheduler to the present leader. */
+    public ReleaseRuns releases() {
+        return new ReleaseRuns(jobs);
     }
 }

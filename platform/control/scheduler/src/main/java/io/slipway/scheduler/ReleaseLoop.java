@@ -6,6 +6,7 @@ import io.slipway.scheduler.analysis.ReleaseObserver;
 import io.slipway.scheduler.decision.DecisionBuilder;
 import io.slipway.scheduler.decision.Effect;
 import io.slipway.scheduler.journal.Entry;
+import io.slipway.scheduler.operations.ReleaseJobs;
 import io.slipway.scheduler.operations.Releases;
 import io.slipway.scheduler.release.Observation;
 import io.slipway.scheduler.release.Release;
@@ -43,9 +44,16 @@ final class ReleaseLoop {
      * @param published the releases that readers see
      */
     boolean advance(List<Release> published, Instant now) {
+
+        boolean moved = false;
+        for (Release release : core.releases().all()) {
+            if (release.status().jobs().stream().anyMatch(job -> !job.phase().isEnd())) {
+                moved |= decide.test(builder ->
+                        ReleaseJobs.advance(builder, release, observer.jobs().reports(release)));
+            }
+        }
         Map<String, Observation> seen = observer.observe(published, now);
         recordedAt.keySet().retainAll(seen.keySet());
-        boolean moved = false;
         for (Release release : core.releases().active()) {
             String id = release.id();
             if (decide.test(builder -> new Releases(builder, ids)
@@ -57,6 +65,7 @@ final class ReleaseLoop {
                 moved = true;
             }
         }
+        observer.jobs().ask(core.releases().all());
         return moved;
     }
 }

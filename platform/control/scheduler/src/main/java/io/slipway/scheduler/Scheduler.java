@@ -8,6 +8,7 @@ import io.slipway.marathonapi.ApiEvent;
 import io.slipway.marathonapi.AppUpdate;
 import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.GroupUpdate;
+import io.slipway.marathonapi.JobRunner;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.PodDefinition;
 import io.slipway.marathonapi.ReleaseRequest;
@@ -134,6 +135,11 @@ public final class Scheduler implements AutoCloseable {
     /** Where the checks of releases send their queries and commands. */
     public void checkWith(Probes probes) {
         engine.releases().use(probes);
+    }
+
+    /** Who runs the jobs of releases. */
+    public void runJobsWith(JobRunner runner) {
+        engine.releases().jobs().use(runner);
     }
 
     /** How agents get the next image of an instance with persistent volumes before it stops. */
@@ -268,7 +274,8 @@ public final class Scheduler implements AutoCloseable {
 
         @Override
         public CompletableFuture<StartedRelease> release(ReleaseRequest request, Options options) {
-            return engine.submit(builder -> new Releases(builder, ids).begin(request, options));
+            return engine.submit(builder -> new Releases(builder, ids)
+                    .begin(request, options, engine.releases().jobs().runner()));
         }
 
         @Override
@@ -285,7 +292,8 @@ public final class Scheduler implements AutoCloseable {
 
         @Override
         public CompletableFuture<StartedRelease> retryRelease(String id, Options options) {
-            return engine.submit(builder -> new Releases(builder, ids).retry(id, options));
+            return engine.submit(builder -> new Releases(builder, ids)
+                    .retry(id, options, engine.releases().jobs().runner()));
         }
 
         @Override

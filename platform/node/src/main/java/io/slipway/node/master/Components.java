@@ -34,6 +34,7 @@ import io.slipway.http.paths.Shows;
 import io.slipway.http.paths.Started;
 import io.slipway.jobs.Jobs;
 import io.slipway.jobs.http.JobsApi;
+import io.slipway.jobs.http.ReleaseRuns;
 import io.slipway.master.AddressCheck;
 import io.slipway.master.Master;
 import io.slipway.master.health.ClusterHealth;
@@ -170,6 +171,7 @@ public final class Components {
     private static Started scheduler(Wiring.Context context) {
         Scheduler scheduler = context.shared().scheduler();
         scheduler.checkWith(new Probes(context.base().config().prometheus(), new TaskCommands(context.agents())));
+        scheduler.runJobsWith(new ReleaseRuns(context.shared().jobs()));
         scheduler.pullWith(new AgentImages(context.agents(), context.shared().secrets()::find));
         return Started.serving(marathon(context)).withHealth(scheduler::health).withClose(scheduler::close);
     }

@@ -208,4 +208,22 @@ class DeploySystemTest {
         });
         assertThat(slipway.running("patient")).hasSize(1);
     }
+
+    @Test
+    void aReleaseShowsTheOutputOfItsJobAndFailsWithIt() throws IOException {
+        Files.writeString(folder.resolve("migrated.json"), """
+                {"id": "/migrated", "cmd": "sleep 3600", "cpus": 0.01, "mem": 16, "env": {"SCHEMA": "${schema}"},
+                 "healthChecks": [{"protocol": "COMMAND", "command": {"value": "true"}, "delaySeconds": 0}]}
+                """);
+        String deploy = "slipway deploy -f migrated.json --job 'printf \"to $SCHEMA\"; test $SCHEMA = 1' --var schema=";
+        assertThat(done(folder, deploy + 1))
+                .containsSubsequence("migrated.release | to 1", "job migrated.release succeeded", "live: ");
+        String task = slipway.json("/v2/apps/migrated").at("/app/tasks/0/id").asText();
+
+        Ended failed = sh(folder, deploy + "2 --strategy canary");
+        assertThat(failed.exitCode()).as(failed.output()).isEqualTo(4);
+        assertThat(failed.output()).containsSubsequence("migrated.release | to 2", "job migrated.release failed");
+        assertThat(slipway.json("/v2/apps/migrated").at("/app/tasks").findValuesAsText("id"))
+                .containsExactly(task);
+    }
 }

@@ -13,7 +13,7 @@ import java.util.List;
  */
 public record LastOutput(String file, List<String> lines) {
     /** The prefix of lines that the agent writes to the standard error of a task. */
-    private static final String AGENT_PREFIX = "[slipway ";
+    public static final String AGENT_PREFIX = "[slipway ";
 
     /** How many lines of each stream are searched for the program's own lines. */
     private static final int LINES_READ = 500;

@@ -161,6 +161,14 @@ public final class LogTail {
         }
     }
 
+    /** The same for a file that is no longer written: includes an unterminated last line. */
+    public List<String> remainingLines() {
+        List<String> lines = new ArrayList<>(newLines());
+        rest.lines().forEach(lines::add);
+        rest = "";
+        return lines;
+    }
+
     private List<String> read(String file) {
         List<String> lines = new ArrayList<>();
         while (true) {

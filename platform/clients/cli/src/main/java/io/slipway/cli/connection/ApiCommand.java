@@ -9,7 +9,9 @@ import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -104,10 +106,15 @@ public abstract class ApiCommand implements Callable<Integer> {
     /** The client for the cluster. */
     protected final SlipwayClient client() {
         if (client == null) {
+            Set<String> shown = ConcurrentHashMap.newKeySet(); // a dry run before a change has the same warnings
             client = new SlipwayClient(
                     context.transport(url()),
                     SlipwayClient.DEFAULT_TIMEOUT,
-                    warning -> terminal().note("slipway: warning: " + warning + (warning.endsWith("?") ? "" : ".")),
+                    warning -> {
+                        if (shown.add(warning)) {
+                            terminal().note("slipway: warning: " + warning + (warning.endsWith("?") ? "" : "."));
+                        }
+                    },
                     wait -> context.pause().pause(wait));
         }
         return client;

@@ -5,6 +5,7 @@ import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.ClientException;
+import io.slipway.client.json.Json;
 import io.slipway.runtime.files.Sha256;
 import io.slipway.runtime.text.SourceText;
 import io.slipway.runtime.text.TextException;
@@ -42,6 +43,7 @@ import picocli.CommandLine.Option;
             "  slipway deploy -f app.json --var version=1.4.2 --artifact target/cart.jar --auto-rollback",
             "  slipway deploy -f app.json --strategy canary --steps 5:2m,50:manual --check error-rate --check latency",
             "  slipway deploy -f app.json --strategy blue-green --check 'command: ./smoke-test.sh'",
+            "  slipway deploy -f app.json --job './migrate.sh' --strategy canary",
             "  slipway deploy -f shop.json --var-file staging.properties --dry-run"
         })
 public final class DeployCommand extends ApiCommand {
@@ -95,6 +97,13 @@ public final class DeployCommand extends ApiCommand {
             description = "SHA-256 of the artifact, if the file is not available.")
     private @Nullable String artifactSha256;
 
+    @Option(
+            names = "--job",
+            paramLabel = "COMMAND",
+            description = "Shell command that runs once before the new version starts, with its image, files and"
+                    + " environment. If it fails, the release is rolled back.")
+    private @Nullable String job;
+
     @Mixin
     private ReleaseOptions options = new ReleaseOptions();
 
@@ -108,10 +117,15 @@ public final class DeployCommand extends ApiCommand {
         BuildInfo buildInfo = buildInfo();
         Definition definition = definition(buildInfo);
         Specification desired = Specification.of(definition.json());
+        List<Json> jobs = JobSpecification.of(definition.json(), desired, job);
         OutageRetry outageRetry = options.outageRetry(context(), isClusterConfigured());
         try {
             ReleaseRunner release = new ReleaseRunner(
-                    context(), client(), url(), options.request(desired, buildInfo, rollBack, json()), outageRetry);
+                    context(),
+                    client(),
+                    url(),
+                    options.request(desired, buildInfo, rollBack, json()).withJobs(jobs),
+                    outageRetry);
             if (options.dryRun()) {
                 release.dryRun();
             } else {

@@ -63,7 +63,11 @@ final class ReleaseRunner {
             ReleasePolicy policy,
             boolean force,
             boolean untilHold,
-            boolean json) {}
+            boolean json) {
+        Request withJobs(List<Json> jobs) {
+            return new Request(desired, buildInfo, policy.withJobs(jobs), force, untilHold, json);
+        }
+    }
 
     /**
      * Reads the current state of the apps.
@@ -138,6 +142,7 @@ final class ReleaseRunner {
 
     /** Shows what would change, without changing anything. */
     void dryRun() {
+        client.releases().checkJobs(desired.apps(), request.policy, outageRetry::hasTimeLeft);
         List<String> steps = plan(desired.apps()).stream()
                 .map(step -> String.join(
                         ", ",
@@ -192,8 +197,9 @@ final class ReleaseRunner {
         ShutdownAction interruption = new ShutdownAction(() -> log.line(interrupted(release)));
         try {
             if (request.force
-                    && before.values().stream()
-                            .anyMatch(app -> !app.deployments().isEmpty())) {
+                    && (!request.policy.jobs().isEmpty()
+                            || before.values().stream()
+                                    .anyMatch(app -> !app.deployments().isEmpty()))) {
                 abortOthers();
             }
             Release started = release.start(desired, request.policy, request.force, outageRetry::hasTimeLeft);
@@ -212,7 +218,7 @@ final class ReleaseRunner {
     private void abortOthers() {
         for (Release other : outageRetry.retry(() -> client.releases().list())) {
             if (other.state().equals(Release.DEPLOYING)
-                    && other.stage().isPresent()
+                    && (other.stage().isPresent() || other.awaitsJobs())
                     && other.apps().stream().anyMatch(desired.ids()::contains)) {
                 log.line("aborting release " + other.id() + " first");
                 Release now = client.releases().abort(other.id(), true);
@@ -258,7 +264,8 @@ final class ReleaseRunner {
             throw ReleaseProgress.held(now);
         }
         boolean late = now.problem().map(Release.Problem::isLate).orElse(true);
-        String reason = reason(now.problem(), now.stage().isPresent());
+        String reason =
+                reason(now.problem(), now.stage().isPresent() || !now.jobs().isEmpty());
         log.line("failed: " + reason);
         List<FailureReport.FailedTask> failedTasks =
                 new FailureReport(client).failedTasks(watch.failures(), watch.previous());
@@ -328,6 +335,7 @@ final class ReleaseRunner {
                 lines.add(id + ": " + (changes.isEmpty() ? "no changes" : String.join("; ", changes)));
             }
         }
+        request.policy.jobs().forEach(job -> lines.add(JobSpecification.describe(job)));
         return lines;
     }
 

@@ -4,6 +4,7 @@ import io.slipway.cli.app.AppReport;
 import io.slipway.cli.app.Apps;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.connection.Poller;
+import io.slipway.cli.release.JobProgress;
 import io.slipway.cli.release.ReleaseProgress;
 import io.slipway.client.App;
 import io.slipway.client.ClientException;
@@ -29,6 +30,7 @@ final class ReleaseWatcher {
     private final ProgressLog log;
     private final List<String> ids;
     private final ReleaseEvents releaseEvents;
+    private final JobProgress jobs;
     private final ReleaseProgress progress = new ReleaseProgress();
     private final Map<String, TaskFailure> failures = new LinkedHashMap<>();
     private ReleaseState last = new ReleaseState(List.of(), List.of());
@@ -42,6 +44,7 @@ final class ReleaseWatcher {
         this.context = context;
         this.client = client;
         this.log = log;
+        this.jobs = new JobProgress(client);
         this.ids = List.copyOf(ids);
         this.releaseEvents = new ReleaseEvents(ids.size() > 1);
         last = readState();
@@ -76,7 +79,8 @@ final class ReleaseWatcher {
                     && (!now.get().state().equals(release.state())
                             || (untilHold && now.get().isHeld()))) {
                 return now.get();
-            } else if (now.flatMap(Release::stage).isPresent()) {
+            } else if (now.filter(one -> one.stage().isPresent() || one.awaitsJobs())
+                    .isPresent()) {
                 begin = context.clock().nanoTime(); // each of its phases has a limit in the cluster
             }
             Duration longest = now.isPresent() ? limit.plus(GRACE) : limit;
@@ -124,6 +128,7 @@ final class ReleaseWatcher {
                 responds = true;
             }
             List<String> events = releaseEvents.newEvents(last, failureFilter);
+            jobs.news(release).forEach(log::line);
             events.forEach(log::line);
             progress.news(release).forEach(log::line);
             if (releaseEvents.isWaiting()) {

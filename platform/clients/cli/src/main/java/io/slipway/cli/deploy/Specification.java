@@ -39,7 +39,8 @@ record Specification(String id, List<Json> apps, List<String> places) {
     }
 
     /** @throws CommandException (usage) if it is not the definition of an app or a group of apps */
-    static Specification of(Json definition) {
+    static Specification of(Json written) {
+        Json definition = written.with(JobSpecification.FIELD, Json.MISSING);
         String given = definition.get("id").text("");
         if (given.isEmpty()) {
             throw CommandException.usage(
@@ -89,6 +90,9 @@ record Specification(String id, List<Json> apps, List<String> places) {
 
     /** Converts the path of a field in the request to its path in the user's definition. */
     String written(String path) {
+        if (path.startsWith("/jobs")) {
+            return "/" + JobSpecification.FIELD + path.substring("/jobs".length());
+        }
         Matcher several = SEVERAL.matcher(path);
         if (!several.matches()) {
             return apps.size() == 1
@@ -130,7 +134,7 @@ record Specification(String id, List<Json> apps, List<String> places) {
     }
 
     /** Resolves an id like Marathon: relative ids and {@code ..} are relative to the group. */
-    private static String resolved(String base, String id) {
+    static String resolved(String base, String id) {
         List<String> parts = new ArrayList<>();
         for (String part : (id.startsWith("/") ? id : base + "/" + id).split("/", -1)) {
             if (part.equals("..")) {

@@ -15,6 +15,7 @@ import picocli.CommandLine.Command;
             JobEnable.class,
             JobDisable.class,
             JobStart.class,
+            JobBackfill.class,
             JobRuns.class,
             JobLog.class,
             JobStop.class,

@@ -2,10 +2,12 @@ package io.slipway.cli.job;
 
 import io.slipway.cli.app.Definition;
 import io.slipway.cli.command.CommandException;
+import io.slipway.cli.command.DurationConverter;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.ClientException;
 import io.slipway.client.json.Json;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -61,6 +63,19 @@ final class JobOptions {
                     + " REPLACE the old one. Default: ALLOW.")
     private @Nullable String overlap;
 
+    @Option(
+            names = "--concurrency",
+            paramLabel = "RULE",
+            description = "As --overlap, but for all runs: also those on request and after other jobs.")
+    private @Nullable String concurrency;
+
+    @Option(
+            names = "--time-limit",
+            paramLabel = "TIME",
+            converter = DurationConverter.class,
+            description = "A run that takes longer is stopped, and fails. Default: 0, for none.")
+    private @Nullable Duration timeLimit;
+
     /** The file; null without one. */
     @Nullable
     Definition definition(Context context) {
@@ -74,6 +89,8 @@ final class JobOptions {
                 && cpus == null
                 && mem == null
                 && priority == null
+                && concurrency == null
+                && timeLimit == null
                 && !changesSchedule();
     }
 
@@ -99,7 +116,13 @@ final class JobOptions {
         if (priority != null) {
             run = run.with("priority", priority);
         }
+        if (timeLimit != null) {
+            run = run.with("timeoutSeconds", timeLimit.toSeconds());
+        }
         Json changed = job.with("run", run);
+        if (concurrency != null) {
+            changed = changed.with("concurrencyPolicy", concurrency);
+        }
         return changesSchedule() ? changed.with("schedules", Json.array(schedules(job))) : changed;
     }
 
@@ -123,7 +146,8 @@ final class JobOptions {
         Json schedule = schedules.isEmpty() ? Json.object().with("id", SCHEDULE) : schedules.get(0);
         if (schedules.isEmpty() && cron == null) {
             throw CommandException.usage(
-                    "--timezone and --overlap need a schedule; add --cron, such as --cron '30 2 * * *'.");
+                    "--timezone and --overlap need a schedule; add --cron, such as --cron '30 2 * * *'."
+                            + (overlap == null ? "" : " For other runs, use --concurrency."));
         }
         if (cron != null) {
             schedule = schedule.with("cron", cron);

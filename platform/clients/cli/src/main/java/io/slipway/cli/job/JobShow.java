@@ -6,6 +6,7 @@ import io.slipway.cli.terminal.Format;
 import io.slipway.client.Job;
 import io.slipway.client.JobRun;
 import io.slipway.client.json.Json;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -53,6 +54,11 @@ final class JobShow extends ApiCommand {
                 .get("missingDependencies")
                 .items()
                 .forEach(parent -> terminal().line("  waits for " + parent.text("") + ", which was removed"));
+        run.get("timeoutSeconds")
+                .number()
+                .ifPresent(limit ->
+                        terminal().line("  for at most " + Format.duration(Duration.ofSeconds(limit.longValue()))));
+        job.json().get("concurrencyPolicy").text().ifPresent(rule -> terminal().line("  one run at a time: " + rule));
         JobReport.nextRuns(context(), job);
         List<JobRun> runs = new ArrayList<>(job.activeRuns());
         runs.addAll(job.endedRuns());

@@ -5,6 +5,7 @@ import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.JobRun;
 import io.slipway.client.json.Json;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -37,9 +38,15 @@ final class JobStop extends ApiCommand {
 
     @Override
     protected void run() {
+        // The last of a queue first: otherwise each stop would start the next run.
         List<String> runs = run != null
                 ? List.of(run)
-                : client().jobs().get(id).activeRuns().stream().map(JobRun::id).toList();
+                : client().jobs().get(id).activeRuns().stream()
+                        .sorted(Comparator.comparing(JobRun::createdAt)
+                                .thenComparing(JobRun::id)
+                                .reversed())
+                        .map(JobRun::id)
+                        .toList();
         if (runs.isEmpty()) {
             throw new CommandException("job " + id + " has no active run.");
         }

@@ -56,7 +56,8 @@ final class JobUpdate extends ApiCommand {
     /** The job without its runs. */
     private static Json definition(Job job) {
         Json definition = Json.object();
-        for (String field : List.of("id", "description", "labels", "dependencies", "run", "schedules")) {
+        for (String field :
+                List.of("id", "description", "labels", "dependencies", "run", "schedules", "concurrencyPolicy")) {
             definition = definition.with(field, job.json().get(field));
         }
         return definition;

@@ -29,7 +29,7 @@ public final class ReleaseProgress {
     /** What has happened to its stage since the last call. */
     public List<String> news(Release release) {
         Release.Stage stage = release.stage().orElse(null);
-        if (stage == null || !release.state().equals(Release.DEPLOYING)) {
+        if (stage == null || release.awaitsJobs() || !release.state().equals(Release.DEPLOYING)) {
             return List.of();
         }
         List<String> lines = new ArrayList<>();

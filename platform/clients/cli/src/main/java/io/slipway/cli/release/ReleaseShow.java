@@ -38,6 +38,12 @@ final class ReleaseShow extends ApiCommand {
                     .line("  " + app.get("id").text("") + "  " + (before.isEmpty() ? "new" : before) + " -> "
                             + app.get("version").text(""));
         }
+        for (Release.JobStatus job : release.jobs()) {
+            terminal().line("  job          " + EscapedText.line(JobProgress.describe(job)));
+            if (JobProgress.hasRun(job)) {
+                terminal().line("  output       slipway job log " + job.id() + " " + job.run());
+            }
+        }
         release.stage().ifPresent(stage -> show(release, stage));
         terminal().line("  deployments  " + String.join(", ", release.deployments()));
         release.problem().ifPresent(problem -> terminal().line("  problem      " + problem.message()));
@@ -46,7 +52,7 @@ final class ReleaseShow extends ApiCommand {
 
     private void show(Release release, Release.Stage stage) {
         terminal().line("  strategy     " + release.json().get("strategy").text(""));
-        if (release.state().equals(Release.DEPLOYING)) {
+        if (release.state().equals(Release.DEPLOYING) && !release.awaitsJobs()) {
             terminal()
                     .line("  stage        " + ReleaseProgress.stage(stage) + ", for "
                             + Format.since(stage.since(), now()));

@@ -5,6 +5,7 @@ import io.slipway.cli.connection.Context;
 import io.slipway.cli.connection.Poller;
 import io.slipway.client.ClientException;
 import io.slipway.client.Release;
+import io.slipway.runtime.text.EscapedText;
 import io.slipway.runtime.time.Retry;
 import java.time.Duration;
 import picocli.CommandLine.Command;
@@ -39,9 +40,11 @@ final class ReleaseWait extends ApiCommand {
     protected void run() {
         Release now = Releases.get(client(), id);
         ReleaseProgress progress = new ReleaseProgress();
+        JobProgress jobs = new JobProgress(client());
         Retry outage = context().retry(Poller.INTERVAL, OUTAGE);
         String release = now.id();
         while (!now.hasEnded() && !(untilHold && now.isHeld())) {
+            jobs.news(now).forEach(line -> terminal().note(EscapedText.line(line)));
             progress.news(now).forEach(terminal()::note);
             context().pause().pause(Poller.INTERVAL);
             now = outage.call(
@@ -49,6 +52,7 @@ final class ReleaseWait extends ApiCommand {
                     e -> e instanceof ClientException failure
                             && (failure.code() != ClientException.Code.REFUSED || failure.status() >= 500));
         }
+        jobs.news(now).forEach(line -> terminal().note(EscapedText.line(line)));
         if (json()) {
             terminal().json(now.json());
         }

@@ -224,14 +224,14 @@ public final class Launches {
 
     /** With these a late or repeated run works on the right interval. */
     private static Map<String, String> variables(Run run) {
-        Map<String, String> variables = new LinkedHashMap<>();
+        Map<String, String> variables = new LinkedHashMap<>(run.env());
         variables.put("SLIPWAY_JOB_ID", run.job());
         variables.put("SLIPWAY_JOB_RUN", run.id());
-        Run.Nominal nominal = run.nominal();
-        variables.put("SLIPWAY_JOB_NOMINAL", Timestamps.format(nominal == null ? run.createdAt() : nominal.time()));
-        if (nominal != null) {
-            variables.put("SLIPWAY_JOB_INTERVAL_START", Timestamps.format(nominal.before()));
-            variables.put("SLIPWAY_JOB_INTERVAL_END", Timestamps.format(nominal.time()));
+        Run.Interval interval = run.interval().orElse(null);
+        variables.put("SLIPWAY_JOB_NOMINAL", Timestamps.format(interval == null ? run.createdAt() : interval.end()));
+        if (interval != null) {
+            variables.put("SLIPWAY_JOB_INTERVAL_START", Timestamps.format(interval.start()));
+            variables.put("SLIPWAY_JOB_INTERVAL_END", Timestamps.format(interval.end()));
         }
         return variables;
     }

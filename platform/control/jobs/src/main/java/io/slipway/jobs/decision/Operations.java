@@ -12,10 +12,13 @@ import io.slipway.jobs.state.Timetable;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.ValidationFailure;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The changes that users request. What is refused changes nothing.
@@ -173,8 +176,67 @@ public final class Operations {
 
     /** Starts a run now. */
     public Run start(String job) {
+        return start(job, null, Map.of());
+    }
+
+    /**
+     * Starts a run now, for an interval or with variables of its own.
+     *
+     * @throws ApiError 409 if the job's concurrency policy does not allow that
+     */
+    public Run start(String job, Run.@Nullable Interval interval, Map<String, String> env) {
         JobEntry unused = job(job);
-        return Runs.start(changes, job);
+        Run run = Runs.start(
+                changes, Runs.unscheduled(changes, job, changes.newRunId()).about(interval, env));
+        if (run.end() != null) {
+            throw new ApiError(
+                    409, "Job '" + job + "' was not started: " + run.end().reason() + "; wait, or stop it");
+        }
+        return run;
+    }
+
+    /** Creates or replaces a job without dependencies, and starts a run with this id, which must be new. */
+    public Run putAndStart(Job job, String run) {
+        changes.record(new JobsRecord.JobPut(job));
+        return Runs.start(changes, Runs.unscheduled(changes, job.id(), run));
+    }
+
+    /**
+     * Queues a run for each nominal time after {@code from}, up to {@code to}. They run one at a time, oldest first.
+     *
+     * @param schedule empty for the job's only one
+     * @param to null for now
+     */
+    public List<Run> backfill(String job, String schedule, Instant from, @Nullable Instant to) {
+        Schedule chosen = schedule(job, schedule.isEmpty() ? onlySchedule(job(job)) : schedule)
+                .schedule();
+        Instant until = to == null || to.isAfter(changes.now()) ? changes.now() : to;
+        int room = Math.max(0, Runs.QUEUE_MAX - job(job).runs().size());
+        List<Instant> times = from.isBefore(until) ? chosen.times().last(from, until, room + 1) : List.of();
+        if (times.isEmpty() || times.size() > room) {
+            throw ApiError.unprocessable("'" + chosen.cron() + "' has " + (times.isEmpty() ? "no" : "more than " + room)
+                    + " times after " + from + " and up to " + until + "; expected a period in the past, and at most "
+                    + Runs.QUEUE_MAX + " active runs");
+        }
+        String request = changes.newRunId();
+        List<Run> runs = new ArrayList<>();
+        for (Instant time : times) {
+            Run run = Runs.unscheduled(changes, job, Timekeeping.backfillId(time, request))
+                    .about(new Run.Interval(Timekeeping.nominal(chosen, time).before(), time), Map.of());
+            runs.add(Runs.start(changes, run, Schedule.Overlap.QUEUE));
+        }
+        return runs;
+    }
+
+    private static String onlySchedule(JobEntry entry) {
+        Set<String> all = entry.schedules().keySet();
+        if (all.size() != 1) {
+            throw ApiError.unprocessable("Job '" + entry.job().id() + "' has "
+                    + (all.isEmpty()
+                            ? "no schedule; backfill a job that it depends on, or start one run with an interval"
+                            : "the schedules " + String.join(", ", all) + "; name one"));
+        }
+        return all.iterator().next();
     }
 
     /** Stops an active run. */

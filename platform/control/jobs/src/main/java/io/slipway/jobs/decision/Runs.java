@@ -1,22 +1,53 @@
 package io.slipway.jobs.decision;
 
 import io.slipway.jobs.schedule.Dependencies;
+import io.slipway.jobs.schedule.Schedule.Overlap;
 import io.slipway.jobs.state.Attempt;
 import io.slipway.jobs.state.JobEntry;
 import io.slipway.jobs.state.Run;
 import io.slipway.mesosapi.Call;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Starts, stops and ends runs, with what follows from that for other runs. */
 final class Runs {
+    /** The most runs of a job that wait for each other. */
+    static final int QUEUE_MAX = 1_000;
+
     private Runs() {}
 
-    /** Starts a run that is not due by a schedule. */
-    static Run start(Changes changes, String job) {
-        Run run = Run.created(job, changes.newRunId(), null, changes.now(), changes.now());
-        changes.put(run);
+    /** A run that is not due by a schedule, for {@link #start}. */
+    static Run unscheduled(Changes changes, String job, String id) {
+        return Run.created(job, id, null, changes.now(), null);
+    }
+
+    /** Starts a new run, as far as the concurrency policy of its job allows. */
+    static Run start(Changes changes, Run run) {
+        Overlap policy = changes.job(run.job()).orElseThrow().job().overlap();
+        return start(changes, run, Objects.requireNonNullElse(policy, Overlap.ALLOW));
+    }
+
+    /** @param run new, and not ready */
+    static Run start(Changes changes, Run run, Overlap policy) {
+        Collection<Run> others = changes.job(run.job()).orElseThrow().runs().values();
+        if (others.isEmpty() || policy == Overlap.ALLOW) {
+            Run ready = run.readyAt(changes.now());
+            changes.put(ready);
+            return ready;
+        }
+        changes.put(run); // also if it is skipped: this uses up the successes of its dependencies
+        if (policy == Overlap.REPLACE) {
+            String reason = "it was replaced by run " + run.id() + " (concurrencyPolicy: REPLACE)";
+            others.stream().filter(Run::isWaiting).forEach(other -> end(changes, other, Run.Outcome.SKIPPED, reason));
+            others.stream().filter(other -> !other.isWaiting()).forEach(other -> stop(changes, other, reason));
+        } else if (policy == Overlap.FORBID || others.size() >= QUEUE_MAX) {
+            String active = others.size() == 1 ? "another run of the job was" : others.size() + " runs of the job were";
+            return end(changes, run, Run.Outcome.SKIPPED, active + " still active (concurrencyPolicy: " + policy + ")");
+        }
         return run;
     }
 
@@ -26,9 +57,15 @@ final class Runs {
         changes.put(ended);
         changes.effect(new Effect.Ended(ended));
         if (outcome == Run.Outcome.SUCCESS) {
+            Run.Interval interval = changes.formatLevel() < Run.Interval.LEVEL
+                    ? null
+                    : run.interval().orElse(null);
             for (JobEntry child : changes.state().dependents(run.job())) {
                 if (Dependencies.areMet(child.job().dependencies(), child.succeeded())) {
-                    Run unused = start(changes, child.job().id());
+                    Run unused = start(
+                            changes,
+                            unscheduled(changes, child.job().id(), changes.newRunId())
+                                    .about(interval, Map.of()));
                 }
             }
         }

@@ -36,7 +36,16 @@ public final class Timekeeping {
     }
 
     private static boolean isOver(JobEntry entry, Run run, Instant now) {
-        return isUnreachableTooLong(run, now) || hasWaitedTooLong(entry, run, now);
+        return isUnreachableTooLong(run, now) || hasWaitedTooLong(entry, run, now) || hasRunTooLong(entry, run, now);
+    }
+
+    private static boolean hasRunTooLong(JobEntry entry, Run run, Instant now) {
+        int limit = entry.job().run().timeoutSeconds();
+        return limit > 0
+                && run.stopping() == null
+                && run.task()
+                        .filter(task -> !task.launchedAt().plusSeconds(limit).isAfter(now))
+                        .isPresent();
     }
 
     private static boolean isUnreachableTooLong(Run run, Instant now) {
@@ -83,6 +92,12 @@ public final class Timekeeping {
         if (isUnreachableTooLong(run, changes.now())) {
             Reports.lost(
                     changes, run, "its agent has been unreachable for " + UNREACHABLE_MAX.toMinutes() + " minutes");
+        } else if (hasRunTooLong(entry, run, changes.now())) {
+            Run unused = Runs.stop(
+                    changes,
+                    run,
+                    "it took longer than its timeoutSeconds of "
+                            + entry.job().run().timeoutSeconds());
         } else if (hasWaitedTooLong(entry, run, changes.now())) {
             String reason = waitReason.apply(run);
             Run unused = Runs.end(
@@ -125,6 +140,11 @@ public final class Timekeeping {
         return schedule.id() + "-" + MINUTES.format(time);
     }
 
+    /** Unique, and sorted by the nominal time. */
+    static String backfillId(Instant time, String request) {
+        return "backfill-" + MINUTES.format(time) + "-" + request;
+    }
+
     static Run.Nominal nominal(Schedule schedule, Instant time) {
         Instant before = schedule.times().last(Instant.EPOCH, time.minusMillis(1), 1).stream()
                 .findFirst()
@@ -133,25 +153,15 @@ public final class Timekeeping {
     }
 
     private static void create(Changes changes, String job, String id, Schedule schedule, DueRun due) {
-        Run.Nominal nominal = nominal(schedule, due.nominal());
-        boolean starts = due.action() == DueRun.Action.START;
-        List<Run> others = runs(changes, job);
-        Run run = Run.created(job, id, nominal, changes.now(), starts ? changes.now() : null);
-        if (due.action() == DueRun.Action.SKIP) {
-            Run skipped = run.ended(Run.Outcome.SKIPPED, changes.now(), due.reason());
-            changes.put(skipped);
-            changes.effect(new Effect.Ended(skipped));
-            return;
-        }
-        changes.put(run);
-        if (due.action() == DueRun.Action.REPLACE) {
-            for (Run other : others) {
-                String reason = "it was replaced by run " + id + " (concurrencyPolicy: REPLACE)";
-                if (other.isWaiting()) {
-                    Run unused = Runs.end(changes, other, Run.Outcome.SKIPPED, reason);
-                } else {
-                    Run unused = Runs.stop(changes, other, reason);
-                }
+        Run run = Run.created(job, id, nominal(schedule, due.nominal()), changes.now(), null);
+        switch (due.action()) {
+            case START -> Runs.start(changes, run);
+            case WAIT -> Runs.start(changes, run, Schedule.Overlap.QUEUE);
+            case REPLACE -> Runs.start(changes, run, Schedule.Overlap.REPLACE);
+            case SKIP -> {
+                Run skipped = run.ended(Run.Outcome.SKIPPED, changes.now(), due.reason());
+                changes.put(skipped);
+                changes.effect(new Effect.Ended(skipped));
             }
         }
     }

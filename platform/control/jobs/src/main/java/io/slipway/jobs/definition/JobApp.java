@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.json.Json;
 import io.slipway.marathonapi.AppDefinition;
+import io.slipway.marathonapi.AppJson;
 import io.slipway.marathonapi.AppSpecs;
 import io.slipway.marathonapi.AppUpdate;
 import io.slipway.marathonapi.EnvValue;
@@ -30,6 +31,8 @@ public final class JobApp {
             "mem",
             "disk",
             "gpus",
+            "resourceLimits",
+            "tty",
             "taskKillGracePeriodSeconds",
             "priority",
             "revocable",
@@ -82,6 +85,12 @@ public final class JobApp {
                     .put("forcePullImage", run.at("/ucr/image/forcePull").asBoolean())
                     .put("privileged", run.at("/ucr/privileged").asBoolean());
         }
+        if (run.path("ucr").has("pullConfig")) {
+            container.withObjectProperty("docker").set("pullConfig", run.at("/ucr/pullConfig"));
+        }
+        if (run.has("linuxInfo")) {
+            container.set("linuxInfo", run.get("linuxInfo"));
+        }
         JsonNode networks = run.path("networks");
         if (!networks.isEmpty() && !networks.path(0).path("mode").asText().equals("host")) {
             app.set("networks", networks);
@@ -125,5 +134,40 @@ public final class JobApp {
         Map<String, EnvValue> all = new LinkedHashMap<>(app.env());
         variables.forEach((name, value) -> all.put(name, new EnvValue.Text(value)));
         return app.with().env(all).build();
+    }
+
+    /** The reverse of {@link #of}, for the job of a release. It has some fields that Metronome's jobs lack. */
+    public static RunTemplate template(AppDefinition app) {
+        ObjectNode json = AppJson.write(app);
+        ObjectNode run = json.deepCopy().retain(SAME).put("maxLaunchDelay", Integer.MAX_VALUE);
+        run.putObject("restart").put("policy", RunTemplate.Restart.NEVER.name());
+        run.set("artifacts", json.withArrayProperty("fetch"));
+        run.set("networks", json.withArrayProperty("networks"));
+        ObjectNode container = json.withObjectProperty("container");
+        run.set("volumes", container.withArrayProperty("volumes"));
+        if (container.get("docker") instanceof ObjectNode docker
+                && !container.path("type").asText().equals("DOCKER")) {
+            ObjectNode ucr = docker.deepCopy().retain("privileged", "pullConfig");
+            ucr.putObject("image")
+                    .put("id", docker.path("image").asText())
+                    .put("kind", "docker")
+                    .put("forcePull", docker.path("forcePullImage").asBoolean());
+            run.set("ucr", ucr);
+            container.remove("docker");
+        }
+        run.setAll(container.retain("docker", "linuxInfo"));
+        ArrayNode constraints = run.putObject("placement").putArray("constraints");
+        for (JsonNode one : json.path("constraints")) {
+            String operator = one.path(1).asText().replace("CLUSTER", "IS");
+            if (!one.path(2).asText().isEmpty()
+                    && List.of("IS", "LIKE", "UNLIKE").contains(operator)) {
+                constraints
+                        .addObject()
+                        .put("attribute", one.path(0).asText())
+                        .put("operator", operator)
+                        .set("value", one.get(2));
+            }
+        }
+        return new RunTemplate(run);
     }
 }

@@ -74,7 +74,8 @@ public final class JobJson {
                 fields.text("description", ""),
                 fields.texts("labels"),
                 dependencies.stream().distinct().toList(),
-                RunReader.read(run == null ? Json.object().put("cmd", "true") : run, findings));
+                RunReader.read(run == null ? Json.object().put("cmd", "true") : run, findings),
+                fields.choice("concurrencyPolicy", Schedule.Overlap.ALLOW));
         List<Schedule> schedules = schedules(fields);
         fields.done();
         check(findings.violations());
@@ -177,6 +178,9 @@ public final class JobJson {
                 "dependencies",
                 Json.array(job.dependencies(), id -> Json.object().put("id", id)));
         json.set("run", job.run().json());
+        if (job.overlap() != null) {
+            json.put("concurrencyPolicy", job.overlap().name());
+        }
         return json;
     }
 

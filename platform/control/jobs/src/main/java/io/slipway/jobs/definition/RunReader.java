@@ -208,6 +208,10 @@ final class RunReader {
         if (fields.get("taskKillGracePeriodSeconds") != null) {
             run.put("taskKillGracePeriodSeconds", fields.whole("taskKillGracePeriodSeconds", 0, 0));
         }
+        int timeout = fields.whole("timeoutSeconds", 0, 0);
+        if (timeout > 0) {
+            run.put("timeoutSeconds", timeout);
+        }
         ObjectNode restart = run.putObject("restart");
         JsonNode given = fields.get("restart");
         Fields inner = fields.inner("restart", given == null ? Json.object() : given);

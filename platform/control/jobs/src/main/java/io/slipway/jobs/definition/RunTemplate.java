@@ -15,11 +15,13 @@ import java.util.Optional;
  * @param json read and checked by {@link RunReader}
  * @param scheduling as in the tree, where the check of format levels does not see it
  * @param files the same
+ * @param timeoutSeconds how long a task may take, as in the tree; 0 for any time
  */
 public record RunTemplate(
         ObjectNode json,
         Scheduling scheduling,
-        @Since(level = 2, feature = "a config file") List<ConfigFile> files) {
+        @Since(level = 2, feature = "a config file") List<ConfigFile> files,
+        @Since(level = 2, feature = "a time limit of a job") int timeoutSeconds) {
     /** Copies the tree. */
     public RunTemplate {
         json = json.deepCopy();
@@ -28,7 +30,11 @@ public record RunTemplate(
 
     /** With the scheduling and the files that the tree has. */
     public RunTemplate(ObjectNode json) {
-        this(json, Scheduling.in(json), ConfigFile.in(json));
+        this(
+                json,
+                Scheduling.in(json),
+                ConfigFile.in(json),
+                json.path("timeoutSeconds").asInt());
     }
 
     /** A copy of the tree. */

@@ -74,21 +74,23 @@ final class JobRequest {
         for (String field : List.of("sha256", "destPath")) {
             remarks.addAll(Additions.keepInFiles(run.path("artifacts"), stored.at("/run/artifacts"), field));
         }
-        keepList(run, stored.path("run"), ConfigFile.FIELD);
+        keepField(run, stored.path("run"), ConfigFile.FIELD);
+        keepField(body, stored, "concurrencyPolicy");
+        keepField(run, stored.path("run"), "timeoutSeconds");
         // Late versions of Metronome have these three, but the dcos CLI does not.
-        keepList(run.path("docker"), stored.at("/run/docker"), "parameters");
+        keepField(run.path("docker"), stored.at("/run/docker"), "parameters");
         if (!scheduled) {
-            keepList(body, stored, "dependencies");
+            keepField(body, stored, "dependencies");
         }
         if (run.hasNonNull("docker") || run.hasNonNull("ucr")) {
-            keepList(run, stored.path("run"), "networks");
+            keepField(run, stored.path("run"), "networks");
         }
     }
 
-    private void keepList(JsonNode sent, JsonNode stored, String field) {
+    private void keepField(JsonNode sent, JsonNode stored, String field) {
         if (sent instanceof ObjectNode object
                 && !sent.has(field)
-                && !stored.path(field).isEmpty()) {
+                && (stored.path(field).isValueNode() || !stored.path(field).isEmpty())) {
             object.set(field, stored.get(field));
             remarks.add(Additions.warning(field, "the job"));
         }

@@ -17,17 +17,23 @@ import io.slipway.http.paths.Shows;
 import io.slipway.http.paths.Sight;
 import io.slipway.jobs.Jobs;
 import io.slipway.jobs.decision.Operations;
+import io.slipway.jobs.definition.Job;
 import io.slipway.jobs.definition.JobJson;
+import io.slipway.jobs.definition.RunRequest;
 import io.slipway.jobs.state.JobEntry;
 import io.slipway.jobs.state.JobsState;
 import io.slipway.jobs.state.Run;
 import io.slipway.jobs.state.Timetable;
 import io.slipway.json.Json;
 import io.slipway.marathonapi.ApiError;
+import io.slipway.marathonapi.AppRequests;
 import io.slipway.replication.NotLeadingException;
 import io.slipway.runtime.metrics.Metrics;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -202,15 +208,8 @@ public final class JobsApi implements HttpHandler {
                 "GET",
                 runs,
                 (request, path) -> read(path, entry -> Json.array(entry.runs().values(), views::run)));
-        router.on(
-                "POST",
-                runs,
-                (request, path) -> change(
-                        201,
-                        limited(
-                                request,
-                                operations -> views.run(
-                                        usable(request, operations, path).start(path.get("id"))))));
+        router.on("POST", runs, this::start);
+        router.on("POST", JOBS + "/{id}/backfill", this::backfill);
         router.on(
                 "GET",
                 runs + "/{run}",
@@ -229,6 +228,35 @@ public final class JobsApi implements HttpHandler {
                         200,
                         operations ->
                                 views.run(usable(request, operations, path).stop(path.get("id"), path.get("run")))));
+    }
+
+    private CompletionStage<HttpResponse> start(HttpRequest request, PathParameters path) {
+        // Metronome ignores the body, so its clients send anything.
+        boolean object =
+                new String(request.body(), StandardCharsets.UTF_8).strip().startsWith("{");
+        RunRequest wanted = RunRequest.read(object ? AppRequests.parse(request.body()) : Json.object(), false);
+        Run.Interval interval =
+                wanted.from() == null || wanted.to() == null ? null : new Run.Interval(wanted.from(), wanted.to());
+        return change(201, limited(request, operations -> {
+            Job job = usable(request, operations, path).job(path.get("id")).job();
+            if (!wanted.env().isEmpty()) { // variables can change what a program does with its secrets
+                JobReview.of(request).checkChange(job, job.with(wanted.env()));
+            }
+            return views.run(operations.start(job.id(), interval, wanted.env()));
+        }));
+    }
+
+    private CompletionStage<HttpResponse> backfill(HttpRequest request, PathParameters path) {
+        RunRequest wanted = RunRequest.read(AppRequests.parse(request.body()), true);
+        Instant from = Objects.requireNonNull(wanted.from());
+        return change(
+                201,
+                limited(
+                        request,
+                        operations -> Json.array(
+                                usable(request, operations, path)
+                                        .backfill(path.get("id"), wanted.schedule(), from, wanted.to()),
+                                views::run)));
     }
 
     private CompletionStage<HttpResponse> queue(HttpRequest request) {

@@ -125,7 +125,7 @@ final class Views {
                     Json.texts(run.attempts().stream()
                             .map(attempt -> attempt.taskId().value())
                             .toList()));
-            return withReason(json, run, end == null ? "" : end.reason());
+            return withDetails(json, run, end == null ? "" : end.reason());
         });
     }
 
@@ -156,10 +156,14 @@ final class Views {
             put(json, "nominalAt", nominal.time());
         }
         String reason = end != null ? end.reason() : run.stopping() != null ? run.stopping() : jobs.waitReason(run);
-        return withReason(json, run, reason);
+        return withDetails(json, run, reason);
     }
 
-    private static ObjectNode withReason(ObjectNode json, Run run, String reason) {
+    private static ObjectNode withDetails(ObjectNode json, Run run, String reason) {
+        run.interval().ifPresent(interval -> {
+            put(json, "intervalStart", interval.start());
+            put(json, "intervalEnd", interval.end());
+        });
         String all = Stream.of(reason, run.preemptions())
                 .filter(text -> !text.isEmpty())
                 .collect(Collectors.joining("; "));

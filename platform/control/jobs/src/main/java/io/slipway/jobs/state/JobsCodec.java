@@ -78,7 +78,8 @@ final class JobsCodec {
                 json.path("description").asText(),
                 labels,
                 dependencies,
-                new RunTemplate((ObjectNode) json.path("run")));
+                new RunTemplate((ObjectNode) json.path("run")),
+                Schedule.Overlap.valueOf(json.path("concurrencyPolicy").asText("ALLOW")));
     }
 
     private static Schedule schedule(JsonNode json) {

@@ -3,10 +3,14 @@ package io.slipway.jobs.state;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.slipway.mesosapi.TaskState;
+import io.slipway.runtime.format.Since;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * @param attempts its tasks, in order
  * @param stopping why its task is being killed; null if it is not
  * @param end how it ended; null before
+ * @param given the interval that it was asked for or has inherited; null for none
+ * @param env variables that it was asked for; not kept after its end
  */
 public record Run(
         String job,
@@ -32,7 +38,19 @@ public record Run(
         @JsonProperty("ready") @Nullable Instant readyAt,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Attempt> attempts,
         @Nullable String stopping,
-        @Nullable End end) {
+        @Nullable End end,
+
+        @Since(level = Interval.LEVEL, feature = "a run for an interval") @Nullable
+        Interval given,
+
+        @Since(level = 2, feature = "a run with variables") @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        Map<String, String> env) {
+    /** The time whose data a run works on. */
+    public record Interval(Instant start, Instant end) {
+        /** The format level from which on runs have one of their own. */
+        public static final int LEVEL = 2;
+    }
+
     /**
      * The nominal time of a run.
      *
@@ -66,12 +84,13 @@ public record Run(
     /** Copies the list. */
     public Run {
         attempts = List.copyOf(attempts.subList(Math.max(0, attempts.size() - ATTEMPTS_MAX), attempts.size()));
+        env = env.isEmpty() ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(env));
     }
 
     /** A new run, which has not started. */
     public static Run created(
             String job, String id, @Nullable Nominal nominal, Instant now, @Nullable Instant readyAt) {
-        return new Run(job, id, nominal, now, readyAt, List.of(), null, null);
+        return new Run(job, id, nominal, now, readyAt, List.of(), null, null, null, Map.of());
     }
 
     /** Its latest task, unless that has ended. */
@@ -116,30 +135,50 @@ public record Run(
 
     /** A copy that may be launched from {@code time} on. */
     public Run readyAt(Instant time) {
-        return new Run(job, id, nominal, createdAt, time, attempts, stopping, end);
+        return new Run(job, id, nominal, createdAt, time, attempts, stopping, end, given, env);
     }
 
     /** A copy with a new task. */
     public Run with(Attempt task) {
         List<Attempt> all = new ArrayList<>(attempts);
         all.add(task);
-        return new Run(job, id, nominal, createdAt, readyAt, all, stopping, end);
+        return new Run(job, id, nominal, createdAt, readyAt, all, stopping, end, given, env);
     }
 
     /** A copy with a new state of its latest task. */
     public Run withTask(Attempt changed) {
         List<Attempt> all = new ArrayList<>(attempts);
         all.set(all.size() - 1, changed);
-        return new Run(job, id, nominal, createdAt, readyAt, all, stopping, end);
+        return new Run(job, id, nominal, createdAt, readyAt, all, stopping, end, given, env);
     }
 
     /** A copy whose task is being killed. */
     public Run stopping(String why) {
-        return new Run(job, id, nominal, createdAt, readyAt, attempts, why, end);
+        return new Run(job, id, nominal, createdAt, readyAt, attempts, why, end, given, env);
     }
 
     /** A copy that has ended. */
     public Run ended(Outcome outcome, Instant now, String reason) {
-        return new Run(job, id, nominal, createdAt, readyAt, attempts, stopping, new End(outcome, now, reason));
+        return new Run(
+                job,
+                id,
+                nominal,
+                createdAt,
+                readyAt,
+                attempts,
+                stopping,
+                new End(outcome, now, reason),
+                given,
+                Map.of());
+    }
+
+    /** A copy for this interval, with these variables. */
+    public Run about(@Nullable Interval interval, Map<String, String> variables) {
+        return new Run(job, id, nominal, createdAt, readyAt, attempts, stopping, end, interval, variables);
+    }
+
+    /** Its interval, by its schedule or otherwise. */
+    public Optional<Interval> interval() {
+        return Optional.ofNullable(nominal == null ? given : new Interval(nominal.before, nominal.time));
     }
 }

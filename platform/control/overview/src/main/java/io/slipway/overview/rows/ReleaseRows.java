@@ -3,6 +3,7 @@ package io.slipway.overview.rows;
 import io.slipway.json.Json;
 import io.slipway.marathonapi.PathId;
 import io.slipway.overview.list.Row;
+import io.slipway.scheduler.release.JobStatus;
 import io.slipway.scheduler.release.Release;
 import io.slipway.scheduler.release.ReleaseStatus;
 import io.slipway.scheduler.release.Stage;
@@ -45,7 +46,9 @@ public final class ReleaseRows {
                                     "note",
                                     problem != null
                                             ? problem.message()
-                                            : stage != null && status.isStaged() ? stage.describe() : "")
+                                            : status.pendingJob()
+                                                    .map(JobStatus::describe)
+                                                    .orElse(stage != null && status.isStaged() ? stage.describe() : ""))
                             .put("serviceCount", apps.size())
                             .set("services", Json.texts(apps.stream().limit(5).toList()));
                 });

@@ -33,6 +33,7 @@ public final class ReleaseObserver {
     private final SchedulerCore core;
     private final EndpointFeed feed;
     private final Proxies proxies;
+    private final JobObserver jobs = new JobObserver();
     private Map<Key, Analysis> analyses = Map.of();
     private volatile Probes probes = Probes.NONE;
 
@@ -50,8 +51,14 @@ public final class ReleaseObserver {
         probes = others;
     }
 
+    /** What observes the jobs of releases. Any thread. */
+    public JobObserver jobs() {
+        return jobs;
+    }
+
     /** This process no longer leads. */
     public void forget() {
+        jobs.ask(List.of());
         analyses = Map.of();
         proxies.watch("releases", List.of());
         proxies.watch("rolling", List.of());

@@ -6,9 +6,12 @@ import io.slipway.http.HttpResponse;
 import io.slipway.json.Json;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.AppRequests;
+import io.slipway.marathonapi.DeploymentJson;
+import io.slipway.marathonapi.ReleaseJob;
 import io.slipway.marathonapi.ReleaseRequest;
 import io.slipway.marathonapi.Timestamps;
 import io.slipway.scheduler.http.SchedulerApi.Steering;
+import io.slipway.scheduler.release.JobStatus;
 import io.slipway.scheduler.release.Release;
 import io.slipway.scheduler.release.ReleaseStatus;
 import io.slipway.scheduler.release.Stage;
@@ -51,6 +54,7 @@ final class ReleaseRoutes {
     private CompletableFuture<HttpResponse> create(Route route) {
         AppRequests requests = new AppRequests(route.additions(scheduler));
         ReleaseRequest wanted = requests.release(requests.read(route.request().body()), UnsupportedPods::check);
+        Unsupported.check(wanted.jobs().stream().map(ReleaseJob::given).toList());
         Warnings warnings = Warnings.of(
                         requests, wanted.apps(), scheduler.snapshot().root())
                 .and(wanted.pods(), scheduler.snapshot().root());
@@ -62,7 +66,14 @@ final class ReleaseRoutes {
     private HttpResponse.Full answer(SchedulerApi.StartedRelease started) {
         String id = started.release();
         return id == null
-                ? Answers.deployment(200, started.deployment())
+                ? Answers.json(
+                        200,
+                        Json.object()
+                                .put("runsJobs", true)
+                                .set(
+                                        "steps",
+                                        DeploymentJson.steps(
+                                                started.deployment().steps())))
                 : Answers.with(answer(201, id), "Location", RESOURCE + "/" + id);
     }
 
@@ -111,6 +122,15 @@ final class ReleaseRoutes {
         put(json, "rollbackProblem", status.rollbackProblem());
         if (status.stage() != null) {
             json.set("stage", write(status.stage()));
+        }
+        for (JobStatus job : status.jobs()) {
+            json.withArrayProperty("jobs")
+                    .addObject()
+                    .put("id", ReleaseJob.jobId(job.id()))
+                    .put("run", ReleaseJob.runId(release.id()))
+                    .put("state", job.phase().text())
+                    .put("since", Timestamps.format(job.since()))
+                    .put("note", job.note());
         }
         ArrayNode deployments = json.putArray("deployments");
         status.deployments().forEach(deployments::add);

@@ -1,5 +1,6 @@
 package io.slipway.scheduler.journal;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.ReleasePolicy;
@@ -13,6 +14,7 @@ import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.instance.InstanceId;
 import io.slipway.scheduler.instance.StatusChange;
 import io.slipway.scheduler.instance.VolumeLocation;
+import io.slipway.scheduler.release.PlannedJob;
 import io.slipway.scheduler.release.Release;
 import io.slipway.scheduler.release.ReleaseStatus;
 import java.time.Instant;
@@ -143,11 +145,20 @@ public sealed interface Entry {
      * @param apps the apps of the release
      * @param at the time when it started
      */
-    record ReleaseStarted(String id, ReleasePolicy policy, List<PathId> apps, String deployment, Instant at)
+    record ReleaseStarted(
+            String id,
+            ReleasePolicy policy,
+            List<PathId> apps,
+            String deployment,
+            Instant at,
+
+            @Since(level = 2, feature = "a job in a release") @JsonInclude(JsonInclude.Include.NON_EMPTY)
+            List<PlannedJob> jobs)
             implements Entry {
-        /** Copies the list. */
+        /** Copies the lists. */
         public ReleaseStarted {
             apps = List.copyOf(apps);
+            jobs = List.copyOf(jobs);
         }
     }
 

@@ -143,6 +143,11 @@ public final class Operations {
         return proposal.changes();
     }
 
+    /** The tree with the definitions of a release. */
+    Group treeOf(ReleaseRequest request) {
+        return withApps(request);
+    }
+
     private void review(Group after, Options options) {
         if (options.dryRun()) {
             options.review().checkDryRun(core.root(), after);

@@ -5,8 +5,10 @@ import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.ApiEvent;
 import io.slipway.marathonapi.AppUpdate;
 import io.slipway.marathonapi.GroupChanges;
+import io.slipway.marathonapi.JobRunner;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.PodDefinition;
+import io.slipway.marathonapi.ReleaseJob;
 import io.slipway.marathonapi.ReleasePolicy;
 import io.slipway.marathonapi.ReleaseRequest;
 import io.slipway.marathonapi.RunSpec;
@@ -26,7 +28,9 @@ import io.slipway.scheduler.instance.Goal;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.journal.Entry;
 import io.slipway.scheduler.release.AppStatus;
+import io.slipway.scheduler.release.JobPlanner;
 import io.slipway.scheduler.release.Observation;
+import io.slipway.scheduler.release.PlannedJob;
 import io.slipway.scheduler.release.Release;
 import io.slipway.scheduler.release.ReleaseMachine;
 import io.slipway.scheduler.release.ReleaseStatus;
@@ -46,6 +50,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Starts, aborts and advances releases, by the rules of {@link ReleaseMachine}. Each object makes one decision about
@@ -72,7 +78,8 @@ public final class Releases {
     }
 
     /** Starts a release. A repeated request gets the first answer again. */
-    public Decision<Entry, Effect, StartedRelease> begin(ReleaseRequest request, Options options) {
+    public Decision<Entry, Effect, StartedRelease> begin(
+            ReleaseRequest request, Options options, @Nullable JobRunner runner) {
         Operations operations = new Operations(builder, ids);
         Optional<Decision<Entry, Effect, SchedulerApi.Deployment>> answered = operations.answered(options);
         if (answered.isPresent()) {
@@ -88,6 +95,12 @@ public final class Releases {
         }
         ReleasePolicy policy = StagedRequests.checked(request, changes, core);
         StagedRequests.enteredUnchanged(policy, changes).forEach(options.review()::checkCommandIn);
+        List<PathId> apps = StagedRequests.apps(request, changes);
+        List<PlannedJob> jobs = List.of();
+        if (!request.jobs().isEmpty()) {
+            jobs = JobPlanner.plan(request.jobs(), operations.treeOf(request), apps, policy.timeout());
+            ReleaseJobs.check(jobs, core, options, runner);
+        }
         SchedulerApi.Deployment deployment =
                 operations.release(request, options).reply();
         String deploymentId = deployment.id();
@@ -95,8 +108,8 @@ public final class Releases {
             return Decision.reply(new StartedRelease(null, deployment));
         }
         String id = ids.uuid().toString();
-        List<PathId> apps = StagedRequests.apps(request, changes);
-        builder.record(new Entry.ReleaseStarted(id, policy, apps, deploymentId, deployment.version()));
+
+        builder.record(new Entry.ReleaseStarted(id, policy, apps, deploymentId, deployment.version(), jobs));
         builder.publish(new ApiEvent.ReleaseChanged(id, State.DEPLOYING.text(), false, apps, null, builder.now()));
         return builder.decide(new StartedRelease(id, deployment));
     }
@@ -124,6 +137,12 @@ public final class Releases {
                             : "Release " + id + " is being rolled back already");
         }
         options.review().checkEnding(release.plan().apps().keySet());
+        if (!rollBack && release.status().awaitsJobs()) {
+            throw new ApiError(
+                    409,
+                    "Release " + id + " waits for a job, without which its new version must not start."
+                            + " Abort it with a rollback.");
+        }
         if (!rollBack && release.status().isStaged()) {
             throw new ApiError(
                     409,
@@ -158,6 +177,8 @@ public final class Releases {
                             + (release.status().state() == State.DEPLOYING
                                     ? " is a rolling one, which has no steps."
                                     : " is " + release.status().state().text() + "."));
+        } else if (release.status().awaitsJobs()) {
+            throw new ApiError(409, "Release " + id + " waits for a job; its steps begin when that has succeeded.");
         } else if (step.isPresent() && step.getAsInt() != stage.step() + 1) {
             throw new ApiError(
                     409, "Release " + id + " is at step " + (stage.step() + 1) + ", not " + step.getAsInt() + ".");
@@ -181,7 +202,7 @@ public final class Releases {
      *
      * @throws ApiError 409 unless the release has ended without success, 410 if a version is no longer stored
      */
-    public Decision<Entry, Effect, StartedRelease> retry(String id, Options options) {
+    public Decision<Entry, Effect, StartedRelease> retry(String id, Options options, @Nullable JobRunner runner) {
         Release release = core.releases().get(id).orElseThrow(() -> ApiError.unknownRelease(id));
         options.review().checkEnding(release.plan().apps().keySet());
         State state = release.status().state();
@@ -205,7 +226,9 @@ public final class Releases {
                 apps.add(new AppUpdate(app, Json.object().put("version", Timestamps.format(change.version()))));
             }
         });
-        return begin(new ReleaseRequest(apps, pods, release.plan().policy(), Map.of()), options);
+        List<ReleaseJob> jobs =
+                release.plan().jobs().stream().map(PlannedJob::again).toList();
+        return begin(new ReleaseRequest(apps, pods, release.plan().policy(), Map.of(), jobs), options, runner);
     }
 
     /**
@@ -255,6 +278,9 @@ public final class Releases {
         if (release.status().isStaged() && status.state() == State.FAILED) {
             endDivision(release, Objects.requireNonNull(status.problem()));
         }
+        if (release.status().awaitsJobs() && status.state() != State.ROLLING_BACK) {
+            restoreWithheld(release);
+        }
         Stage stage = status.isStaged() ? status.stage() : null;
         Stage before = release.status().stage();
         if (stage != null && before != null && stage.phase() == before.phase() && stage.step() == before.step()) {
@@ -268,6 +294,14 @@ public final class Releases {
                 List.copyOf(release.plan().apps().keySet()),
                 problem != null ? problem.message() : stage == null ? null : stage.describe(),
                 builder.now()));
+    }
+
+    /** When it ends without a rollback, the versions that waited for a job still must not start. */
+    private void restoreWithheld(Release release) {
+        Deployment withheld = asDeployment(release, release::withholds);
+        if (!withheld.after().isEmpty()) {
+            Deployment unused = new Operations(builder, ids).revert(withheld, Set.of(), AUTOMATIC);
+        }
     }
 
     /** The last deployment of a release, if it is active. */
@@ -287,17 +321,18 @@ public final class Releases {
             String why = "deployment " + other.get().id() + " is changing its apps together with others";
             return ReleaseMachine.rollbackFailed(next, why, builder.now());
         }
-        Deployment rollback = new Operations(builder, ids).revert(asDeployment(release), replaced, options);
+        Deployment rollback =
+                new Operations(builder, ids).revert(asDeployment(release, any -> true), replaced, options);
         return next.withRollback(rollback.id(), rollback.version());
     }
 
     /** Returns the changes of a release as a deployment, which can be reverted. */
-    private Deployment asDeployment(Release release) {
+    private Deployment asDeployment(Release release, Predicate<RunSpec> which) {
         TreeMap<PathId, RunSpec> before = new TreeMap<>();
         TreeMap<PathId, RunSpec> after = new TreeMap<>();
         release.plan().apps().forEach((id, change) -> {
             RunSpec earlier = release.plan().before().get(id);
-            Optional<RunSpec> present = core.runSpec(id);
+            Optional<RunSpec> present = core.runSpec(id).filter(which);
             if (present.isPresent() && (earlier != null || release.isNew(id))) {
                 after.put(id, present.get());
             }

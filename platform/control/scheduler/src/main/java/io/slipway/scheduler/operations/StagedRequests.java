@@ -113,8 +113,12 @@ final class StagedRequests {
                 : changes.apps().stream().map(GroupChanges.OfApp::id).toList();
     }
 
-    /** @throws ApiError 409 if a release divides the app */
+    /** @throws ApiError 409 if a release divides the app, or waits for a job */
     static void refuseDuringRelease(PathId app, SchedulerCore core) {
+        core.releases().awaitingJobs(app).ifPresent(release -> {
+            throw new ApiError(
+                    409, "Release " + release.id() + " of " + app + " waits for a job. Wait for it, or abort it.");
+        });
         core.releases().dividing(app).ifPresent(release -> {
             String remedy = release.status().problem() == null
                     ? "Promote or abort it first."
@@ -129,7 +133,8 @@ final class StagedRequests {
                 && changes.apps().stream().allMatch(app -> {
                     RunSpec after = app.after();
                     return after != null
-                            && core.split(app.id())
+                            && core.releases()
+                                    .split(app.id())
                                     .filter(split -> split.configuredAt()
                                             .equals(after.versionInfo().lastConfigChangeAt()))
                                     .isPresent();
@@ -139,7 +144,8 @@ final class StagedRequests {
 
     /** Whether only the old version of an app is autoscaled. Then the new one keeps its number when it is scaled. */
     static boolean scalesOnlyOld(PathId app, SchedulerCore core) {
-        return core.split(app)
+        return core.releases().dividing(app).isPresent()
+                && core.split(app)
                         .filter(split -> split.keepsOld() && split.old().autoscale() != null)
                         .isPresent()
                 && core.runSpec(app).filter(now -> now.autoscale() == null).isPresent();

@@ -97,7 +97,9 @@ public final class DeploymentReconciler {
             Optional<Deployment> deployment = builder.core().deploymentOf(app);
             Optional<Split> split = builder.core().split(app);
             deployment.ifPresent(one -> touched.add(one.id()));
-            if (split.isPresent()) {
+            if (builder.core().withholding(app).isPresent()) {
+                split.map(Split::old).ifPresent(reconciler::keepOld);
+            } else if (split.isPresent()) {
                 reconciler.keepBoth(app, split.get());
             } else if (deployment.isPresent()) {
                 reconciler.replaceLost(app, deployment.get());
@@ -227,6 +229,15 @@ public final class DeploymentReconciler {
         return plan.isComplete();
     }
 
+    /** Replaces lost instances with the previous version, while the new one waits for a job. */
+    private void keepOld(RunSpec old) {
+        if (old.isOnEveryNode()) {
+            followNodes(old, false);
+        } else {
+            start(old, old.instances());
+        }
+    }
+
     /** Gives both versions of a blue-green or canary release their numbers of instances. */
     private void keepBoth(PathId id, Split split) {
         RunSpec app = core.runSpec(id).orElseThrow();
@@ -354,6 +365,9 @@ public final class DeploymentReconciler {
         RunSpec app = deployment.after().get(action.app());
         if (app == null) {
             return true;
+        }
+        if (core.withholding(app.id()).isPresent()) {
+            return false;
         }
         if (app.isOnEveryNode()) {
             return followNodes(app, true);

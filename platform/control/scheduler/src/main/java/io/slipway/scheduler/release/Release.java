@@ -1,12 +1,15 @@
 package io.slipway.scheduler.release;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.ReleasePolicy;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.VersionInfo;
+import io.slipway.runtime.format.Since;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -27,16 +30,30 @@ public record Release(String id, @JsonUnwrapped Plan plan, ReleaseStatus status)
      * @param startedAt when it started
      * @param apps its apps, by id
      * @param before the previous definitions of the changed apps, for a rollback; empty after the release has ended
+     * @param jobs its jobs; empty once it is live, since only a retry needs them
      */
     public record Plan(
             ReleasePolicy policy,
             Instant startedAt,
             SortedMap<PathId, AppChange> apps,
-            SortedMap<PathId, RunSpec> before) {
+            SortedMap<PathId, RunSpec> before,
+
+            @Since(level = 2, feature = "a job in a release") @JsonInclude(JsonInclude.Include.NON_EMPTY)
+            List<PlannedJob> jobs) {
         /** Copies the maps. */
         public Plan {
             apps = Collections.unmodifiableSortedMap(new TreeMap<>(apps));
             before = Collections.unmodifiableSortedMap(new TreeMap<>(before));
+            jobs = List.copyOf(jobs);
+        }
+
+        /** Without jobs. */
+        public Plan(
+                ReleasePolicy policy,
+                Instant startedAt,
+                SortedMap<PathId, AppChange> apps,
+                SortedMap<PathId, RunSpec> before) {
+            this(policy, startedAt, apps, before, List.of());
         }
     }
 
@@ -61,7 +78,10 @@ public record Release(String id, @JsonUnwrapped Plan plan, ReleaseStatus status)
 
     /** A release that starts with this deployment. It has no stages if no app has instances to keep. */
     public static Release started(String id, Plan plan, String deployment) {
-        ReleaseStatus status = ReleaseStatus.started(deployment, plan.startedAt);
+        ReleaseStatus status = ReleaseStatus.started(deployment, plan.startedAt)
+                .withJobs(plan.jobs.stream()
+                        .map(job -> new JobStatus(job.id(), JobStatus.Phase.WAITING, plan.startedAt, ""))
+                        .toList());
         boolean staged = plan.policy.staging() != null
                 && plan.before.values().stream()
                         .anyMatch(old -> Split.divides(old, Objects.requireNonNull(plan.apps.get(old.id()))));
@@ -70,9 +90,9 @@ public record Release(String id, @JsonUnwrapped Plan plan, ReleaseStatus status)
 
     /** Returns a copy with another status. After the release has ended, the data for a rollback is dropped. */
     Release withStatus(ReleaseStatus next) {
-        Plan rest = next.state().isEnd() && !plan.before.isEmpty()
-                ? new Plan(plan.policy, plan.startedAt, plan.apps, new TreeMap<>())
-                : plan;
+        List<PlannedJob> jobs = next.state() == ReleaseStatus.State.LIVE ? List.of() : plan.jobs;
+        Plan rest =
+                next.state().isEnd() ? new Plan(plan.policy, plan.startedAt, plan.apps, new TreeMap<>(), jobs) : plan;
         return new Release(id, rest, next);
     }
 
@@ -88,7 +108,7 @@ public record Release(String id, @JsonUnwrapped Plan plan, ReleaseStatus status)
                                         now,
                                         old.versionInfo().lastConfigChangeAt(),
                                         old.versionInfo().serviceNameSince())));
-        return new Release(id, new Plan(plan.policy, plan.startedAt, plan.apps, before), status);
+        return new Release(id, new Plan(plan.policy, plan.startedAt, plan.apps, before, plan.jobs), status);
     }
 
     /**
@@ -145,5 +165,28 @@ public record Release(String id, @JsonUnwrapped Plan plan, ReleaseStatus status)
         Instant first =
                 status.state() == ReleaseStatus.State.ROLLING_BACK || change == null ? status.since() : change.version;
         return !version.isBefore(first);
+    }
+
+    /** One of its jobs, while it is not live. */
+    public PlannedJob job(PathId job) {
+        return plan.jobs.stream()
+                .filter(one -> one.id().equals(job))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Whether this is a new version of the release that must not start yet, because a job has to succeed first. */
+    public boolean withholds(RunSpec app) {
+        Instant configured = app.versionInfo().lastConfigChangeAt();
+        if (!status.awaitsJobs() || !configured.equals(configuredAt(app.id()))) {
+            return false;
+        }
+        RunSpec old = plan.before.get(app.id());
+        return (old == null
+                        ? isNew(app.id())
+                        : !old.versionInfo().lastConfigChangeAt().equals(configured))
+                && status.jobs().stream()
+                        .anyMatch(job -> job.phase() != JobStatus.Phase.SUCCEEDED
+                                && job(job.id()).before().contains(app.id()));
     }
 }

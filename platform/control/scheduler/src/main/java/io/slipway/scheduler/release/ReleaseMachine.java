@@ -26,6 +26,9 @@ import java.util.Optional;
  *
  * <p>A blue-green or canary release goes through the phases of {@link StageMachine} while it is Deploying.
  *
+ * <p>Until its {@link JobMachine jobs} have succeeded, a release moves no requests, and every failure rolls it back:
+ * otherwise the new version would start without them.
+ *
  * <p>Scaling an app does not count as a change by another request.
  */
 public final class ReleaseMachine {
@@ -44,6 +47,11 @@ public final class ReleaseMachine {
         Optional<Problem> overtaken = changedByOthers(release, apps);
         Optional<Problem> failed =
                 seen.refusal().map(why -> new Problem(Problem.Kind.FAILED, why)).or(() -> tasksFailed(release));
+        if (status.awaitsJobs() && overtaken.isEmpty()) {
+            return failed.or(() -> JobMachine.problem(release, now))
+                    .or(() -> incomplete(apps))
+                    .map(why -> status.rollingBack(why, now));
+        }
         Stage stage = status.isStaged() ? status.stage() : null;
         if (stage != null && stage.phase() != Stage.Phase.RETIRING && overtaken.isEmpty()) {
             return Optional.of(new StageMachine(release, now).next(seen, failed))
@@ -54,7 +62,7 @@ public final class ReleaseMachine {
         if (problem.isEmpty() && isLive(release, apps, now)) {
             return Optional.of(status.succeeded(now));
         }
-        return problem.or(() -> late(release, apps, stage == null ? status.since() : stage.since(), now))
+        return problem.or(() -> late(release, apps, stage == null ? status.timedSince() : stage.since(), now))
                 .map(why -> stopped(release, why, now));
     }
 
@@ -72,7 +80,7 @@ public final class ReleaseMachine {
      */
     public static ReleaseStatus aborted(Release release, boolean rollBack, Instant now) {
         Problem why = new Problem(Problem.Kind.ABORTED, "it was aborted");
-        if (rollBack && release.status().isStaged()) {
+        if (rollBack && release.status().isStaged() && !release.status().awaitsJobs()) {
             return new StageMachine(release, now).abort(why);
         }
         return rollBack

@@ -1,7 +1,12 @@
 package io.slipway.scheduler.release;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.slipway.marathonapi.PathId;
+import io.slipway.runtime.format.Since;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param problem why it failed; null if it did not
  * @param rollbackProblem why the rollback failed; null if it did not
  * @param stage where a blue-green or canary release is; null for a rolling one
+ * @param jobs where its jobs are
  */
 public record ReleaseStatus(
         State state,
@@ -22,11 +28,27 @@ public record ReleaseStatus(
         int failures,
         @Nullable Problem problem,
         @Nullable Problem rollbackProblem,
-        @Nullable Stage stage) {
+        @Nullable Stage stage,
+
+        @Since(level = 2, feature = "a job in a release") @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        List<JobStatus> jobs) {
 
     /** Copies the list. */
     public ReleaseStatus {
         deployments = List.copyOf(deployments);
+        jobs = List.copyOf(jobs);
+    }
+
+    /** Of a release without jobs. */
+    public ReleaseStatus(
+            State state,
+            Instant since,
+            List<String> deployments,
+            int failures,
+            @Nullable Problem problem,
+            @Nullable Problem rollbackProblem,
+            @Nullable Stage stage) {
+        this(state, since, deployments, failures, problem, rollbackProblem, stage, List.of());
     }
 
     /** Of a rolling release. */
@@ -110,7 +132,7 @@ public record ReleaseStatus(
 
     /** Returns a copy with one more failed task. */
     ReleaseStatus withFailure() {
-        return new ReleaseStatus(state, since, deployments, failures + 1, problem, rollbackProblem, stage);
+        return new ReleaseStatus(state, since, deployments, failures + 1, problem, rollbackProblem, stage, jobs);
     }
 
     /** Whether {@link StageMachine} decides what comes next. */
@@ -119,31 +141,31 @@ public record ReleaseStatus(
     }
 
     ReleaseStatus with(Stage next) {
-        return new ReleaseStatus(state, since, deployments, failures, problem, rollbackProblem, next);
+        return new ReleaseStatus(state, since, deployments, failures, problem, rollbackProblem, next, jobs);
     }
 
     /** Returns the status while requests go back to the old version, before the rollback. */
     ReleaseStatus aborting(Stage next, Problem why) {
-        return new ReleaseStatus(state, since, deployments, failures, why, null, next);
+        return new ReleaseStatus(state, since, deployments, failures, why, null, next, jobs);
     }
 
     /** Returns the final status after the new version, or in a rollback the previous one, became live. */
     ReleaseStatus succeeded(Instant now) {
         State end = state == State.DEPLOYING ? State.LIVE : State.ROLLED_BACK;
-        return new ReleaseStatus(end, now, deployments, failures, problem, null, stage);
+        return new ReleaseStatus(end, now, deployments, failures, problem, null, stage, jobs);
     }
 
     /** Returns the final status after the release or its rollback failed. */
     ReleaseStatus ended(Problem why, Instant now) {
         return state == State.DEPLOYING
-                ? new ReleaseStatus(State.FAILED, now, deployments, failures, why, null, stage)
-                : new ReleaseStatus(State.ROLLBACK_FAILED, now, deployments, failures, problem, why, stage);
+                ? new ReleaseStatus(State.FAILED, now, deployments, failures, why, null, stage, jobs)
+                : new ReleaseStatus(State.ROLLBACK_FAILED, now, deployments, failures, problem, why, stage, jobs);
     }
 
     /** Returns the status at the start of a rollback, before its deployment is known. */
     ReleaseStatus rollingBack(Problem why, Instant now) {
         Stage kept = stage == null || stage.phase() == Stage.Phase.RETIRING ? null : stage; // it divides the requests
-        return new ReleaseStatus(State.ROLLING_BACK, now, deployments, 0, why, null, kept);
+        return new ReleaseStatus(State.ROLLING_BACK, now, deployments, 0, why, null, kept, jobs);
     }
 
     /**
@@ -154,6 +176,36 @@ public record ReleaseStatus(
     public ReleaseStatus withRollback(String deployment, Instant version) {
         List<String> all = new java.util.ArrayList<>(deployments);
         all.add(deployment);
-        return new ReleaseStatus(state, version, all, failures, problem, rollbackProblem, stage);
+        return new ReleaseStatus(state, version, all, failures, problem, rollbackProblem, stage, jobs);
+    }
+
+    /** Whether it deploys, and not all its jobs have succeeded. */
+    public boolean awaitsJobs() {
+        return pendingJob().isPresent();
+    }
+
+    /** The job that it waits for; of several, one that has started. */
+    public Optional<JobStatus> pendingJob() {
+        return jobs.stream()
+                .filter(job -> state == State.DEPLOYING && job.phase() != JobStatus.Phase.SUCCEEDED)
+                .max(Comparator.comparing(JobStatus::phase));
+    }
+
+    /** Empty if it has no such job. */
+    public Optional<JobStatus> job(PathId id) {
+        return jobs.stream().filter(job -> job.id().equals(id)).findFirst();
+    }
+
+    ReleaseStatus withJobs(List<JobStatus> others) {
+        return new ReleaseStatus(state, since, deployments, failures, problem, rollbackProblem, stage, others);
+    }
+
+    /** When its time limit began: again after each job, since those have their own. */
+    Instant timedSince() {
+        return jobs.stream()
+                .map(JobStatus::since)
+                .filter(since::isBefore)
+                .max(Instant::compareTo)
+                .orElse(since);
     }
 }

@@ -109,6 +109,17 @@ public final class ReleaseTable {
                 .findFirst();
     }
 
+    /** The release of an app that waits for its jobs. */
+    public Optional<Release> awaitingJobs(PathId app) {
+        Set<String> active = activeByApp.get(app);
+        return active == null
+                ? Optional.empty()
+                : active.stream()
+                        .flatMap(id -> get(id).stream())
+                        .filter(release -> release.status().awaitsJobs())
+                        .findFirst();
+    }
+
     /** How that release divides the app. */
     public Optional<Split> split(PathId app) {
         return activeByApp.isEmpty() ? Optional.empty() : dividing(app).flatMap(release -> Split.of(release, app));

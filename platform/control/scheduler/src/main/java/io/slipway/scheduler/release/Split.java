@@ -7,6 +7,7 @@ import io.slipway.marathonapi.Staging;
 import io.slipway.scheduler.instance.Instance;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -20,6 +21,16 @@ import java.util.TreeMap;
  * @param keepsOld whether the old version still has all its instances
  */
 public record Split(RunSpec old, Instant configuredAt, int weight, int size, boolean keepsOld) {
+    /** The size of a new version that waits for a job. */
+    private static final int WITHHELD = -1;
+
+    /** Only the old version runs, with any strategy. Empty for a new app. */
+    public static Optional<Split> withheld(Release release, PathId app) {
+        Instant configuredAt = Objects.requireNonNull(release.configuredAt(app));
+        return Optional.ofNullable(release.plan().before().get(app))
+                .map(old -> new Split(old, configuredAt, 0, WITHHELD, true));
+    }
+
     /** Whether an instance belongs to the new version. */
     public boolean isNew(Instance instance) {
         return instance.isMoving()
@@ -29,6 +40,9 @@ public record Split(RunSpec old, Instant configuredAt, int weight, int size, boo
 
     /** How many instances of the new version there should be, if the app has so many. */
     public int wantedNew(int instances) {
+        if (size == WITHHELD) {
+            return 0;
+        }
         return Math.min(instances, Math.max(1, (int) ((instances * (long) size + Staging.ALL - 1) / Staging.ALL)));
     }
 

@@ -243,7 +243,11 @@ public record SchedulerSnapshot(
         List<String> reasons = new ArrayList<>();
         for (Release release : releases) {
             Stage stage = release.status().stage();
-            if (stage != null
+            if (release.status().awaitsJobs() && release.status().deployments().contains(deployment.id())) {
+                release.status()
+                        .pendingJob()
+                        .ifPresent(job -> reasons.add("release " + release.id() + ": " + job.describe()));
+            } else if (stage != null
                     && release.status().isStaged()
                     && release.status().deployments().contains(deployment.id())) {
                 reasons.add("release " + release.id() + " is " + stage.describe());

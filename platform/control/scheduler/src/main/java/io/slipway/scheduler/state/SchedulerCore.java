@@ -18,6 +18,7 @@ import io.slipway.scheduler.instance.VolumeTable;
 import io.slipway.scheduler.journal.Entry;
 import io.slipway.scheduler.journal.EntryCodec;
 import io.slipway.scheduler.journal.SnapshotCodec;
+import io.slipway.scheduler.release.PlannedJob;
 import io.slipway.scheduler.release.Release;
 import io.slipway.scheduler.release.ReleaseTable;
 import io.slipway.scheduler.release.Split;
@@ -103,10 +104,13 @@ public final class SchedulerCore implements Core<Entry> {
         } else if (entry instanceof Entry.FrameworkIdChanged known) {
             frameworkId = known.id();
         } else if (entry instanceof Entry.ReleaseStarted started) {
-            releases.put(release(started));
+            start(release(started));
         } else if (entry instanceof Entry.ReleaseStatusChanged moved) {
             releases.get(moved.id())
-                    .ifPresent(release -> touchedApps.addAll(Split.of(release).keySet()));
+                    .ifPresent(release -> touchedApps.addAll(
+                            release.status().awaitsJobs()
+                                    ? release.plan().apps().keySet()
+                                    : Split.of(release).keySet()));
             releases.updateStatus(moved.id(), moved.status());
         } else if (entry instanceof Entry.ReleasePut put) {
             releases.put(put.release());
@@ -144,6 +148,15 @@ public final class SchedulerCore implements Core<Entry> {
         }
     }
 
+    private void start(Release release) {
+        releases.put(release);
+        List<PlannedJob> jobs = release.plan().jobs();
+        deployment(release.status().deployments().get(0))
+                .filter(any -> !jobs.isEmpty())
+                .ifPresent(plan -> put(plan.withSteps(
+                        PlannedJob.ordered(plan.steps(), jobs, release.status().isStaged()))));
+    }
+
     /** A release changes the apps that its deployment changes. Its other apps stay the same. */
     private Release release(Entry.ReleaseStarted started) {
         Map<PathId, RunSpec> before =
@@ -160,7 +173,7 @@ public final class SchedulerCore implements Core<Entry> {
                 restored.put(id, earlier);
             }
         }
-        Release.Plan plan = new Release.Plan(started.policy(), started.at(), changes, restored);
+        Release.Plan plan = new Release.Plan(started.policy(), started.at(), changes, restored, started.jobs());
         return Release.started(started.id(), plan, started.deployment());
     }
 
@@ -329,10 +342,18 @@ public final class SchedulerCore implements Core<Entry> {
 
     /** How a release divides an app, unless someone else has changed the app since. */
     public Optional<Split> split(PathId id) {
-        return releases.split(id)
+        return withholding(id)
+                .flatMap(release -> Split.withheld(release, id))
+                .or(() -> releases.split(id))
                 .filter(split -> runSpec(id)
                         .filter(app -> app.versionInfo().lastConfigChangeAt().equals(split.configuredAt()))
                         .isPresent());
+    }
+
+    /** The release that keeps the present version of an app from starting until a job has succeeded. */
+    public Optional<Release> withholding(PathId id) {
+        return releases.awaitingJobs(id)
+                .filter(release -> runSpec(id).filter(release::withholds).isPresent());
     }
 
     /** The definition for an instance's next task: the current one, unless a release keeps the previous one. */
