@@ -3,6 +3,7 @@ package io.slipway.client;
 import io.slipway.client.json.Json;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** The secret store: {@code /secrets/v1/secret/default}. Thread-safe. */
 public final class Secrets {
@@ -54,9 +55,48 @@ public final class Secrets {
     /**
      * Deletes a secret.
      *
-     * @throws ClientException with status 404 if it does not exist
+     * @throws ClientException with status 404 if it does not exist, or 409 if an app, pod or job needs it
      */
     public void remove(String path) {
-        api.send("DELETE", Paths.below(STORE, path), Json.MISSING);
+        remove(path, false);
+    }
+
+    /** Deletes a secret with all its versions; with {@code force} also one that is in use. */
+    public void remove(String path, boolean force) {
+        api.send("DELETE", Paths.below(STORE, path) + (force ? "?force=true" : ""), Json.MISSING);
+    }
+
+    /** The versions and users of a secret; empty if it does not exist, or the masters are of release 0.1.0. */
+    public Optional<Secret> describe(String path) {
+        String wanted = path.replaceAll("^/+|/+$", "");
+        return api.get(Paths.below(STORE, path) + "?list=true&details=true").get("secrets").items().stream()
+                .map(Secret::new)
+                .filter(secret -> secret.path().equals(wanted))
+                .findFirst();
+    }
+
+    /**
+     * The value of one version.
+     *
+     * @throws ClientException with status 404 if it is not kept
+     */
+    public String value(String path, int version) {
+        return api.get(Paths.below(STORE, path) + "?version=" + version)
+                .get("value")
+                .text("");
+    }
+
+    /**
+     * Makes an earlier value the next version.
+     *
+     * @param version empty for the one before the current value
+     * @throws ClientException with status 404 if it is not kept
+     */
+    public void rollBack(String path, OptionalInt version) {
+        api.send(
+                "PATCH",
+                Paths.below(STORE, path) + "?rollback="
+                        + (version.isPresent() ? String.valueOf(version.getAsInt()) : "previous"),
+                Json.object());
     }
 }

@@ -87,9 +87,8 @@ final class Lists {
         add(
                 "secrets",
                 "id",
-                request -> get(request, "/secrets/v1/secret/default?list=true")
-                        .thenApply(json -> JsonRows.secrets(
-                                json.path("array"), services(request).secretUsers())));
+                request -> get(request, "/secrets/v1/secret/default?list=true&details=true")
+                        .thenApply(json -> JsonRows.secrets(json.path("secrets"))));
         add(
                 "tokens",
                 "-created",

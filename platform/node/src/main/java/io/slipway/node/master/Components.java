@@ -246,7 +246,9 @@ public final class Components {
 
     private static Started secrets(Wiring.Context context) {
         Secrets secrets = context.shared().secrets();
-        return Started.serving(new TaskSecrets(context.shared().master()::runs, secrets.api()))
+        SecretUsers users =
+                new SecretUsers(context.shared().scheduler(), context.shared().jobs());
+        return Started.serving(new TaskSecrets(context.shared().master()::runs, secrets.api(users)))
                 .withHealth(secrets::health);
     }
 

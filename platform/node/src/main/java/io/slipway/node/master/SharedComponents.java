@@ -69,7 +69,8 @@ record SharedComponents(
         ControlPlane.Config config = base.config();
         ReplicatedLog log = base.log();
         Admission admission = Admission.start(base.shared(), log);
-        Secrets secrets = Secrets.start(base.shared(), log);
+        Secrets secrets = Secrets.start(
+                new ComponentContext(base.shared().loop(), process.ids(), process.metrics(), base.events()), log);
         Teams teams = Teams.start(base.shared(), log);
         Policies policies = Policies.start(base.shared(), log, config.auth().on(), base.raft()::isFounding);
         Master master = Master.start(

@@ -235,7 +235,7 @@ final class CiResources {
         if (own || left) {
             client.secrets()
                     .list(JobServer.SERVICE)
-                    .forEach(name -> client.secrets().remove(JobServer.SERVICE + "/" + name));
+                    .forEach(name -> client.secrets().remove(JobServer.SERVICE + "/" + name, true));
         }
         cleanUp.listRemaining();
         return !resources.isEmpty() || !jobs.isEmpty();

@@ -7,7 +7,15 @@ import picocli.CommandLine.Command;
         name = "secret",
         description = "Manages secrets: passwords, tokens and keys that apps refer to by name.",
         mixinStandardHelpOptions = true,
-        subcommands = {SecretCreate.class, SecretGet.class, SecretList.class, SecretDelete.class},
+        subcommands = {
+            SecretCreate.class,
+            SecretGet.class,
+            SecretList.class,
+            SecretShow.class,
+            SecretRollback.class,
+            SecretRestart.class,
+            SecretDelete.class
+        },
         footer = {
             "%nAn app refers to a secret by name. Its tasks get the value in an environment variable or a file:",
             "  {\"id\": \"/shop/web\", \"cmd\": \"...\",",

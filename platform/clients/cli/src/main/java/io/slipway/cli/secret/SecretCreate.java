@@ -13,8 +13,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -32,8 +34,8 @@ import picocli.CommandLine.Parameters;
             "  slipway secret create shop/db-password",
             "  slipway secret create shop/db-password --generate",
             "  slipway secret create shop/tls-key --value-file key.pem",
-            "  pwgen 20 1 | slipway secret create shop/db-password --replace",
-            "%nRunning tasks keep the old value until they are restarted with 'slipway app restart'."
+            "  pwgen 20 1 | slipway secret create shop/db-password --replace --restart",
+            "%nRunning tasks keep the old value until they are restarted. 'slipway secret rollback' restores it."
         })
 final class SecretCreate extends ApiCommand {
     private static final int GENERATED_BYTES = 20;
@@ -53,6 +55,12 @@ final class SecretCreate extends ApiCommand {
     @Option(names = "--replace", description = "Replace the value of an existing secret.")
     private boolean replace;
 
+    @Option(names = "--restart", description = "Restart the apps and pods that use the secret.")
+    private boolean restart;
+
+    @Mixin
+    private Restarts restarts = new Restarts();
+
     SecretCreate(Context context) {
         super(context);
     }
@@ -62,14 +70,22 @@ final class SecretCreate extends ApiCommand {
         if (generate && file != null) {
             throw CommandException.usage("--generate and --value-file cannot be used together");
         }
+        restarts.check(restart);
         boolean made = put(value());
-        if (json()) {
-            terminal().json(Json.object().with("path", path).with("replaced", !made));
-            return;
+        if (!json()) {
+            terminal()
+                    .line("Secret " + path + (made ? " was created." : " has a new value.")
+                            + (generate ? " 'slipway secret get " + path + "' shows the value." : ""));
         }
-        terminal()
-                .line("Secret " + path + (made ? " was created." : " has a new value.")
-                        + (generate ? " 'slipway secret get " + path + "' shows the value." : ""));
+        List<String> restarted =
+                made && !restart ? List.of() : restarts.afterChange(context(), client(), path, restart);
+        if (json()) {
+            terminal()
+                    .json(Json.object()
+                            .with("path", path)
+                            .with("replaced", !made)
+                            .with("restarted", Json.texts(restarted)));
+        }
     }
 
     /** Returns true if the secret is new. */

@@ -4,21 +4,29 @@ import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.ClientException;
+import io.slipway.client.Secret;
 import io.slipway.client.json.Json;
+import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Deletes a secret. */
 @Command(
         name = "delete",
         description = {
-            "Deletes a secret.",
-            "Running tasks keep the value, but apps that refer to the secret cannot start new tasks."
+            "Deletes a secret with all its versions.",
+            "It is refused while an app, pod or job needs the secret."
         },
         footer = {"%nExamples:", "  slipway secret delete shop/db-password"})
 final class SecretDelete extends ApiCommand {
     @Parameters(paramLabel = "PATH", description = "Name of the secret.")
     private String path = "";
+
+    @Option(
+            names = "--force",
+            description = "Delete it although it is in use. Running tasks keep the value; new ones fail.")
+    private boolean force;
 
     SecretDelete(Context context) {
         super(context);
@@ -26,14 +34,18 @@ final class SecretDelete extends ApiCommand {
 
     @Override
     protected void run() {
+        List<Secret.User> users = SecretShow.users(client(), path).toList();
         try {
-            client().secrets().remove(path);
+            client().secrets().remove(path, force);
         } catch (ClientException e) {
             if (e.status() != 404) {
                 throw e;
             }
             throw new CommandException("there is no secret '" + path + "'; 'slipway secret list' lists them");
         }
+        users.forEach(user -> terminal()
+                .note("slipway: warning: " + user.kind() + " " + (user.id().isEmpty() ? "(hidden)" : user.id())
+                        + (user.required() ? " still needs it." : " may have read it, and no longer can.")));
         if (json()) {
             terminal().json(Json.object().with("path", path).with("deleted", true));
         } else {

@@ -1,7 +1,9 @@
 // The names of secrets, and who uses them. Values are written here, and never read.
 import { html } from 'htm/preact';
-import { escaped, send } from '../core/api.js';
-import { count } from '../core/format.js';
+import { useState } from 'preact/hooks';
+import { escaped, get, send } from '../core/api.js';
+import { count, moment } from '../core/format.js';
+import { links } from '../core/router.js';
 import { may, ownFolder } from '../core/session.js';
 import { Action, Input } from '../parts/actions.js';
 import { Card, Heading, Note, ServiceLinks } from '../parts/basics.js';
@@ -11,27 +13,74 @@ const path = name => `/secrets/v1/secret/default/${escaped(name.replace(/^\/+/, 
 
 const VALUE = { name: 'value', label: 'Value', lines: 4, required: true, help: 'It is not shown again.' };
 
-const Users = ({ secret }) => html`<${ServiceLinks} ids=${secret.services} total=${secret.serviceCount} />`;
+function Users({ secret }) {
+  const users = [...secret.services.map(id => [id, links.service(id)]), ...secret.jobs.map(id => [id, links.job(id)])];
+  return html`
+    ${users.map(([id, to], i) => html`${i > 0 && ', '}<a href=${to}>${id}</a>`)}
+    ${secret.userCount > users.length && ` ${users.length ? 'and ' : ''}${count(secret.userCount - users.length, 'other')}`}`;
+}
+
+/** A refusal does not stop the restarts after it. */
+async function restartUsers(id, force) {
+  const { secrets } = await get(`${path(id)}?list=true&details=true`);
+  const refused = [];
+  for (const user of secrets.find(secret => secret.path === id)?.users.filter(one => one.instances > 0) ?? []) {
+    await send('POST', `/v2/apps${escaped(user.id)}/restart?force=${force}`, {})
+      .catch(error => refused.push(Object.assign(error, { message: `${user.id} was not restarted: ${error.message}` })));
+  }
+  if (refused.length) throw Object.assign(refused[0], { message: refused.map(error => error.message).join(' ') });
+}
+
+/** Repeating it after a refused restart is harmless: the same value makes no new version. */
+async function change(secret, query, { value, restart, force }) {
+  await send('PATCH', path(secret.id) + query, { value });
+  if (restart) await restartUsers(secret.id, force);
+}
+
+const Restart = ({ secret }) => secret.serviceCount > 0 && html`
+  <${Input} name="restart" type="checkbox" value="on" label="Restart ${count(secret.serviceCount, 'service')}" />`;
+
+const versionText = ({ number, created, restores }) =>
+  [number, created && moment(created), restores && `the value of version ${restores}`].filter(Boolean).join(', ');
+
+/** The choice stays as it was when the dialog opened, so a new version cannot move it. */
+function EarlierVersions({ secret }) {
+  const [options] = useState(() => secret.versions.slice(1).map(versionText));
+  return html`<${Input} name="version" label="To version" options=${options} />`;
+}
 
 const SecretActions = ({ secret }) => may.change(`/${secret.id}`) && html`
   <span class="row">
     <${Action} label="Change" title="Change ${secret.id}" confirm="Save" kind="small" done="Changed ${secret.id}."
-      run=${({ value }) => send('PATCH', path(secret.id), { value })}>
-      <p>Tasks get the new value when they start.</p><${Input} ...${VALUE} />
+      forcible run=${values => change(secret, '', values)}>
+      <p>Tasks get the new value when they start.</p><${Input} ...${VALUE} /><${Restart} secret=${secret} />
     <//>
+    ${secret.versions.length > 1 && html`
+      <${Action} label="Roll back" title="Roll back ${secret.id}" kind="small" done="Rolled back ${secret.id}."
+        forcible run=${values => change(secret, `?rollback=${parseInt(values.version, 10)}`, values)}>
+        <${EarlierVersions} secret=${secret} /><${Restart} secret=${secret} />
+      <//>`}
+    ${secret.outdated > 0 && html`
+      <${Action} label="Restart users" title="Restart the users of ${secret.id}" confirm="Restart" kind="small"
+        done="Restarting the users of ${secret.id}." forcible run=${({ force }) => restartUsers(secret.id, force)}>
+        <p>${count(secret.outdated, 'instance')} started before the current version.</p>
+        <p><${ServiceLinks} ids=${secret.services} total=${secret.serviceCount} /></p>
+      <//>`}
     <${Action} label="Delete" title="Delete ${secret.id}" kind="small danger" done="Deleted ${secret.id}."
-      typed=${secret.serviceCount > 0 && secret.id} run=${() => send('DELETE', path(secret.id))}>
-      ${secret.serviceCount === 0 ? html`<p>No service uses it. Jobs that do cannot start without it.</p>` : html`
-        <${Note} kind="bad">${count(secret.serviceCount, 'service')} cannot start without it: <${Users} secret=${secret} /><//>`}
+      typed=${secret.userCount > 0 && secret.id} run=${() => send('DELETE', `${path(secret.id)}?force=${secret.userCount > 0}`)}>
+      ${secret.userCount === 0 ? html`<p>No service or job uses it. All its versions are deleted.</p>` : html`
+        <${Note} kind="bad">These may not start or work without it: <${Users} secret=${secret} /><//>`}
     <//>
   </span>`;
 
 const COLUMNS = [
   { name: 'Name', sort: 'id', cell: secret => html`<code>${secret.id}</code>` },
+  { name: 'Version', cell: secret => secret.versions[0].number },
+  { name: 'Changed', cell: ({ versions: [{ created }] }) => created && html`<${Time} at=${created} />` },
   {
     name: 'Used by',
-    sort: '-serviceCount',
-    cell: secret => (secret.serviceCount ? html`<${Users} secret=${secret} />` : html`<span class="soft">No service</span>`),
+    sort: '-userCount',
+    cell: secret => (secret.userCount ? html`<${Users} secret=${secret} />` : html`<span class="soft">No service or job</span>`),
   },
   { name: 'Actions', unnamed: true, cell: secret => html`<${SecretActions} secret=${secret} />` },
 ];
@@ -46,6 +95,6 @@ export const Page = () => html`
       <//>`}
   <//>
   <${Card}>
-    <${List} list=${useList('secrets', { sort: 'id', watch: { secrets: '*', deployments: '*' } })} label="Secrets" columns=${COLUMNS}
+    <${List} list=${useList('secrets', { sort: 'id', watch: { secrets: '*', deployments: '*', jobs: '*' } })} label="Secrets" columns=${COLUMNS}
       none="There are no secrets." />
   <//>`;

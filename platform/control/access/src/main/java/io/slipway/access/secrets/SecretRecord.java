@@ -1,9 +1,27 @@
 package io.slipway.access.secrets;
 
+import io.slipway.runtime.format.Since;
+import java.util.Optional;
+
 /** A change of the secret store, as written to the log. */
 sealed interface SecretRecord {
-    /** A secret was created or has a new value. */
-    record Put(String path, String value) implements SecretRecord {
+    /**
+     * A secret was created or has a new value.
+     *
+     * @param as its version; empty at a format level without versions; the value before it is lost then
+     */
+    record Put(
+            String path,
+            String value,
+
+            @Since(level = SecretVersion.LEVEL, feature = "versions of a secret")
+            Optional<SecretVersion> as)
+            implements SecretRecord {
+
+        Put(String path, String value) {
+            this(path, value, Optional.empty());
+        }
+
         @Override
         public String toString() {
             return "secret " + path;

@@ -10,11 +10,11 @@ import io.slipway.replication.ReplicatedLog;
 import io.slipway.replication.Shell;
 import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.health.UnitHealth;
-import io.slipway.runtime.loop.EventLoop;
 import io.slipway.runtime.metrics.Meter;
-import io.slipway.runtime.time.Clock;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -41,12 +41,12 @@ public final class Secrets {
 
     private final SecretsCore core = new SecretsCore();
     private final Shell<SecretsCore, SecretRecord, Void> shell;
-    private final Clock clock;
+    private final ComponentContext context;
     private volatile boolean leads;
 
-    private Secrets(EventLoop loop, ReplicatedLog log) {
-        this.clock = loop.clock();
-        this.shell = new Shell<>(loop, log, "secrets", core, effect -> {}, new Role());
+    private Secrets(ComponentContext context, ReplicatedLog log) {
+        this.context = context;
+        this.shell = new Shell<>(context.loop(), log, "secrets", core, effect -> {}, new Role());
     }
 
     /**
@@ -55,7 +55,7 @@ public final class Secrets {
      * @param context can be shared with other components
      */
     public static Secrets start(ComponentContext context, ReplicatedLog log) {
-        Secrets secrets = new Secrets(context.loop(), log);
+        Secrets secrets = new Secrets(context, log);
         context.metrics().declare(METERS);
         context.metrics()
                 .gauges(
@@ -66,7 +66,9 @@ public final class Secrets {
 
     /** A certificate that ends is a problem of its team, and leaves the master healthy. */
     public UnitHealth health() {
-        return UNIT.well("").withProblems(leads ? core.certificates().problems(clock.now()) : List.of());
+        return UNIT.well("")
+                .withProblems(
+                        leads ? core.certificates().problems(context.clock().now()) : List.of());
     }
 
     /** The value of a secret in this master's state. A slash at the beginning of the path is ignored. */
@@ -75,8 +77,8 @@ public final class Secrets {
     }
 
     /** The API of DC/OS, with absolute paths. */
-    public HttpHandler api() {
-        return SecretsApi.routes(this);
+    public HttpHandler api(SecretUser.Finder users) {
+        return SecretsApi.routes(this, users);
     }
 
     /** The paths of the secrets at and below a path. */
@@ -101,16 +103,58 @@ public final class Secrets {
         return core.below(folder);
     }
 
+    SecretHistory history(String path) {
+        return core.history(path);
+    }
+
+    /** @throws SecretError if there is none */
+    String valueOf(String path, int version) {
+        return core.version(path, version).value();
+    }
+
     CompletableFuture<Boolean> create(String path, String value, ChangeReview review) {
-        return shell.submit((state, now) -> state.reviewed(state.create(path, value), review));
+        return submit(
+                "secret-created",
+                path,
+                (state, now) -> versioned(state.reviewed(state.create(path, value), review), now));
     }
 
     CompletableFuture<Boolean> change(String path, String value, ChangeReview review) {
-        return shell.submit((state, now) -> state.reviewed(state.change(path, value), review));
+        return submit(
+                "secret-changed",
+                path,
+                (state, now) -> versioned(state.reviewed(state.change(path, value), review), now));
+    }
+
+    /** @param version empty for the one before the current value */
+    CompletableFuture<Boolean> rollBack(String path, OptionalInt version, ChangeReview review) {
+        return submit("secret-changed", path, (state, now) -> {
+            SecretHistory.Kept kept =
+                    state.version(path, version.orElse(state.history(path).rollbackTarget()));
+            return state.versioned(
+                    state.reviewed(state.change(path, kept.value()), review),
+                    now,
+                    Optional.of(kept.version().origin()));
+        });
     }
 
     CompletableFuture<Boolean> remove(String path) {
-        return shell.submit((state, now) -> state.remove(path));
+        return submit("secret-deleted", path, (state, now) -> state.remove(path));
+    }
+
+    private Decision<SecretRecord, Void, Boolean> versioned(
+            Decision<SecretRecord, Void, Boolean> decision, Instant now) {
+        return shell.formatLevel() < SecretVersion.LEVEL ? decision : core.versioned(decision, now, Optional.empty());
+    }
+
+    private CompletableFuture<Boolean> submit(
+            String event, String path, Shell.Decider<SecretsCore, SecretRecord, Void, Boolean> decider) {
+        return shell.submit(decider).thenApply(changed -> {
+            if (changed) {
+                context.events().log(event, "path", path);
+            }
+            return changed;
+        });
     }
 
     private final class Role implements Shell.LeadershipListener<SecretsCore> {

@@ -9,6 +9,7 @@ import io.slipway.http.HttpResponse;
 import io.slipway.http.Router;
 import io.slipway.http.paths.Sight;
 import io.slipway.json.Json;
+import io.slipway.json.JsonCodec;
 import io.slipway.json.JsonException;
 import io.slipway.marathonapi.ChangeReview;
 import io.slipway.replication.NotLeadingException;
@@ -16,15 +17,24 @@ import io.slipway.runtime.loop.Failures;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.OptionalInt;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * {@code /secrets/v1/secret/default/<path>} as in DC/OS: PUT creates a secret (201), PATCH changes it (204), GET
  * returns it (200), DELETE deletes it (204). The body is {@code {"value":"..."}}, or the value itself as {@code
  * application/octet-stream}. GET with {@code list=true} returns the paths below: {@code {"array":["a","b"]}}.
+ *
+ * <p>Additions: {@code details=true} with a list, {@code version} with GET, {@code rollback} with PATCH, and {@code
+ * force=true} to delete a secret in use.
  *
  * @see <a href="https://docs.d2iq.com/mesosphere/dcos/2.2/security/ent/secrets/secrets-api/">DC/OS: secrets API</a>
  */
@@ -32,18 +42,24 @@ final class SecretsApi {
     private static final String STORE = Secrets.PREFIX + "/secret/default";
     private static final String ONE = STORE + "/{path...}";
     private static final String BYTES = "application/octet-stream";
+    private static final int NAMED_USERS = 10;
+
+    /** What everybody may know of a secret who may see its name. */
+    private record Details(String path, List<SecretVersion> versions, List<SecretUser> users) {}
 
     private SecretsApi() {}
 
-    static Router routes(Secrets secrets) {
+    static Router routes(Secrets secrets, SecretUser.Finder users) {
         Router router = new Router();
-        router.on("GET", STORE, (request, path) -> done(list(secrets, "", request)));
+        router.on("GET", STORE, (request, path) -> guarded(() -> list(secrets, users, "", request)));
         router.on(
                 "GET",
                 ONE,
                 (request, path) -> guarded(() -> {
                     String name = path.get("path");
-                    return done(isList(request) ? list(secrets, name, request) : read(secrets, name));
+                    return flag(request, "list")
+                            ? list(secrets, users, name, request)
+                            : done(read(secrets, name, request));
                 }));
         router.on(
                 "PUT",
@@ -53,31 +69,104 @@ final class SecretsApi {
         router.on(
                 "PATCH",
                 ONE,
-                (request, path) -> guarded(() -> secrets.change(path.get("path"), value(request), review(request))
-                        .thenApply(done -> HttpResponse.empty(204))));
+                (request, path) -> guarded(
+                        () -> change(secrets, path.get("path"), request).thenApply(done -> HttpResponse.empty(204))));
         router.on(
                 "DELETE",
                 ONE,
-                (request, path) ->
-                        guarded(() -> secrets.remove(path.get("path")).thenApply(done -> HttpResponse.empty(204))));
+                (request, path) -> guarded(() ->
+                        remove(secrets, users, path.get("path"), request).thenApply(done -> HttpResponse.empty(204))));
         return router;
     }
 
-    private static boolean isList(HttpRequest request) {
-        return request.query().first("list").filter("true"::equals).isPresent();
+    private static boolean flag(HttpRequest request, String name) {
+        return request.query().first(name).filter("true"::equals).isPresent();
     }
 
-    private static HttpResponse list(Secrets secrets, String folder, HttpRequest request) {
+    private static CompletionStage<HttpResponse> list(
+            Secrets secrets, SecretUser.Finder users, String folder, HttpRequest request) {
         ObjectNode body = Json.object();
         ArrayNode array = body.putArray("array");
         secrets.below(folder).stream()
                 .filter(name -> Sight.of(request).sees(folder + "/" + name))
                 .forEach(array::add);
-        return json(200, body);
+        if (!flag(request, "details")) {
+            return done(json(200, body));
+        }
+        List<String> paths = folder.isEmpty() ? secrets.below("") : secrets.within(folder);
+        return details(
+                        secrets,
+                        users,
+                        paths.stream().filter(Sight.of(request)::sees).toList(),
+                        request)
+                .thenApply(all -> json(200, body.set("secrets", Json.array(all, JsonCodec.PLAIN::tree))));
     }
 
-    private static HttpResponse read(Secrets secrets, String path) {
-        String value = secrets.find(path).orElseThrow(() -> SecretError.unknown(path));
+    private static CompletableFuture<List<Details>> details(
+            Secrets secrets, SecretUser.Finder users, List<String> paths, HttpRequest request) {
+        NavigableMap<String, Instant> changed = new TreeMap<>();
+        paths.forEach(path ->
+                changed.put(path, secrets.history(path).current().created().orElse(Instant.EPOCH)));
+        return users.find(changed)
+                .thenApply(found -> paths.stream()
+                        .map(path -> new Details(
+                                path,
+                                secrets.history(path)
+                                        .with("")
+                                        .map(SecretHistory.Kept::version)
+                                        .toList(),
+                                found.getOrDefault(path, List.of()).stream()
+                                        .map(user -> user.seenBy(Sight.of(request)))
+                                        .toList()))
+                        .toList());
+    }
+
+    private static CompletableFuture<Boolean> change(Secrets secrets, String path, HttpRequest request) {
+        return request.query()
+                .first("rollback")
+                .map(to -> secrets.rollBack(
+                        path,
+                        to.equals("previous") ? OptionalInt.empty() : OptionalInt.of(version(to)),
+                        review(request)))
+                .orElseGet(() -> secrets.change(path, value(request), review(request)));
+    }
+
+    private static int version(String text) {
+        if (!text.matches("[1-9][0-9]{0,8}")) {
+            throw SecretError.invalid("the version is '" + text + "'; expected a number from 1");
+        }
+        return Integer.parseInt(text);
+    }
+
+    private static CompletableFuture<Boolean> remove(
+            Secrets secrets, SecretUser.Finder users, String path, HttpRequest request) {
+        if (flag(request, "force") || secrets.find(path).isEmpty()) {
+            return secrets.remove(path);
+        }
+        return details(secrets, users, List.of(path), request).thenCompose(found -> {
+            List<String> names = found.get(0).users.stream()
+                    .filter(SecretUser::required)
+                    .map(SecretUser::inWords)
+                    .toList();
+            if (names.isEmpty()) {
+                return secrets.remove(path);
+            }
+            throw new SecretError(
+                    409,
+                    "ERR_SECRET_IN_USE",
+                    "the secret '" + path + "' is needed by "
+                            + names.stream().limit(NAMED_USERS).collect(Collectors.joining(", "))
+                            + (names.size() > NAMED_USERS ? " and " + (names.size() - NAMED_USERS) + " more" : "")
+                            + "; remove it there first, or delete it anyway with --force (?force=true)");
+        });
+    }
+
+    private static HttpResponse read(Secrets secrets, String path, HttpRequest request) {
+        String value = request.query()
+                .first("version")
+                .map(number -> secrets.valueOf(path, version(number)))
+                .or(() -> secrets.find(path))
+                .orElseThrow(() -> SecretError.unknown(path));
         return json(200, Json.object().put("value", value));
     }
 

@@ -8,11 +8,16 @@ import io.slipway.marathonapi.ChangeReview;
 import io.slipway.marathonapi.PathId;
 import io.slipway.replication.Core;
 import io.slipway.replication.Decision;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of the secret store: strings by path. Changed on its event loop only; {@link #find} and {@link #below} can
@@ -26,7 +31,7 @@ final class SecretsCore implements Core<SecretRecord> {
             .with("removed", SecretRecord.Removed.class)
             .with("", Snapshot.class);
 
-    private record Snapshot(Map<String, String> secrets) {}
+    private record Snapshot(Map<String, String> secrets, Optional<Map<String, SecretHistory>> histories) {}
 
     /** The maximum length of a value in characters. Longer ones would not fit into the environment of a process. */
     static final int VALUE_MAX = 1 << 19;
@@ -37,12 +42,17 @@ final class SecretsCore implements Core<SecretRecord> {
     /** The maximum length of all values together in characters: every master keeps them in memory. */
     static final long TOTAL_LENGTH_MAX = 64L << 20;
 
+    /** The same for earlier values. Above it, the secret with the longest ones loses its oldest. */
+    static final long EARLIER_LENGTH_MAX = 16L << 20;
+
     private static final int PATH_MAX = 512;
     private static final Pattern PATH = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9._-]*(/[A-Za-z0-9_][A-Za-z0-9._-]*)*");
 
     private final Map<String, String> values = new ConcurrentSkipListMap<>();
     private final SecretCertificates certificates = new SecretCertificates();
+    private final Map<String, SecretHistory> histories = new ConcurrentSkipListMap<>();
     private long totalLength;
+    private long earlierLength;
 
     SecretCertificates certificates() {
         return certificates;
@@ -50,6 +60,37 @@ final class SecretsCore implements Core<SecretRecord> {
 
     Optional<String> find(String path) {
         return Optional.ofNullable(values.get(path));
+    }
+
+    SecretHistory history(String path) {
+        return histories.getOrDefault(path, SecretHistory.UNDATED);
+    }
+
+    /** @throws SecretError if the secret or this version of it does not exist */
+    SecretHistory.Kept version(String path, int number) {
+        return history(path)
+                .with(find(path).orElseThrow(() -> SecretError.unknown(path)))
+                .filter(kept -> kept.version().number() == number)
+                .findFirst()
+                .orElseThrow(() -> new SecretError(
+                        404,
+                        "ERR_UNKNOWN_VERSION",
+                        "the secret '" + path + "' has no " + (number == 0 ? "earlier version" : "version " + number)
+                                + "; 'slipway secret show " + path + "' lists those that are kept"));
+    }
+
+    /** Makes the new value of a decision the next version. The same value again is none, and pushes none out. */
+    Decision<SecretRecord, Void, Boolean> versioned(
+            Decision<SecretRecord, Void, Boolean> decision, Instant now, Optional<Integer> restores) {
+        SecretRecord.Put put = (SecretRecord.Put) decision.records().get(0);
+        String before = values.get(put.path());
+        if (put.value().equals(before)) {
+            return new Decision<>(List.of(), List.of(), false);
+        }
+        int number = before == null ? 1 : history(put.path()).current().number() + 1;
+        SecretVersion version = new SecretVersion(number, Optional.of(now.truncatedTo(ChronoUnit.MILLIS)), restores);
+        return new Decision<>(
+                List.of(new SecretRecord.Put(put.path(), put.value(), Optional.of(version))), List.of(), true);
     }
 
     /** The sorted paths of all secrets below {@code folder}, relative to it; an empty one returns all. */
@@ -157,14 +198,36 @@ final class SecretsCore implements Core<SecretRecord> {
         if (record instanceof SecretRecord.Put put) {
             String before = values.put(put.path(), put.value());
             certificates.put(put.path(), put.value());
+            put.as().ifPresent(version -> remember(put.path(), version, before));
             totalLength += put.value().length() - (before == null ? 0 : before.length());
         } else if (record instanceof SecretRecord.Removed removed) {
             String before = values.remove(removed.path());
             certificates.remove(removed.path());
+            earlierLength -= history(removed.path()).length();
+            histories.remove(removed.path());
             totalLength -= before == null ? 0 : before.length();
         } else {
             throw new IllegalStateException("unknown record " + record);
         }
+    }
+
+    private void remember(String path, SecretVersion version, @Nullable String before) {
+        setHistory(
+                path,
+                before == null
+                        ? new SecretHistory(version, List.of())
+                        : history(path).followedBy(version, before));
+        while (earlierLength > EARLIER_LENGTH_MAX) {
+            Map.Entry<String, SecretHistory> longest = Collections.max(
+                    histories.entrySet(),
+                    Comparator.comparingLong(entry -> entry.getValue().length()));
+            setHistory(longest.getKey(), longest.getValue().withoutOldest());
+        }
+    }
+
+    private void setHistory(String path, SecretHistory history) {
+        earlierLength += history.length() - history(path).length();
+        histories.put(path, history);
     }
 
     @Override
@@ -179,14 +242,18 @@ final class SecretsCore implements Core<SecretRecord> {
 
     @Override
     public byte[] snapshot() {
-        return CODEC.encode(new Snapshot(values));
+        return CODEC.encode(new Snapshot(values, Optional.of(histories).filter(all -> !all.isEmpty())));
     }
 
     @Override
     public void restore(byte[] snapshot) {
-        Map<String, String> restored = snapshot.length == 0
-                ? Map.of()
-                : CODEC.decode(snapshot, Snapshot.class).secrets();
+        Snapshot read = snapshot.length == 0
+                ? new Snapshot(Map.of(), Optional.empty())
+                : CODEC.decode(snapshot, Snapshot.class);
+        Map<String, String> restored = read.secrets();
+        histories.clear();
+        earlierLength = 0;
+        read.histories().ifPresent(all -> all.forEach(this::setHistory));
         values.clear();
         values.putAll(restored);
         certificates.clear();

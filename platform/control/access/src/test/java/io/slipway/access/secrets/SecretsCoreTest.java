@@ -8,7 +8,9 @@ import io.slipway.marathonapi.ChangeReview;
 import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.PathId;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -119,5 +121,36 @@ class SecretsCoreTest {
                 .hasSize(1);
         assertThat(core.reviewed(core.create("shop2/b", large), roomForTwo).records())
                 .hasSize(1);
+    }
+
+    private void change(String path, String value) {
+        core.versioned(core.change(path, value), Instant.EPOCH, Optional.empty())
+                .records()
+                .forEach(core::apply);
+    }
+
+    @Test
+    void aValueFromBeforeVersionsBecomesTheFirst() {
+        create("a", "old");
+        assertThat(new String(core.snapshot(), StandardCharsets.UTF_8)).doesNotContain("histories");
+        change("a", "new");
+        SecretsCore restored = new SecretsCore();
+        restored.restore(core.snapshot());
+        assertThat(restored.version("a", 1).value()).isEqualTo("old");
+        assertThat(restored.history("a")).isEqualTo(core.history("a"));
+    }
+
+    @Test
+    void largeVersionsDoNotPushOutSmallOnes() {
+        List<String> paths = List.of("small", "a", "b", "c", "d");
+        for (String path : paths) {
+            create(path, "");
+            for (int i = 0; i < 15; i++) {
+                change(path, i + "x".repeat(path.equals("small") ? 1 : 500_000));
+            }
+        }
+        assertThat(core.history("small").earlier()).hasSize(SecretHistory.EARLIER_MAX);
+        assertThat(paths.stream().mapToLong(path -> core.history(path).length()).sum())
+                .isBetween(16_000_000L, SecretsCore.EARLIER_LENGTH_MAX);
     }
 }

@@ -7,6 +7,7 @@ import io.slipway.http.Headers;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
+import io.slipway.http.paths.Sight;
 import io.slipway.replication.memory.MemoryDisk;
 import io.slipway.replication.memory.MemoryLog;
 import io.slipway.runtime.component.ComponentContext;
@@ -14,6 +15,8 @@ import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.metrics.Metrics;
 import io.slipway.runtime.testing.SimulatedTime;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +30,7 @@ class SecretsTest {
     private final MemoryDisk disk = new MemoryDisk();
     private MemoryLog log = MemoryLog.single(disk);
     private Secrets secrets = start();
+    private Map<String, List<SecretUser>> users = Map.of();
 
     private Secrets start() {
         Secrets started =
@@ -37,7 +41,7 @@ class SecretsTest {
     }
 
     private HttpResponse.Full ask(HttpRequest request) {
-        HttpHandler api = secrets.api();
+        HttpHandler api = secrets.api(paths -> CompletableFuture.completedFuture(users));
         CompletableFuture<? extends HttpResponse> answer = api.handle(request).toCompletableFuture();
         time.settle();
         return (HttpResponse.Full) answer.join();
@@ -139,5 +143,55 @@ class SecretsTest {
         core.remove("s0").records().forEach(core::apply);
         assertThat(core.create("more", large).records()).hasSize(1);
         assertThatThrownBy(() -> core.create("long", large + "x")).hasMessageContaining("at most");
+    }
+
+    @Test
+    void rollbacksGoFurtherBackAlsoAfterARestart() {
+        ask("PUT", "a", "one");
+        List.of("two", "two", "three").forEach(value -> ask("PATCH", "a", value));
+        assertThat(ask("PATCH", "a?rollback=previous", "").status()).isEqualTo(204);
+        assertThat(secrets.find("a")).contains("two");
+        log.crash();
+        log = MemoryLog.single(disk);
+        secrets = start();
+        ask("PATCH", "a?rollback=previous", "");
+        assertThat(secrets.find("a")).contains("one");
+        assertThat(ask("PATCH", "a?rollback=previous", "").text()).contains("has no earlier version");
+        assertThat(get("/a?version=3").text()).contains("three");
+        assertThat(get("/a?version=x").status()).isEqualTo(400);
+        assertThat(get("/a?list=true&details=true&version=3").text())
+                .contains("\"number\":5", "\"restores\":1")
+                .doesNotContain("one", "two", "three");
+        ask("DELETE", "a", "");
+        ask("PUT", "a", "new");
+        assertThat(get("/a?version=3").status()).isEqualTo(404);
+    }
+
+    @Test
+    void aSecretThatIsNeededIsOnlyDeletedByForce() {
+        ask("PUT", "db", "one");
+        ask("PUT", "edge/certificate", "two");
+        users = Map.of(
+                "db",
+                List.of(new SecretUser("app", "/db", true, 1, 0), new SecretUser("job", "bank.sum", true, 0, 0)),
+                "edge/certificate",
+                List.of(new SecretUser("app", "/edge", false, 1, 0)));
+        Sight withoutBank = new Sight() {
+            @Override
+            public boolean sees(String path) {
+                return !path.contains("bank");
+            }
+
+            @Override
+            public boolean seesTask(String id) {
+                return false;
+            }
+        };
+        HttpResponse.Full refused =
+                ask(HttpRequest.json("DELETE", STORE + "/db", "").with(Sight.class, withoutBank));
+        assertThat(refused.status()).isEqualTo(409);
+        assertThat(refused.text()).contains("needed by app /db, a hidden job;");
+        assertThat(ask("DELETE", "db?force=true", "").status()).isEqualTo(204);
+        assertThat(ask("DELETE", "edge/certificate", "").status()).isEqualTo(204);
     }
 }

@@ -164,7 +164,7 @@ class TeamsApiTest {
 
     private void addSecret(String path) {
         settled(parts.secrets()
-                .api()
+                .api(paths -> CompletableFuture.completedFuture(Map.of()))
                 .handle(TestDoor.request("", "PUT", "/secrets/v1/secret/default/" + path, "{\"value\":\"v\"}")));
     }
 

@@ -43,6 +43,14 @@ public record RunTemplate(
         return json.deepCopy();
     }
 
+    /** The paths of its secrets. */
+    public List<String> secretSources() {
+        return json.path("secrets")
+                .valueStream()
+                .map(secret -> secret.path("source").asText())
+                .toList();
+    }
+
     /** Whether a run whose task has failed gets another one. */
     public boolean restartsOnFailure() {
         return json.path("restart").path("policy").asText().equals(Restart.ON_FAILURE.name());

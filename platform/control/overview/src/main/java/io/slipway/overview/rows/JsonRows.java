@@ -108,20 +108,39 @@ public final class JsonRows {
         return rows;
     }
 
-    /** The names of secrets, each with the first services that use it. */
-    public static List<Row> secrets(JsonNode names, Map<String, List<String>> users) {
+    /** The names of secrets, each with its versions and the first services and jobs that use it. */
+    public static List<Row> secrets(JsonNode secrets) {
         List<Row> rows = new ArrayList<>();
-        for (JsonNode name : names) {
-            List<String> services = users.getOrDefault(name.asText(), List.of());
+        for (JsonNode secret : secrets) {
+            JsonNode users = secret.path("users");
+            List<String> services = userIds(users, false);
+            List<String> jobs = userIds(users, true);
+            int outdated = users.valueStream()
+                    .mapToInt(user -> user.path("outdated").asInt())
+                    .sum();
             rows.add(new Row(
-                    name.asText(),
-                    services.isEmpty() ? "unused" : "used",
-                    String.join(" ", services),
-                    Map.of("serviceCount", services.size()),
-                    json -> json.set(
-                            "services",
-                            Json.texts(services.stream().limit(SERVICES_MAX).toList()))));
+                    secret.path("path").asText(),
+                    users.isEmpty() ? "unused" : "used",
+                    String.join(" ", users.findValuesAsText("id")),
+                    Map.of("serviceCount", services.size(), "userCount", users.size(), "outdated", outdated),
+                    json -> {
+                        json.set(
+                                "services",
+                                Json.texts(services.stream().limit(SERVICES_MAX).toList()));
+                        json.set(
+                                "jobs",
+                                Json.texts(jobs.stream().limit(SERVICES_MAX).toList()));
+                        json.set("versions", secret.path("versions"));
+                    }));
         }
         return rows;
+    }
+
+    private static List<String> userIds(JsonNode users, boolean jobs) {
+        return users.valueStream()
+                .filter(user -> user.path("kind").asText().equals("job") == jobs)
+                .map(user -> user.path("id").asText())
+                .filter(id -> !id.isEmpty())
+                .toList();
     }
 }

@@ -279,17 +279,4 @@ public final class ServiceRows {
                 })
                 .toList();
     }
-
-    /** The ids of the apps and pods that use each secret, by its path without a slash in front. */
-    public Map<String, List<String>> secretUsers() {
-        Map<String, List<String>> users = new HashMap<>();
-        visit(
-                snapshot.root(),
-                spec -> spec.secrets().values().stream()
-                        .distinct()
-                        .forEach(source -> users.computeIfAbsent(
-                                        source.replaceFirst("^/", ""), unused -> new ArrayList<>())
-                                .add(spec.id().toString())));
-        return users;
-    }
 }
