@@ -9,10 +9,13 @@ import org.jspecify.annotations.Nullable;
  * Where the image of one task can come from, apart from a registry that is open.
  *
  * @param pullConfig the task's own logins, as the text of a Docker configuration; null without one
+ * @param pullSecret the path of the secret that this text is from; null if it is not known
  * @param bundled the image in an imported bundle; null if the task names none
  */
 public record ImageSource(
-        @Nullable String pullConfig, @Nullable Bundled bundled) {
+        @Nullable String pullConfig,
+        @Nullable String pullSecret,
+        @Nullable Bundled bundled) {
     /**
      * The archive of an image on the masters.
      *

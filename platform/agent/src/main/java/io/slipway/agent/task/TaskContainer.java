@@ -120,7 +120,10 @@ final class TaskContainer {
 
     /** See {@link Containerizer#provideImage}. */
     CompletableFuture<Void> provideImage(ImageSource.@Nullable Bundled bundled, Consumer<String> progress) {
-        ImageSource source = new ImageSource(secrets.variables().get(ContainerInfo.PULL_CONFIG_VARIABLE), bundled);
+        ImageSource source = new ImageSource(
+                secrets.variables().get(ContainerInfo.PULL_CONFIG_VARIABLE),
+                record.task().command().secrets().variables().get(ContainerInfo.PULL_CONFIG_VARIABLE),
+                bundled);
         return containerizer().provideImage(spec(), source, progress);
     }
 

@@ -297,7 +297,7 @@ public final class TaskRegistry {
                         image,
                         force,
                         record.sandbox(),
-                        new ImageSource(logins, TaskFetch.bundled(labels, record, services))))
+                        new ImageSource(logins, null, TaskFetch.bundled(labels, record, services))))
                 .orElseGet(() -> CompletableFuture.completedFuture(null));
     }
 }

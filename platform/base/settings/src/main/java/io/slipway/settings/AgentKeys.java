@@ -112,7 +112,7 @@ public final class AgentKeys {
     public static final Setting<Optional<Path>> DOCKER_CONFIG = CommonKeys.file(
             "docker-config",
             "a file",
-            "File with the logins for registries that all tasks use, as `docker login` writes it.");
+            "Docker's `config.json` with the logins and credential helpers that all tasks use for registries.");
     public static final Setting<Duration> PULL_STALL = Setting.duration(
                     "pull-stall", "Time without progress after which the pull of an image fails.")
             .or("5m");

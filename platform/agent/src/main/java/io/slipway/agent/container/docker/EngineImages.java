@@ -12,7 +12,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -78,15 +77,15 @@ record EngineImages(Engine engine, DockerSettings settings, EngineCleanup cleanu
     public CompletableFuture<Check> check(String image, @Nullable String logins) {
         return later(() -> {
             ImageName name = ImageName.parse(image);
-            Map<String, String> headers = Logins.find(name, logins, null, settings.logins())
-                    .map(login -> Map.of("X-Registry-Auth", Logins.header(login, name)))
-                    .orElse(Map.of());
+            Logins.Attempt login = Logins.find(name, new ImageSource(logins, null, null), null, settings.logins())
+                    .attempt(name);
             boolean present = engine.find("/images/" + name + "/json").isPresent();
             try {
-                Engine.Call call = new Engine.Call("GET", "/distribution/" + name + "/json", headers, null, null);
+                Engine.Call call =
+                        new Engine.Call("GET", "/distribution/" + name + "/json", login.headers(), null, null);
                 return check(engine.within(PATIENCE, call, Engine::json), engine.get("/version"), present);
             } catch (EngineException e) {
-                return new Check(String.valueOf(e.getMessage()), "", List.of(), present);
+                return new Check(e.getMessage() + login.remark(), "", List.of(), present);
             }
         });
     }

@@ -44,12 +44,12 @@ final class ImageRecords {
         this.images = saved instanceof ObjectNode object ? object : Json.object();
     }
 
-    /** Whether the image came from this origin: {@link #OPEN}, or the hash of a login or of an archive. */
+    /** Whether the image came from this origin: {@link #OPEN}, one of a login, or the hash of an archive. */
     synchronized boolean has(String image, String origin) {
         return images.path(image).path("origins").has(origin);
     }
 
-    /** Whether a task with the login of this hash may use the engine's copy without asking the registry. */
+    /** Whether a task with a login of this origin may use the engine's copy without asking the registry. */
     synchronized boolean mayUse(String image, String origin) {
         return !images.has(image) || has(image, OPEN) || has(image, origin);
     }

@@ -6,7 +6,6 @@ import io.slipway.agent.container.ImageSpec;
 import io.slipway.agent.container.LaunchException;
 import io.slipway.artifacts.image.ImageArchive;
 import io.slipway.artifacts.image.ImageName;
-import io.slipway.runtime.files.Sha256;
 import io.slipway.runtime.time.Clock;
 import java.io.IOException;
 import java.io.InputStream;
@@ -44,13 +43,9 @@ final class Images {
     /**
      * What tasks must agree on to share the work.
      *
-     * @param login the header for the registry; empty for none
      * @param bundled the SHA-256 of its archive; empty for none
      */
-    private record Wanted(ImageName name, String login, boolean force, String bundled) {
-        String origin() {
-            return login.isEmpty() ? ImageRecords.OPEN : Sha256.of(login);
-        }
+    private record Wanted(ImageName name, Logins login, boolean force, String bundled) {
 
         @Override
         public String toString() {
@@ -81,9 +76,7 @@ final class Images {
             try {
                 EngineSockets.markUsed(settings);
                 ImageName name = ImageName.parse(image);
-                String login = Logins.find(name, source.pullConfig(), sandbox, settings.logins())
-                        .map(found -> Logins.header(found, name))
-                        .orElse("");
+                Logins login = Logins.find(name, source, sandbox, settings.logins());
                 ImageSource.Bundled bundled = source.bundled();
                 Wanted wanted = new Wanted(name, login, force, bundled == null ? "" : bundled.sha256());
                 pulls.join(wanted, words -> provide(wanted, bundled, words), progress, result);
@@ -103,9 +96,20 @@ final class Images {
                 fromBundles.add(wanted.name());
                 return;
             }
-            if (present.isEmpty() || wanted.force() || !records.mayUse(name, wanted.origin())) {
-                pull(wanted, progress);
-                records.add(wanted.name().toString(), List.of(wanted.origin()), present.isEmpty(), clock.now());
+            List<String> origins = wanted.login().origins(wanted.name());
+            if (present.isEmpty()
+                    || wanted.force()
+                    || origins.stream().noneMatch(origin -> records.mayUse(name, origin))) {
+                Logins.Attempt login = wanted.login().attempt(wanted.name());
+                try {
+                    pull(wanted, login.headers(), progress);
+                } catch (EngineException e) {
+                    throw new IOException(e.getMessage() + login.remark(), e);
+                }
+                records.add(wanted.name().toString(), origins, present.isEmpty(), clock.now());
+            } else if (!records.mayUse(name, origins.get(0))) {
+                // It is known by its password only, which will change.
+                records.add(name, origins, false, clock.now());
             }
         } catch (IOException e) {
             String noBundle = bundled == null ? "" : "; the masters did not send it from an imported bundle either";
@@ -162,11 +166,11 @@ final class Images {
         return loaded.isPresent();
     }
 
-    private void pull(Wanted wanted, Consumer<String> words) throws EngineException {
+    private void pull(Wanted wanted, Map<String, String> headers, Consumer<String> words) throws EngineException {
         ImageName name = wanted.name();
         String path = "/images/create?fromImage=" + Engine.encode(name.registry() + "/" + name.repository()) + "&tag="
                 + Engine.encode(name.version());
-        Map<String, String> headers = wanted.login().isEmpty() ? Map.of() : Map.of("X-Registry-Auth", wanted.login());
+
         PullProgress progress = new PullProgress();
         Future<Long> pull = engine.start(new Engine.Call("POST", path, headers, null, null), progress::read);
         try {

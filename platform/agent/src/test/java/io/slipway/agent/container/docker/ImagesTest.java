@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.agent.container.ImageSource;
 import io.slipway.artifacts.image.ImageName;
 import io.slipway.artifacts.image.RegistryLogin;
 import io.slipway.json.Json;
@@ -110,13 +111,18 @@ class ImagesTest {
         Path ofAgent = Files.writeString(folder.resolve("agent.json"), config.formatted("agent"));
         Files.createSymbolicLink(
                 sandbox.resolve(".dockercfg"), Files.writeString(folder.resolve("other"), config.formatted("other")));
-        assertThat(Logins.find(image, null, sandbox, ofAgent).map(RegistryLogin::user))
+        assertThat(Logins.find(image, new ImageSource(null, null, null), sandbox, ofAgent)
+                        .stored()
+                        .map(RegistryLogin::user))
                 .contains("agent");
         Files.writeString(
                 Files.createDirectory(sandbox.resolve(".docker")).resolve("config.json"), config.formatted("fetched"));
-        assertThat(Logins.find(image, null, sandbox, ofAgent).map(RegistryLogin::user))
+        assertThat(Logins.find(image, new ImageSource(null, null, null), sandbox, ofAgent)
+                        .stored()
+                        .map(RegistryLogin::user))
                 .contains("fetched");
-        assertThat(Logins.find(image, config.formatted("secret"), sandbox, ofAgent)
+        assertThat(Logins.find(image, new ImageSource(config.formatted("secret"), null, null), sandbox, ofAgent)
+                        .stored()
                         .map(RegistryLogin::user))
                 .contains("secret");
     }
@@ -141,5 +147,33 @@ class ImagesTest {
 
         Files.createDirectories(folder.resolve("containerd/daemon"));
         assertThat(EngineCleanup.imageFolder(info, settings)).isEqualTo(folder);
+    }
+
+    @Test
+    void aTaskCannotNameAHelper() throws IOException {
+        ImageName image = ImageName.parse("registry.example/web");
+        String config = "{\"credHelpers\":{\"registry.example\":\"own\"}}";
+        Files.writeString(folder.resolve(".dockercfg"), config);
+        for (Logins login : List.of(
+                Logins.find(image, new ImageSource(config, "a", null), null, null),
+                Logins.find(image, new ImageSource(null, null, null), folder, null))) {
+            assertThat(login.helper()).isEmpty();
+            assertThat(login.origins(image)).containsExactly(ImageRecords.OPEN);
+            assertThat(login.attempt(image).remark()).contains("only run those of their setting docker-config");
+        }
+    }
+
+    @Test
+    void aSecretKeepsItsImagesWhenItsPasswordChanges() throws IOException {
+        assertThat(origins("shop/login", "monday"))
+                .containsAnyElementsOf(origins("shop/login", "tuesday"))
+                .doesNotContainAnyElementsOf(origins("bank/login", "guessed"));
+    }
+
+    private static List<String> origins(String secret, String password) throws IOException {
+        ImageName image = ImageName.parse("registry.example/web");
+        String config = "{\"auths\":{\"registry.example\":{\"username\":\"AWS\",\"password\":\"%s\"}}}";
+        return Logins.find(image, new ImageSource(config.formatted(password), secret, null), null, null)
+                .origins(image);
     }
 }

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The credentials for a registry.
@@ -19,12 +20,19 @@ public record RegistryLogin(String user, String password, String identityToken) 
 
     /**
      * Finds the login for a registry in a file that {@code docker login} wrote: {@code config.json} or the older {@code
-     * .dockercfg}. Logins in credential helpers are not found.
+     * .dockercfg}. It never asks a {@link CredentialHelper}.
      *
      * @param source where the text is from, for messages
      * @throws IllegalArgumentException if it is not such a file; the message has nothing of its content
      */
     public static Optional<RegistryLogin> find(byte[] config, String registry, String source) {
+        JsonNode json = parse(config, registry, source);
+        return entries(json.has("auths") ? json.path("auths") : json, registry)
+                .flatMap(entry -> of(entry.getValue(), "the login for " + registry + " in " + source).stream())
+                .findFirst();
+    }
+
+    static JsonNode parse(byte[] config, String registry, String source) {
         JsonNode json;
         try {
             json = JSON.readTree(config);
@@ -35,16 +43,15 @@ public record RegistryLogin(String user, String password, String identityToken) 
             throw new IllegalArgumentException(source + " is not a Docker configuration; expected JSON such as"
                     + " {\"auths\":{\"" + registry + "\":{\"username\":\"...\",\"password\":\"...\"}}}");
         }
-        for (Map.Entry<String, JsonNode> entry : (json.has("auths") ? json.path("auths") : json).properties()) {
-            String host = entry.getKey().replaceFirst("^https?://", "").replaceFirst("/.*", "");
-            if (ImageName.registry(host).equals(registry)) {
-                Optional<RegistryLogin> login = of(entry.getValue(), "the login for " + registry + " in " + source);
-                if (login.isPresent()) {
-                    return login;
-                }
-            }
-        }
-        return Optional.empty();
+        return json;
+    }
+
+    /** The entries for a registry in an object whose keys are hosts or URLs. */
+    static Stream<Map.Entry<String, JsonNode>> entries(JsonNode byServer, String registry) {
+        return byServer.properties().stream()
+                .filter(entry -> ImageName.registry(
+                                entry.getKey().replaceFirst("^https?://", "").replaceFirst("/.*", ""))
+                        .equals(registry));
     }
 
     private static Optional<RegistryLogin> of(JsonNode entry, String what) {

@@ -156,7 +156,7 @@ final class BundleCollector {
             }
             for (String image : wanted.needs.images()) {
                 ImageName name = ImageName.parse(image);
-                StoredFile archive = fetcher.store(images.order(name), listener, new Cancellation());
+                StoredFile archive = fetcher.store(images.order(name, context), listener, new Cancellation());
                 add(archive, ImageArchive.source(name));
                 sizes.put(archive.sha256(), archive.size());
             }

@@ -1,12 +1,15 @@
 package io.slipway.cli.bundle;
 
+import io.slipway.artifacts.image.CredentialHelper;
 import io.slipway.artifacts.image.ImageDownload;
 import io.slipway.artifacts.image.ImageName;
 import io.slipway.artifacts.image.RegistryLogin;
 import io.slipway.cli.command.CommandException;
+import io.slipway.cli.connection.Context;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,17 +31,29 @@ record BundleImages(String platform, Path config) {
                 platform, config == null ? Path.of(System.getProperty("user.home"), ".docker", "config.json") : config);
     }
 
-    ImageDownload.Order order(ImageName image) {
+    ImageDownload.Order order(ImageName image, Context context) {
         try {
-            RegistryLogin login = Files.exists(config)
-                    ? RegistryLogin.find(Files.readAllBytes(config), image.registry(), config.toString())
-                            .orElse(null)
-                    : null;
+            RegistryLogin login =
+                    Files.exists(config) ? login(image.registry(), context).orElse(null) : null;
             return new ImageDownload.Order(image, platform, login);
         } catch (IOException e) {
             throw new CommandException("cannot read " + config + ": " + e + ".");
         } catch (IllegalArgumentException e) {
             throw new CommandException(e.getMessage() + ".");
         }
+    }
+
+    private Optional<RegistryLogin> login(String registry, Context context) throws IOException {
+        byte[] content = Files.readAllBytes(config);
+        Optional<CredentialHelper> helper = CredentialHelper.find(content, registry, config.toString());
+        if (helper.isPresent()) {
+            try {
+                return Optional.of(helper.get().ask(context.environment().getOrDefault("PATH", "")));
+            } catch (IOException e) {
+                context.terminal()
+                        .note("slipway: warning: " + e.getMessage() + ". Trying " + registry + " without it.");
+            }
+        }
+        return RegistryLogin.find(content, registry, config.toString());
     }
 }
