@@ -236,7 +236,7 @@ class ScheduledBackupsTest {
             {'key':'secret'} | public half
             {'to':'backups'} | absolute path
             {'to':'s3://bucket'} | --s3-endpoint
-            {'to':'s3://bucket','s3Endpoint':'http://127.0.0.1'} | --s3-credentials-file
+            {'to':'s3://bucket','s3Endpoint':'http://127.0.0.1','s3Credentials':'id'} | --s3-credentials-file
             {'s3Region':'eu'} | is a folder
             {'to':'/other'} | it is full
             """)

@@ -25,8 +25,14 @@ public final class S3Options {
     @Option(
             names = "--s3-credentials-file",
             paramLabel = "FILE",
-            description = "File with one line ACCESS-KEY:SECRET-KEY.")
+            description = "File with a line ACCESS-KEY:SECRET-KEY, and a session token below it if the key has one.")
     private @Nullable Path credentials;
+
+    @Option(
+            names = "--s3-credential-chain",
+            description = "Take the key from AWS variables, a profile or the machine's role. This is the default,"
+                    + " unless a schedule has a stored key.")
+    private boolean chain;
 
     @Option(
             names = "--s3-ca-file",
@@ -42,28 +48,30 @@ public final class S3Options {
                         : Path.of(address).toAbsolutePath().toString(),
                 endpoint,
                 region,
-                text(credentials),
+                key(),
                 text(authorities));
     }
 
     /** The given options as fields of a schedule. */
     Map<String, Json> fields() {
         Map<String, Json> fields = new TreeMap<>();
-        Map.of(
-                        "s3Endpoint",
-                        endpoint,
-                        "s3Region",
-                        region,
-                        "s3Credentials",
-                        text(credentials),
-                        "s3Ca",
-                        text(authorities))
+        Map.of("s3Endpoint", endpoint, "s3Region", region, "s3Credentials", key(), "s3Ca", text(authorities))
                 .forEach((name, value) -> {
                     if (!value.isEmpty()) {
                         fields.put(name, Json.of(value));
                     }
                 });
+        if (chain) {
+            fields.put("s3Credentials", Json.of(""));
+        }
         return fields;
+    }
+
+    private String key() {
+        if (chain && credentials != null) {
+            throw CommandException.usage("--s3-credential-chain and --s3-credentials-file cannot be used together");
+        }
+        return text(credentials);
     }
 
     private static String text(@Nullable Path file) {

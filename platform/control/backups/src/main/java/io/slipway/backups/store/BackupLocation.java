@@ -11,7 +11,8 @@ import java.util.regex.Pattern;
  *
  * @param address an absolute path, or {@code s3://bucket/folder}
  * @param endpoint the URL of the S3 service
- * @param credentials {@code ACCESS-KEY:SECRET-KEY}; never shown
+ * @param credentials {@code ACCESS-KEY:SECRET-KEY}, with a session token on a second line if it has one; never
+ *     shown. Empty for the SDK's credential chain
  * @param authorities certificates in PEM to trust in place of Java's; may be empty
  */
 public record BackupLocation(String address, String endpoint, String region, String credentials, String authorities) {
@@ -36,8 +37,8 @@ public record BackupLocation(String address, String endpoint, String region, Str
                         + " https://s3.eu-west-1.amazonaws.com or https://minio.example.com:9000");
         require(region.matches("[A-Za-z0-9-]{0,63}"), "--s3-region is '" + region + "', expected such as eu-west-1");
         require(
-                credentials.strip().matches("[!-~&&[^:]]+:\\S.*"),
-                address + " needs --s3-credentials-file with one line ACCESS-KEY:SECRET-KEY");
+                credentials.strip().matches("|[!-~&&[^:]]+:\\S.*(\\R[!-~]+)?"),
+                "--s3-credentials-file must have a line ACCESS-KEY:SECRET-KEY, and at most a session token below it");
         return new BackupLocation(
                 address, endpoint, region.isEmpty() ? "us-east-1" : region, credentials.strip(), authorities);
     }

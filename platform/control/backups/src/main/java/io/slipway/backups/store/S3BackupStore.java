@@ -10,12 +10,18 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
+import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
@@ -31,8 +37,9 @@ import software.amazon.awssdk.services.s3.S3Configuration;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.utils.Md5Utils;
 
-/** A folder in a bucket. Uses only the endpoint, region and key that it is given: no profile or metadata service. */
+/** A folder in a bucket. Profiles and metadata services are only asked for a key, and only if it is given none. */
 final class S3BackupStore implements BackupStore {
+    private static final Logger LOG = LoggerFactory.getLogger(S3BackupStore.class);
     private static final Duration CONNECT_LIMIT = Duration.ofSeconds(3);
     private static final Duration CALL_LIMIT = Duration.ofMinutes(10);
 
@@ -47,14 +54,14 @@ final class S3BackupStore implements BackupStore {
                 .results()
                 .findFirst()
                 .orElseThrow();
-        String[] key = location.credentials().split(":", 2);
+
         this.location = location;
         this.bucket = address.group(1);
         this.prefix = (address.group(2) + "/").substring(1);
         this.client = S3Client.builder()
                 .endpointOverride(URI.create(location.endpoint()))
                 .region(Region.of(location.region()))
-                .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create(key[0], key[1])))
+                .credentialsProvider(credentials(location.credentials()))
                 .defaultsMode(DefaultsMode.STANDARD)
                 .overrideConfiguration(override -> override.defaultProfileFile(
                                 ProfileFile.aggregator().build())
@@ -73,6 +80,19 @@ final class S3BackupStore implements BackupStore {
     /** Returns the interface, so that callers load the SDK only when they get here. */
     static BackupStore open(BackupLocation location) {
         return new S3BackupStore(location);
+    }
+
+    /** The client closes it. */
+    private static AwsCredentialsProvider credentials(String given) {
+        if (given.isEmpty()) {
+            return DefaultCredentialsProvider.builder().build();
+        }
+        List<String> lines = given.lines().toList();
+        String[] key = lines.get(0).split(":", 2);
+        return StaticCredentialsProvider.create(
+                lines.size() == 1
+                        ? AwsBasicCredentials.create(key[0], key[1])
+                        : AwsSessionCredentials.create(key[0], key[1], lines.get(1)));
     }
 
     private static UrlConnectionHttpClient.Builder http(BackupLocation location) {
@@ -158,8 +178,14 @@ final class S3BackupStore implements BackupStore {
         String cause = String.valueOf(failure.getMessage()).replaceFirst(" \\((Service: S3|SDK Attempt).*", "");
         if (failure instanceof S3Exception refusal) {
             cause += refusal.statusCode() == 403
-                    ? " (access is denied: check --s3-credentials-file and the rights of its key)"
+                    ? " (access is denied: check "
+                            + (location.credentials().isEmpty() ? "the credential chain" : "--s3-credentials-file")
+                            + " and the rights of its key)"
                     : " (status " + refusal.statusCode() + ")";
+        } else if (cause.startsWith("Unable to load credentials")) {
+            LOG.info("no credentials for {}: {}", location, cause);
+            cause = "the credential chain has no key in variables, a profile or a role of the machine;"
+                    + " provide one there, or use --s3-credentials-file";
         } else if (cause.contains("PKIX")) {
             cause = "its certificate is not trusted or has expired; name its authority in --s3-ca-file";
         }

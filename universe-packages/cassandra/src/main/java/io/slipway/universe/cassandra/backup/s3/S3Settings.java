@@ -12,11 +12,18 @@ import java.util.List;
  * @param region its name; many stores accept any
  * @param bucket which must exist
  * @param prefix before all keys; empty, or ends with a slash
- * @param accessKey the id of the key
+ * @param accessKey the id of the key; empty for the SDK's credential chain
  * @param secretKey its secret; never logged
+ * @param sessionToken of a temporary key, else empty; never logged
  */
 public record S3Settings(
-        String endpoint, String region, String bucket, String prefix, String accessKey, String secretKey) {
+        String endpoint,
+        String region,
+        String bucket,
+        String prefix,
+        String accessKey,
+        String secretKey,
+        String sessionToken) {
     private static final String SCHEME = "s3://";
 
     /** Whether a location is in such a store. */
@@ -28,7 +35,7 @@ public record S3Settings(
      * Reads the settings.
      *
      * @param location {@code s3://bucket} or {@code s3://bucket/folder}
-     * @param credentials {@code ACCESS-KEY:SECRET-KEY}
+     * @param credentials {@code ACCESS-KEY:SECRET-KEY}, possibly with a session token on a second line; or empty
      * @throws ConfigException with all problems
      */
     public static S3Settings of(String location, String endpoint, String region, String credentials) {
@@ -39,8 +46,9 @@ public record S3Settings(
         if (!bucket.matches("[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]")) {
             problems.add("the backup location '" + location + "' has no valid bucket: expected s3://bucket/folder");
         }
-        int colon = credentials.indexOf(':');
-        if (colon < 1 || colon == credentials.length() - 1) {
+        String[] lines = credentials.strip().split("\\R", 2);
+        int colon = lines[0].indexOf(':');
+        if (!credentials.isEmpty() && (colon < 1 || colon == lines[0].length() - 1)) {
             problems.add("the secret for backups must have the form ACCESS-KEY:SECRET-KEY; create it with"
                     + " 'slipway secret create' and name it in the option backup.credentials");
         }
@@ -55,8 +63,9 @@ public record S3Settings(
                 region,
                 bucket,
                 folder.isEmpty() ? "" : folder + "/",
-                credentials.substring(0, colon),
-                credentials.substring(colon + 1).strip());
+                lines[0].substring(0, Math.max(0, colon)),
+                lines[0].substring(colon + 1).strip(),
+                lines.length > 1 ? lines[1].strip() : "");
     }
 
     private static boolean isAddress(String endpoint) {

@@ -17,6 +17,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
+import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
@@ -33,7 +36,7 @@ import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
-/** A bucket of an S3-compatible store. Uses only the address, region and key that it is given. */
+/** A bucket of an S3-compatible store. Without a key it uses the SDK's credential chain. */
 public final class S3Store implements BackupStore {
     /** S3 accepts up to 5 GiB in one request and 10,000 parts for one file. */
     private static final long PART_BYTES = 256L << 20;
@@ -55,10 +58,9 @@ public final class S3Store implements BackupStore {
         this.partBytes = partBytes;
         S3ClientBuilder builder = S3Client.builder()
                 .region(Region.of(settings.region()))
-                .credentialsProvider(StaticCredentialsProvider.create(
-                        AwsBasicCredentials.create(settings.accessKey(), settings.secretKey())))
+                .credentialsProvider(credentials(settings))
                 .httpClientBuilder(UrlConnectionHttpClient.builder())
-                // Nothing is looked up in profiles or at the metadata service of a cloud.
+                // Nothing else is looked up in profiles or at the metadata service of a cloud.
                 .defaultsMode(DefaultsMode.STANDARD)
                 .overrideConfiguration(override ->
                         override.defaultProfileFile(ProfileFile.aggregator().build()))
@@ -75,16 +77,35 @@ public final class S3Store implements BackupStore {
         this.client = builder.build();
     }
 
+    /** The client closes it. */
+    private static AwsCredentialsProvider credentials(S3Settings settings) {
+        if (settings.accessKey().isEmpty()) {
+            return DefaultCredentialsProvider.builder().build();
+        }
+        return StaticCredentialsProvider.create(
+                settings.sessionToken().isEmpty()
+                        ? AwsBasicCredentials.create(settings.accessKey(), settings.secretKey())
+                        : AwsSessionCredentials.create(
+                                settings.accessKey(), settings.secretKey(), settings.sessionToken()));
+    }
+
     private <T> T at(String key, String verb, Supplier<T> action) {
         try {
             return action.get();
         } catch (S3Exception e) {
             String cause = e.statusCode() == 403
-                    ? "access is denied: check the secret in backup.credentials and the rights of its key"
+                    ? "access is denied: check "
+                            + (settings.accessKey().isEmpty()
+                                    ? "the role of the machine"
+                                    : "the secret in backup.credentials")
+                            + " and the rights of its key"
                     : e.statusCode() == 404 ? "there is no such bucket or file" : String.valueOf(e.getMessage());
             throw new StoreException("cannot " + verb + " '" + key + "' in " + settings + ": " + cause, e);
         } catch (SdkException | UncheckedIOException e) {
-            throw new StoreException("cannot " + verb + " '" + key + "' in " + settings + ": " + e.getMessage(), e);
+            String cause = String.valueOf(e.getMessage()).startsWith("Unable to load credentials")
+                    ? "the credential chain has no key; give the machine a role, or set backup.credentials"
+                    : e.getMessage();
+            throw new StoreException("cannot " + verb + " '" + key + "' in " + settings + ": " + cause, e);
         }
     }
 
@@ -139,8 +160,12 @@ public final class S3Store implements BackupStore {
                     .uploadId(upload)
                     .multipartUpload(all -> all.parts(parts)));
         } catch (RuntimeException e) {
-            client.abortMultipartUpload(
-                    request -> request.bucket(settings.bucket()).key(key).uploadId(upload));
+            try {
+                client.abortMultipartUpload(
+                        request -> request.bucket(settings.bucket()).key(key).uploadId(upload));
+            } catch (RuntimeException also) {
+                e.addSuppressed(also);
+            }
             throw e;
         }
     }

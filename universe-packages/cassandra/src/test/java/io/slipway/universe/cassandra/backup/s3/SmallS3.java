@@ -1,5 +1,6 @@
 package io.slipway.universe.cassandra.backup.s3;
 
+import java.util.concurrent.CopyOnWriteArrayList;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.ByteArrayOutputStream;
@@ -23,7 +24,12 @@ final class SmallS3 implements AutoCloseable {
 
     final Map<String, byte[]> files = new ConcurrentSkipListMap<>();
     final Map<String, Map<Integer, byte[]>> uploads = new ConcurrentSkipListMap<>();
-    private final String bucket;
+    final List<String> tokens = new CopyOnWriteArrayList<>();
+
+/** The status for all requests of a method. */
+final Map<String, Integer> refusals = new ConcurrentSkipListMap<>();
+
+private final String bucket;
     private final String accessKey;
     private final HttpServer server;
 
@@ -44,7 +50,8 @@ final class SmallS3 implements AutoCloseable {
         String authorization = String.valueOf(exchange.getRequestHeaders().getFirst("Authorization"));
         String checksum = exchange.getRequestHeaders().getFirst("x-amz-content-sha256");
         String path = exchange.getRequestURI().getPath();
-        if (!authorization.startsWith("AWS4-HMAC-SHA256 Credential=" + accessKey + "/")) {
+        tokens.add(String.valueOf(exchange.getRequestHeaders().getFirst("x-amz-security-token"))); Integer refusal = refusals.get(exchange.getRequestMethod());
+if (refusal != null) { send(exchange, refusal, error("Refused")); } else if (!authorization.startsWith("AWS4-HMAC-SHA256 Credential=" + accessKey + "/")) {
             send(exchange, 403, error("AccessDenied"));
         } else if (!path.startsWith("/" + bucket)) {
             send(exchange, 404, error("NoSuchBucket"));
