@@ -1,6 +1,14 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { differences, merge, withValue } from '../../main/resources/io/slipway/ui/core/json.js';
+import { changedLines } from '../../main/resources/io/slipway/ui/core/lines.js';
+
+test('config files are compared by their paths, and their texts by lines', () => {
+  const rows = differences({ files: [{ path: 'b', content: '1' }] }, { files: [{ path: 'a', secret: 's' }, { path: 'b', content: '2' }] });
+  assert.deepEqual(rows.map(row => row.path.join(' ')), ['files b content', 'files a secret']);
+  const lines = changedLines([...'abcdefgh'].join('\n'), [...'abcdeXghi'].join('\n'));
+  assert.equal(lines.map(line => line.sign + line.text).join(''), ' … c d e-f+X g h+i');
+});
 
 test('merge keeps what each side has changed, added and removed', () => {
   const base = { mem: 32, instances: 1, env: { A: '1', B: '2' } };

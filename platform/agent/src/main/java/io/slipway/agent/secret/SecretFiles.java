@@ -80,8 +80,8 @@ public record SecretFiles(Path work) {
     }
 
     /**
-     * Writes config files, after {@link #write}. In the sandbox they replace fetched files. Those without secrets are no
-     * links, because interpreters look for the neighbours of a script where it really is.
+     * Writes config files, after {@link #write}. In the sandbox they replace fetched files. Those without secrets are
+     * no links, because interpreters look for the neighbours of a script where it really is.
      *
      * @throws IllegalArgumentException with a message for the task's owner
      */

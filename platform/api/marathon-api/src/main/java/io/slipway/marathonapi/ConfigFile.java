@@ -100,7 +100,8 @@ public record ConfigFile(
             fields.findings()
                     .broken(
                             fields.path(),
-                            "names a local file, which only the slipway command can read; send its text as content or template");
+                            "names a local file, which only the slipway command can read;"
+                                    + " send its text as content or template");
         } else if (given.size() != 1) {
             fields.findings().broken(fields.path(), "needs exactly one of content, base64, secret and template");
         }

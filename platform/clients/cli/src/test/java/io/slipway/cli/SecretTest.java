@@ -70,4 +70,16 @@ class SecretTest {
         assertThat(CommandRun.of(door, "secret", "get", "none").err()).contains("there is no secret 'none'");
         assertThat(CommandRun.of(door, "secret", "delete", "none").err()).contains("there is no secret 'none'");
     }
+
+    @Test
+    void aRefusedRestartDoesNotStopTheOthers() {
+        door.on("GET " + ONE, 200, """
+        {"secrets":[{"path":"shop/db","users":[{"kind":"app","id":"/a","instances":1},
+        {"kind":"job","id":"sum"},{"kind":"pod","id":"/b","instances":2}]}]}""")
+                .on("POST /v2/apps/a/restart", 403, "{\"message\":\"not yours\"}")
+                .on("POST /v2/apps/b/restart", 200, "{}");
+        CommandRun run = CommandRun.of(door, "secret", "restart", "shop/db");
+        assertThat(run.exitCode()).isEqualTo(1);
+        assertThat(run.err()).contains("Restarting pod /b", "/a: not yours").doesNotContain("sum");
+    }
 }

@@ -330,6 +330,7 @@ class DependencyRulesTest {
         onlyIn("com.nimbusds..", "io.slipway.access.tokens..", "io.slipway.access.sso..");
         onlyIn("at.favre.lib..", "io.slipway.access.passwords..");
         onlyIn("org.shredzone..", "io.slipway.universe.edge..");
+        onlyIn("com.github.difflib..", "io.slipway.cli.deploy..");
         onlyIn("software.amazon..", "io.slipway.universe.cassandra..", "io.slipway.backups.store..");
         onlyIn("com.google.crypto..", "io.slipway.backups.file..");
         onlyIn("org.apache.kafka..", "io.slipway.universe.kafka..", "io.slipway.pipeline.timeseries..");

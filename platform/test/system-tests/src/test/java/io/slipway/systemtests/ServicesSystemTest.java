@@ -145,4 +145,22 @@ class ServicesSystemTest {
         assertThat(slipway.cli("app", "show", "/poor").out()).contains("there is no secret 'no/such'");
         slipway.send("DELETE", "/v2/apps/poor", "");
     }
+
+    @Test
+    void aConfigFileIsFilledInAndKeepsItsSecretFromDeletion() {
+        String secret = "/secrets/v1/secret/default/ini/key";
+        slipway.send("PUT", secret, "{\"value\":\"k\"}");
+        slipway.send("POST", "/v2/apps", """
+        {"id":"/ini","cmd":"cat conf/a.ini; exec sleep 1000","cpus":0.1,"mem":32,
+         "secrets":{"s":{"source":"ini/key"}},
+         "files":[{"path":"conf/a.ini","template":"{{env.MARATHON_APP_ID}}={{secret.s}}\\n"}]}""");
+        slipway.awaitRunning("ini", 1, SOON);
+        Slipway.await(
+                "its output",
+                SOON,
+                () -> slipway.cli("app", "log", "/ini").out().contains("/ini=k") ? true : null);
+        assertThat(slipway.send("DELETE", secret, "").statusCode()).isEqualTo(409);
+        slipway.send("DELETE", "/v2/apps/ini?force=true", "");
+        assertThat(slipway.send("DELETE", secret, "").statusCode()).isEqualTo(204);
+    }
 }

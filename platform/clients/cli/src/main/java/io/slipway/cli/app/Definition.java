@@ -48,7 +48,12 @@ public record Definition(Json json, Function<String, String> places) {
 
     /** @throws CommandException if it cannot be read or is not a JSON object, with the position of the error */
     public static Definition read(Context context, String file) {
-        return read(context, file, Definition::ofYaml);
+        return read(context, file, Definition::ofYaml).withFilesBeside(file);
+    }
+
+    /** With the content of the local files that it names. @throws CommandException if one cannot be read */
+    public Definition withFilesBeside(String file) {
+        return new Definition(new LocalFiles(Path.of(file), places).include(json, ""), places);
     }
 
     /** Reads the options of a package, whose fields have other types than those of workloads. */

@@ -42,6 +42,9 @@ public class AppHistory extends ApiCommand {
             description = "Number of versions. Default: ${DEFAULT-VALUE}; the cluster keeps 50.")
     private int last;
 
+    @Option(names = "--files", description = "Also show the changed lines of config files.")
+    private boolean files;
+
     /** Created by the command tree. */
     protected AppHistory(Context context) {
         super(context);
@@ -55,7 +58,8 @@ public class AppHistory extends ApiCommand {
         if (json()) {
             List<Json> all = new ArrayList<>();
             for (int i = 0; i < Math.min(last, line.versions().size()); i++) {
-                all.add(json(app, line, i, authors));
+                all.add(json(app, line, i, authors)
+                        .with("files", files ? Json.texts(line.fileChanges(i)) : Json.MISSING));
             }
             terminal().json(Json.array(all));
             return;
@@ -82,6 +86,15 @@ public class AppHistory extends ApiCommand {
         if (!builds.isEmpty()) {
             terminal().line("Builds:");
             builds.forEach(terminal()::line);
+        }
+        for (int i = 0; files && i < line.versions().size(); i++) {
+            List<String> changes = line.fileChanges(i);
+            if (!changes.isEmpty()) {
+                terminal()
+                        .line("Files of "
+                                + line.versions().get(i).get("version").text("") + ":");
+                changes.forEach(terminal()::line);
+            }
         }
     }
 

@@ -18,7 +18,7 @@ final class DefinitionDiff {
     private static final int VALUE_MAX = 60;
 
     /** Shown elsewhere, or set by the scheduler. */
-    private static final Set<String> IGNORED = Set.of("id", "version", "versionInfo", "ports", "uris", "secrets");
+    private static final Set<String> IGNORED = Set.of("id", "version", "versionInfo", "ports", "uris", "files");
 
     private static final Set<String> OWN_LABELS =
             Set.of(BuildInfo.COMMIT_LABEL, BuildInfo.BUILD_LABEL, BuildInfo.ARTIFACT_LABEL);
@@ -35,6 +35,7 @@ final class DefinitionDiff {
             "env",
             "labels",
             "constraints",
+            "secrets",
             "fetch",
             "container",
             "healthChecks",
@@ -50,7 +51,7 @@ final class DefinitionDiff {
             Set.of("cpu", "mem", "requestsPerInstance", "kafka", "prometheus", "schedule");
 
     /** Maps, in which a missing name is removed. */
-    private static final Set<String> MAPS = Set.of("env", "labels");
+    private static final Set<String> MAPS = Set.of("env", "labels", "secrets");
 
     /** Zero stands for any port. */
     private static final Set<String> PORTS = Set.of("port", "servicePort", "hostPort");
@@ -66,6 +67,7 @@ final class DefinitionDiff {
         for (String field : names(before, after)) {
             compare(field, before.get(field), after.get(field), lines);
         }
+        FileDiff.between(before, after).summary().ifPresent(lines::add);
         return lines;
     }
 
@@ -93,6 +95,7 @@ final class DefinitionDiff {
                 compare(field, before.get(field), desired, lines);
             }
         }
+        FileDiff.between(before, definition).summary().ifPresent(lines::add);
         return lines;
     }
 

@@ -176,11 +176,12 @@ public final class DeployCommand extends ApiCommand {
                 Set<String> missing = new TreeSet<>();
                 Yaml filled = Template.fill(YamlReader.read(text), values, missing);
                 requireValues(name, missing, values.keySet());
-                return Definition.ofYaml(filled);
+                return Definition.ofYaml(filled).withFilesBeside(file);
             }
             Template.Filled filled = Template.fill(text.text(), values);
             requireValues(name, filled.missing(), values.keySet());
-            return Definition.of(context(), new SourceText(text.name(), filled.text()));
+            return Definition.of(context(), new SourceText(text.name(), filled.text()))
+                    .withFilesBeside(file);
         } catch (TextException e) {
             throw CommandException.usage(e.getMessage() + ".");
         }

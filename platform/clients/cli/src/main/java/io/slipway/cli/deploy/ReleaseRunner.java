@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Runs one release and reports its progress. Used once. */
 final class ReleaseRunner {
@@ -156,6 +157,7 @@ final class ReleaseRunner {
                     .json(Json.object()
                             .with("apps", Json.texts(desired.ids()))
                             .with("differences", Json.texts(differences()))
+                            .with("files", Json.texts(fileDifferences()))
                             .with("steps", Json.texts(steps))
                             .with(
                                     "placement",
@@ -164,6 +166,7 @@ final class ReleaseRunner {
             return;
         }
         differences().forEach(line -> context.terminal().line(EscapedText.line(line)));
+        fileDifferences().forEach(context.terminal()::line);
         warnings().forEach(context.terminal()::line);
         for (int i = 0; i < steps.size(); i++) {
             context.terminal().line("step " + (i + 1) + ": " + steps.get(i));
@@ -232,7 +235,9 @@ final class ReleaseRunner {
     /** One line for each probable mistake in the definitions. */
     private List<String> warnings() {
         return desired.apps().stream()
-                .flatMap(app -> DefinitionWarnings.on(app, request.policy.minRunning()).stream()
+                .flatMap(app -> Stream.concat(
+                                DefinitionWarnings.on(app, request.policy.minRunning()).stream(),
+                                OutdatedSecrets.warnings(client, present(app), app).stream())
                         .map(text -> "warning: " + app.get("id").text("") + ": " + text))
                 .toList();
     }
@@ -337,6 +342,20 @@ final class ReleaseRunner {
         }
         request.policy.jobs().forEach(job -> lines.add(JobSpecification.describe(job)));
         return lines;
+    }
+
+    /** Only for dry runs, because many people can read a build log. */
+    private List<String> fileDifferences() {
+        return desired.apps().stream()
+                .filter(app -> !present(app).isMissing())
+                .flatMap(app ->
+                        FileDiff.between(present(app), app).lines(app.get("id").text("")).stream())
+                .toList();
+    }
+
+    private Json present(Json app) {
+        App present = before.get(app.get("id").text(""));
+        return present == null ? Json.MISSING : present.json();
     }
 
     private void reportLive() {

@@ -24,6 +24,15 @@ record VersionHistory(List<Json> versions) {
                 : List.of();
     }
 
+    /** The changed lines of config files, from the previous version to the one at {@code index}. */
+    List<String> fileChanges(int index) {
+        Json version = versions.get(index);
+        return index + 1 < versions.size()
+                ? FileDiff.between(versions.get(index + 1), version)
+                        .lines(version.get("id").text(""))
+                : List.of();
+    }
+
     /**
      * The default version for a rollback: the newest one before the current definition was first deployed. Two
      * rollbacks therefore go back two versions instead of returning to the one that was just left.

@@ -45,6 +45,8 @@ final class Redaction {
     /** Tables of the health report. Their keys are ids and hosts, such as {@code slipway-secrets} or {@code auth-1}. */
     private static final Set<String> TABLES = Set.of("Units", "Nodes");
 
+    private static final Set<String> FILE_CONTENT = Set.of("content", "base64", "template", "parts");
+
     private final Set<String> learned = new TreeSet<>();
 
     /** Whether values with this name are hidden. */
@@ -81,6 +83,11 @@ final class Redaction {
                 boolean row = TABLES.contains(name) && value.isObject();
                 boolean secret = (looksSecret(field) && !row && !isReference(name, json, field, value))
                         || (pair && field.equals("value"));
+                // Config files come in any syntax, so their passwords cannot be found.
+                if (name.equals("files") && FILE_CONTENT.contains(field)) {
+                    fields.put(field, Json.of(HIDDEN));
+                    return;
+                }
                 fields.put(field, secret ? hidden(value) : take(field, value));
             });
             return Json.object(fields);
@@ -95,7 +102,9 @@ final class Redaction {
     /** Whether a field only refers to a secret in the secret store: this is needed for troubleshooting. */
     private static boolean isReference(String variable, Json holder, String field, Json value) {
         if (field.equals("secret")) {
-            return !holder.get("containerPath").isMissing() || (!variable.isEmpty() && isOnlyASecret(holder));
+            return !holder.get("containerPath").isMissing()
+                    || variable.equals("files")
+                    || (!variable.isEmpty() && isOnlyASecret(holder));
         }
         boolean declared = field.equals("secrets")
                 && value.fields().values().stream()

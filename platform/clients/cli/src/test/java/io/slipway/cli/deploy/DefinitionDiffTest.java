@@ -88,4 +88,25 @@ class DefinitionDiffTest {
                         "web: mem 64 -> 96",
                         "container log removed");
     }
+
+    @Test
+    void showsTheChangedLinesOfFiles() {
+        Json one = RUNS.with("files", Json.parse("""
+        [{"path":"a","content":"1\\n2\\n"},{"path":"b","secret":"s","mode":"0444"},{"path":"c","content":""}]"""));
+        Json two = RUNS.with("files", Json.parse("""
+        [{"path":"b","secret":"s"},{"path":"a","content":"1\\n\\t3\\n"}]"""));
+        assertThat(DefinitionDiff.to(one, two)).containsExactly("files ~a ~b -c");
+        assertThat(FileDiff.between(one, two).lines("/web"))
+                .containsExactly(
+                        "--- /web a",
+                        "+++ /web a",
+                        "@@ -1,2 +1,2 @@",
+                        " 1",
+                        "-2",
+                        "+\t3",
+                        "--- /web b (secret s, mode 0444)",
+                        "+++ /web b (secret s)",
+                        "--- /web c",
+                        "+++ /web c (none)");
+    }
 }

@@ -16,6 +16,7 @@ class RedactionTest {
                 "SLIPWAY_JOIN_TOKEN=hunter2hunter2",
                 "db.password: hunter2hunter2",
                 "{\"env\":{\"DB_PASSWORD\":\"hunter2hunter2\"}}",
+                "{\"files\":[{\"path\":\"a\",\"content\":\"requirepass hunter2hunter2\"}]}",
                 "{\"env\":{\"AWS_SECRET_ACCESS_KEY\":{\"value\":\"hunter2hunter2\"}}}",
                 "{\"labels\":[{\"key\":\"api-key\",\"value\":\"hunter2hunter2\"}]}",
                 "{\"cmd\":\"run --password hunter2hunter2 --verbose\"}",

@@ -28,9 +28,16 @@ export function same(a, b) {
   return isObject(a) && isObject(b) ? names(a, b).every(name => same(member(a, name), member(b, name))) : a === b;
 }
 
+const hasPaths = files => Array.isArray(files) && new Set(files.map(file => file?.path).filter(Boolean)).size === files.length;
+
+const byPath = files => Object.fromEntries(files.map(({ path, ...rest }) => [path, rest]));
+
 /** The fields that differ, each with `path`, `before` and `after`. */
 export function differences(before, after, path = []) {
   if (same(before, after)) return [];
+  if (path.at(-1) === 'files' && hasPaths(before ?? []) && hasPaths(after ?? [])) {
+    return differences(byPath(before ?? []), byPath(after ?? []), path);
+  }
   if (Array.isArray(before) && Array.isArray(after) && before.length === after.length) {
     return before.flatMap((one, i) => differences(one, after[i], [...path, i]));
   }

@@ -42,6 +42,11 @@ function ports(app) {
       [text('Name', 'name'), whole('In the container', 'containerPort'), vip], { help });
 }
 
+const configFiles = path => items('Config files', path, { path: '' }, [
+  text('Path of the file', 'path'), long('Content', 'content'), long('Or a template', 'template'),
+  text('Mode', 'mode'), text('Owner', 'owner'),
+], { help: 'An absolute path needs an image. A template can have {{secret.NAME}} and {{env.NAME}}.' });
+
 export const appSections = (app, isNew) => [
   {
     name: 'General',
@@ -87,6 +92,7 @@ export const appSections = (app, isNew) => [
       text('Path in the task', 'containerPath'), whole('Size (MiB)', 'persistent.size'), text('Path on the host', 'hostPath'),
     ], { write: writeVolumes, help: 'One with a size is persistent: its instance stays on the node that has it.' })],
   },
+  { name: 'Config files', fields: [configFiles('files')] },
   {
     name: 'Files to fetch',
     fields: [items('Files', 'fetch', { uri: '' }, [text('Address', 'uri')], { help: 'https:, file: or mvn: addresses.' })],
@@ -113,7 +119,7 @@ function containerSection(i) {
     fields: [
       long('Command', own('exec.command.shell')), text('Image', own('image.id'), { write }),
       amount('CPUs', own('resources.cpus')), amount('Memory (MiB)', own('resources.mem')),
-      entries('Variables', own('environment')),
+      entries('Variables', own('environment')), configFiles(own('files')),
     ],
   };
 }
@@ -146,4 +152,5 @@ export const jobSections = isNew => [
     ].filter(Boolean),
   },
   { name: 'Environment', fields: [entries('Variables', 'run.env'), entries('Labels', 'labels')] },
+  { name: 'Config files', fields: [configFiles('run.files')] },
 ];

@@ -6,7 +6,7 @@ import { count, moment } from '../core/format.js';
 import { links } from '../core/router.js';
 import { may, ownFolder } from '../core/session.js';
 import { Action, Input } from '../parts/actions.js';
-import { Card, Heading, Note, ServiceLinks } from '../parts/basics.js';
+import { Card, Heading, Note, ServiceLinks, Time } from '../parts/basics.js';
 import { List, useList } from '../parts/table.js';
 
 const path = name => `/secrets/v1/secret/default/${escaped(name.replace(/^\/+/, ''))}`;

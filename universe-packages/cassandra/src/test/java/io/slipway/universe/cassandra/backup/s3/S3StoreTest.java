@@ -1,6 +1,5 @@
 package io.slipway.universe.cassandra.backup.s3;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +9,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -93,18 +93,31 @@ class S3StoreTest {
                 .hasMessageNotContaining("secret\n");
     }
 
-/** The chain begins with system properties. The metadata service stays off for the rest of this JVM. */
-@Test void withoutAKeyItUsesTheCredentialChain() {
-System.setProperty("aws.disableEc2Metadata", "true");
-Map<String, String> key = Map.of("aws.accessKeyId", "key-1", "aws.secretAccessKey", "s", "aws.sessionToken", "of-chain");
-key.forEach(System::setProperty);
-try { for (String credentials : List.of("", "key-1:secret\nof-secret\n")) { try (S3Store store = store("s3://backups", credentials, 100)) { store.put("a", new byte[1]); } }
-assertThat(server.tokens).containsExactly("of-chain", "of-secret"); } finally { key.keySet().forEach(System::clearProperty); }
-}
+    /** The chain begins with system properties. The metadata service stays off for the rest of this JVM. */
+    @Test
+    void withoutAKeyItUsesTheCredentialChain() {
+        System.setProperty("aws.disableEc2Metadata", "true");
+        Map<String, String> key =
+                Map.of("aws.accessKeyId", "key-1", "aws.secretAccessKey", "s", "aws.sessionToken", "of-chain");
+        key.forEach(System::setProperty);
+        try {
+            for (String credentials : List.of("", "key-1:secret\nof-secret\n")) {
+                try (S3Store store = store("s3://backups", credentials, 100)) {
+                    store.put("a", new byte[1]);
+                }
+            }
+            assertThat(server.tokens).containsExactly("of-chain", "of-secret");
+        } finally {
+            key.keySet().forEach(System::clearProperty);
+        }
+    }
 
-@Test void aFailedAbortDoesNotHideWhyAnUploadFailed() throws IOException {
-Path file = Files.write(folder.resolve("large"), new byte[300]);
-server.refusals.putAll(Map.of("PUT", 403, "DELETE", 404));
-try (S3Store store = store("s3://backups", "key-1:secret", 100)) { assertThatThrownBy(() -> store.put("large", file)).hasMessageContaining("access is denied"); }
-}
+    @Test
+    void aFailedAbortDoesNotHideWhyAnUploadFailed() throws IOException {
+        Path file = Files.write(folder.resolve("large"), new byte[300]);
+        server.refusals.putAll(Map.of("PUT", 403, "DELETE", 404));
+        try (S3Store store = store("s3://backups", "key-1:secret", 100)) {
+            assertThatThrownBy(() -> store.put("large", file)).hasMessageContaining("access is denied");
+        }
+    }
 }

@@ -1,6 +1,5 @@
 package io.slipway.universe.cassandra.backup.s3;
 
-import java.util.concurrent.CopyOnWriteArrayList;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.ByteArrayOutputStream;
@@ -17,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /** An S3 server in memory with one bucket, which checks the key and the checksum of each request. */
 final class SmallS3 implements AutoCloseable {
@@ -26,10 +26,10 @@ final class SmallS3 implements AutoCloseable {
     final Map<String, Map<Integer, byte[]>> uploads = new ConcurrentSkipListMap<>();
     final List<String> tokens = new CopyOnWriteArrayList<>();
 
-/** The status for all requests of a method. */
-final Map<String, Integer> refusals = new ConcurrentSkipListMap<>();
+    /** The status for all requests of a method. */
+    final Map<String, Integer> refusals = new ConcurrentSkipListMap<>();
 
-private final String bucket;
+    private final String bucket;
     private final String accessKey;
     private final HttpServer server;
 
@@ -50,8 +50,11 @@ private final String bucket;
         String authorization = String.valueOf(exchange.getRequestHeaders().getFirst("Authorization"));
         String checksum = exchange.getRequestHeaders().getFirst("x-amz-content-sha256");
         String path = exchange.getRequestURI().getPath();
-        tokens.add(String.valueOf(exchange.getRequestHeaders().getFirst("x-amz-security-token"))); Integer refusal = refusals.get(exchange.getRequestMethod());
-if (refusal != null) { send(exchange, refusal, error("Refused")); } else if (!authorization.startsWith("AWS4-HMAC-SHA256 Credential=" + accessKey + "/")) {
+        tokens.add(String.valueOf(exchange.getRequestHeaders().getFirst("x-amz-security-token")));
+        Integer refusal = refusals.get(exchange.getRequestMethod());
+        if (refusal != null) {
+            send(exchange, refusal, error("Refused"));
+        } else if (!authorization.startsWith("AWS4-HMAC-SHA256 Credential=" + accessKey + "/")) {
             send(exchange, 403, error("AccessDenied"));
         } else if (!path.startsWith("/" + bucket)) {
             send(exchange, 404, error("NoSuchBucket"));
