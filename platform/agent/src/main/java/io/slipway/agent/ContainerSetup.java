@@ -13,6 +13,7 @@ import io.slipway.agent.jdk.Jdk;
 import io.slipway.agent.jdk.Jdks;
 import io.slipway.agent.logs.TaskOutputs;
 import io.slipway.agent.volume.Volumes;
+import io.slipway.mesosapi.AgentFeature;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.resources.Attributes;
 import io.slipway.resources.Value;
@@ -59,7 +60,7 @@ record ContainerSetup(
     /** These attributes, that of the isolation, and {@link TaskInfo#ENGINE_ATTRIBUTE}. */
     Attributes describe(Attributes attributes) {
         return isolation
-                .describe(attributes)
+                .describe(AgentFeature.CONFIG_FILES.describe(attributes, true))
                 .with(TaskInfo.ENGINE_ATTRIBUTE, new Value.Text(socket == null ? "none" : "docker"));
     }
 

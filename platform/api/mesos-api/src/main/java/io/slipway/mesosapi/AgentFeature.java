@@ -8,6 +8,9 @@ import io.slipway.resources.Value;
  * tasks that need it wait for one. Agents of earlier releases have none.
  */
 public enum AgentFeature {
+    /** The field {@code files}. */
+    CONFIG_FILES("config-files", "cannot give config files to a task; upgrade it to Slipway 0.2"),
+
     /** A network namespace for a task without an image. */
     PROCESS_NETWORKS(
             "process-networks",

@@ -15,6 +15,7 @@ final class NeededFeatures {
 
     private static boolean needs(RunSpec spec, AgentFeature feature) {
         return switch (feature) {
+            case CONFIG_FILES -> !spec.files().isEmpty();
             case PROCESS_NETWORKS -> !spec.usesHostNetwork() && hasProcess(spec);
         };
     }

@@ -334,6 +334,31 @@ abstract class UiJourneys extends UiPart {
         send("DELETE", "/v2/apps/noisy?force=true", "");
     }
 
+    @Test
+    @Order(99)
+    void aFileShowsItsChangedLinesAndASecretIsRolledBack() {
+        String secret = "/secrets/v1/secret/default/ini/key";
+        send("PUT", secret, "{'value':'good'}");
+        send("PATCH", secret, "{'value':'bad'}");
+        String app = "{'cmd':'true','instances':0,'secrets':{'s':{'source':'ini/key'}},"
+                + "'files':[{'path':'a.ini','content':'port=80\\nworkers=%d\\n'}]}";
+        send("PUT", "/v2/apps/ini", app.formatted(1));
+        send("PUT", "/v2/apps/ini?force=true", app.formatted(2));
+        ui.open("/ui/service/ini/-/configuration");
+        ui.sees("+ workers=2");
+        ui.picture("file-changes");
+
+        ui.open("/ui/secrets");
+        ui.ask("Roll back");
+        ui.field("Restart 1 service").check();
+        ui.picture("secret-rollback");
+        ui.confirm("Roll back");
+        ui.sees("Rolled back ini/key");
+        assertThat(slipway.json(secret).path("value").asText()).isEqualTo("good");
+        send("DELETE", "/v2/apps/ini?force=true", "");
+        send("DELETE", secret, "");
+    }
+
     private void fillDialog(String page, String button, String confirmation, String... labelsAndValues) {
         ui.click(page);
         ui.ask(button);

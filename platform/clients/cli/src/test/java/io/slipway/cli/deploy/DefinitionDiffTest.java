@@ -109,4 +109,14 @@ class DefinitionDiffTest {
                         "--- /web c",
                         "+++ /web c (none)");
     }
+
+    @Test
+    void namesTheContainerOfAFile() {
+        String pod =
+                "{\"id\":\"/p\",\"containers\":[{\"name\":\"web\",\"files\":[{\"path\":\"a\",\"content\":\"%s\"}]}]}";
+        Json one = Json.parse(pod.formatted("1"));
+        Json two = Json.parse(pod.formatted("2"));
+        assertThat(DefinitionDiff.to(one, two)).containsExactly("web: files ~a");
+        assertThat(FileDiff.between(one, two).lines("/p")).contains("--- /p web:a", "-1", "+2");
+    }
 }
