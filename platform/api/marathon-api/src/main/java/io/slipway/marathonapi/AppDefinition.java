@@ -93,6 +93,9 @@ public record AppDefinition(
         Instant version,
         VersionInfo versionInfo)
         implements RunSpec {
+    /** With {@code false}, tasks get neither HOST nor PORT, by which many images choose where they listen. */
+    public static final String PORT_VARIABLES_LABEL = "SLIPWAY_PORT_VARIABLES";
+
     /** Label with the major Java versions that the app supports: {@code 11-17}, {@code 17-} or {@code 21}. */
     public static final String JDK_LABEL = "SLIPWAY_JDK";
 

@@ -10,6 +10,7 @@ import io.slipway.cli.ci.CiCommand;
 import io.slipway.cli.clusters.ClusterCommand;
 import io.slipway.cli.command.CommandErrors;
 import io.slipway.cli.command.CommandLines;
+import io.slipway.cli.compose.ImportCommand;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.connection.ErrorMessages;
@@ -102,6 +103,7 @@ public final class CommandTree {
         nouns.put("pod", PodCommand.class);
         nouns.put("group", GroupCommand.class);
         nouns.put("deploy", DeployCommand.class);
+        nouns.put("import", ImportCommand.class);
         nouns.put("deployment", DeploymentCommand.class);
         nouns.put("release", ReleaseCommand.class);
         nouns.put("job", JobCommand.class);

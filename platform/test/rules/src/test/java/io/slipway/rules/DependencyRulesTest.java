@@ -323,6 +323,7 @@ class DependencyRulesTest {
         onlyIn("org.testcontainers..", "io.slipway.testcontainers..");
         onlyIn("picocli..", "io.slipway.cli..", "io.slipway.node.command..", "io.slipway.installer.cli..");
         onlyIn("com.github.mustachejava..", "io.slipway.packages.render..");
+        onlyIn("org.yaml..", "io.slipway.yaml..", "io.slipway.installer..");
         onlyIn("com.networknt..", "io.slipway.packages.options..");
         onlyIn("org.eclipse.aether..", "io.slipway.artifacts..");
         onlyIn("org.apache.maven..", "io.slipway.artifacts..");

@@ -18,6 +18,9 @@ public enum Need {
     ALERTMANAGER("Alertmanager (apt-get install prometheus-alertmanager)", programs("prometheus-alertmanager")),
     BUSYBOX("BusyBox (apt-get install busybox-static)", programs("busybox")),
     CHROMIUM("Chromium (apt-get install chromium)", programs("chromium")),
+    COMPOSE(
+            "Compose (micromamba create -p ~/.cache/docker-compose --override-channels -c conda-forge docker-compose)",
+            "[ -x \"$HOME/.cache/docker-compose/bin/docker-compose\" ]"),
     CURL("curl (apt-get install curl)", programs("curl")),
     DEBOOTSTRAP("debootstrap (apt-get install debootstrap zstd)", programs("debootstrap", "zstd")),
     DNS_CLIENTS("dig and host (apt-get install bind9-dnsutils bind9-host)", programs("dig", "host")),

@@ -12,17 +12,38 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
+import java.util.regex.Pattern;
 
 /** Runs commands inside a container. Blocks. */
 record ContainerExec(Engine engine, Started container) {
     private static final int REPORTED_CHARACTERS = 500;
     private static final int EXIT_POLL_MS = 50;
+    private static final String SHELL = "/bin/sh";
+    private static final Pattern WORD = Pattern.compile(" (?:([\\w@%+=:,./-]++)|'((?:[^']++|'\\\\'')*+)')");
+    private static final Pattern ONLY_WORDS = Pattern.compile("exec(?:" + WORD + ")++");
 
     /** @throws EngineException if the engine does not answer, which says nothing about the task */
     CommandOutcome run(String command, Duration timeout) throws EngineException {
+        CommandOutcome outcome = run(List.of(SHELL, "-c", command), timeout);
+        if (!outcome.output().contains(SHELL + ": no such file")
+                || !ONLY_WORDS.matcher(command).matches()) {
+            return outcome;
+        }
+        // The image has no shell, and 'exec' with literal words needs none.
+        return run(
+                WORD.matcher(command)
+                        .results()
+                        .map(word -> word.group(1) != null
+                                ? word.group(1)
+                                : word.group(2).replace("'\\''", "'"))
+                        .toList(),
+                timeout);
+    }
+
+    private CommandOutcome run(List<String> command, Duration timeout) throws EngineException {
         try {
             ObjectNode request = Json.object().put("AttachStdout", true).put("AttachStderr", true);
-            request.set("Cmd", Json.texts(List.of("/bin/sh", "-c", command)));
+            request.set("Cmd", Json.texts(command));
             String exec = "/exec/"
                     + engine.send(Engine.Call.post("/containers/" + container.id() + "/exec", request))
                             .path("Id")

@@ -2,6 +2,8 @@ package io.slipway.cli.deploy;
 
 import io.slipway.cli.app.Definition;
 import io.slipway.cli.command.CommandException;
+import io.slipway.cli.compose.ComposeDeployment;
+import io.slipway.cli.compose.ComposeOptions;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.ClientException;
@@ -40,6 +42,7 @@ import picocli.CommandLine.Option;
                     + " $${PORT0}, are not replaced. Write $$$${name} for a literal $${name}.",
             "%nExamples:",
             "  slipway deploy -f app.json",
+            "  slipway deploy -f compose.yaml --group /shop/store",
             "  slipway deploy -f app.json --var version=1.4.2 --artifact target/cart.jar --auto-rollback",
             "  slipway deploy -f app.json --strategy canary --steps 5:2m,50:manual --check error-rate --check latency",
             "  slipway deploy -f app.json --strategy blue-green --check 'command: ./smoke-test.sh'",
@@ -51,10 +54,11 @@ public final class DeployCommand extends ApiCommand {
             names = {"-f", "--file"},
             required = true,
             paramLabel = "FILE",
-            description = "Complete definition as JSON or YAML, as for 'app add'. Use - for standard input. Without"
-                    + " 'instances', the number of instances does not change. Apps of a group that are not in"
-                    + " the file are kept.")
-    private String file = "";
+            description =
+                    "Complete definition as JSON or YAML, as for 'app add'. Use - for standard input. Without"
+                            + " 'instances', the number of instances does not change. Apps of a group that are not in"
+                            + " the file are kept. Or a Compose file, or its folder; repeat it for files that override the first.")
+    private List<String> files = List.of();
 
     @Option(
             names = "--var",
@@ -107,6 +111,18 @@ public final class DeployCommand extends ApiCommand {
     @Mixin
     private ReleaseOptions options = new ReleaseOptions();
 
+    @Mixin
+    private ComposeOptions compose = new ComposeOptions();
+
+    @Option(
+            names = "--registry",
+            paramLabel = "PREFIX",
+            description = "Compose: where built images are pushed, such as ghcr.io/me. Default: the package registry.")
+    private @Nullable String registry;
+
+    @Option(names = "--remove-orphans", description = "Compose: remove the apps of services that are gone.")
+    private boolean removeOrphans;
+
     /** Made by the command tree. */
     DeployCommand(Context context) {
         super(context);
@@ -115,7 +131,37 @@ public final class DeployCommand extends ApiCommand {
     @Override
     protected void run() {
         BuildInfo buildInfo = buildInfo();
-        Definition definition = definition(buildInfo);
+        List<SourceText> texts = ComposeOptions.texts(context(), files);
+        if (ComposeOptions.isCompose(texts.get(0))) {
+            releaseCompose(texts, buildInfo);
+        } else if (texts.size() > 1 || compose.isUsed() || registry != null || removeOrphans) {
+            throw CommandException.usage("several files and the options for Compose need a Compose file, but "
+                    + texts.get(0).name() + " has no 'services'.");
+        } else {
+            release(definition(texts.get(0), buildInfo), buildInfo);
+        }
+    }
+
+    private void releaseCompose(List<SourceText> texts, BuildInfo buildInfo) {
+        Map<String, String> values =
+                values(buildInfo, Variables.ofOptions(variables, context().environment()));
+        ComposeDeployment deployment = new ComposeDeployment(
+                context(),
+                client(),
+                new ComposeDeployment.Request(texts, values, compose, Optional.ofNullable(registry), options.dryRun()),
+                options.outageRetry(context(), isClusterConfigured())::retry);
+        try {
+            release(deployment.definition(), buildInfo);
+        } catch (ClientException e) {
+            throw deployment.explained(e);
+        }
+        deployment.handleOrphans(removeOrphans && !options.dryRun());
+        if (!options.dryRun()) {
+            deployment.reportPorts(json() ? terminal()::note : terminal()::line);
+        }
+    }
+
+    private void release(Definition definition, BuildInfo buildInfo) {
         Specification desired = Specification.of(definition.json());
         List<Json> jobs = JobSpecification.of(definition.json(), desired, job);
         OutageRetry outageRetry = options.outageRetry(context(), isClusterConfigured());
@@ -162,11 +208,11 @@ public final class DeployCommand extends ApiCommand {
                 .map(Definition::intact);
     }
 
-    private Definition definition(BuildInfo buildInfo) {
+    private Definition definition(SourceText text, BuildInfo buildInfo) {
+        String file = files.get(0);
         String name = file.equals("-") ? "standard input" : "'" + file + "'";
         Map<String, String> given = Variables.ofOptions(variables, context().environment());
         Map<String, String> values = values(buildInfo, given);
-        SourceText text = Definition.text(context(), file);
         given.keySet().stream()
                 .filter(one -> !text.text().contains("${" + one + "}"))
                 .forEach(one -> terminal()

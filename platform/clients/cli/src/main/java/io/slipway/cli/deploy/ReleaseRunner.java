@@ -17,6 +17,7 @@ import io.slipway.client.Release;
 import io.slipway.client.ReleasePolicy;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.json.Json;
+import io.slipway.compose.group.Translation;
 import io.slipway.runtime.text.EscapedText;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -88,10 +89,13 @@ final class ReleaseRunner {
         this.desired = withBuildInfo(request.desired.keepingInstances(before));
     }
 
-    /** In a release with steps, the apps of a group that would change only by the labels of the build keep theirs. */
+    /** With steps, or from a Compose file, apps that would change only by the labels of the build keep theirs. */
     private Specification withBuildInfo(Specification given) {
         Map<String, String> labels = request.buildInfo.labels();
-        if (given.apps().size() == 1 || request.policy.strategy().equals("rolling")) {
+        boolean rolling = request.policy.strategy().equals("rolling");
+        boolean composed = given.apps().stream()
+                .noneMatch(app -> app.at("labels", Translation.SERVICE_LABEL).isMissing());
+        if (!composed && (given.apps().size() == 1 || rolling)) {
             return given.withLabels(labels);
         }
         Function<String, Map<String, String>> present = id -> Optional.ofNullable(before.get(id))
@@ -104,7 +108,14 @@ final class ReleaseRunner {
                 .filter(action -> action.action().startsWith("Restart"))
                 .map(action -> action.app())
                 .collect(Collectors.toSet());
-        if (restarted.isEmpty() && given.ids().stream().map(present).noneMatch(labels::equals)) {
+        if (composed && !rolling) {
+            given.apps().stream()
+                    .filter(app -> restarted.contains(app.get("id").text("")))
+                    .forEach(ReleaseRunner::requireOverlap);
+        }
+        if (!composed
+                && restarted.isEmpty()
+                && given.ids().stream().map(present).noneMatch(labels::equals)) {
             // Only the labels tell this build from the last, as with a tag that moves.
             return given.withLabels(
                     id -> hasVolumes(Objects.requireNonNull(before.get(id))) ? present.apply(id) : labels);
@@ -116,6 +127,14 @@ final class ReleaseRunner {
         return definitions.stream().map(App::new).anyMatch(App::isPod)
                 ? client.releases().plan(definitions)
                 : client.apps().plan(definitions);
+    }
+
+    private static void requireOverlap(Json service) {
+        if (service.at("upgradeStrategy", "minimumHealthCapacity").decimal(1) == 0) {
+            throw CommandException.usage(service.get("id").text("")
+                    + " has to stop before its new version starts, as it writes to a mounted folder"
+                    + " or holds a port of its host. Use --strategy rolling, or mount the folder with :ro.");
+        }
     }
 
     private static boolean hasVolumes(App app) {

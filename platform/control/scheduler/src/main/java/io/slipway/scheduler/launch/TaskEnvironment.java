@@ -78,7 +78,11 @@ final class TaskEnvironment {
         environment.addIdentity();
         environment.addResources();
         environment.addLabels();
-        environment.addPorts();
+        if (hasPortVariables(app)) {
+            environment.addPorts();
+        } else {
+            environment.variables.remove(HOST);
+        }
         app.env().forEach((name, value) -> {
             if (value instanceof EnvValue.Text text) {
                 environment.variables.put(name, text.value());
@@ -96,7 +100,9 @@ final class TaskEnvironment {
     static Map<String, String> particular(AppDefinition app, TaskSpec spec) {
         Map<String, String> values = new HashMap<>();
         values.put(TASK_ID, spec.taskId().value());
-        values.put(HOST, spec.hostname());
+        if (hasPortVariables(app)) {
+            values.put(HOST, spec.hostname());
+        }
         values.put(INDEX, Integer.toString(spec.index()));
         app.env().forEach((name, value) -> {
             if (value instanceof EnvValue.Text) {
@@ -104,6 +110,10 @@ final class TaskEnvironment {
             }
         });
         return values;
+    }
+
+    private static boolean hasPortVariables(AppDefinition app) {
+        return !"false".equals(app.labels().get(AppDefinition.PORT_VARIABLES_LABEL));
     }
 
     private void addIdentity() {

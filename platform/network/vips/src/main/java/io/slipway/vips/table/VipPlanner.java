@@ -127,6 +127,11 @@ public record VipPlanner(List<String> networks, UnaryOperator<String> dnsName) {
         }
 
         private String allowed(String address) {
+            if (address.equals("127.0.0.1")
+                    && !nodes.isEmpty()
+                    && nodes.stream().allMatch(node -> node.startsWith("127."))) {
+                return address; // a published port of a cluster on one machine, where any task could listen as well
+            }
             require(
                     RESERVED.stream().noneMatch(network -> Ipv4.isIn(address, network)),
                     "this address is reserved; use a name, such as /web:80");

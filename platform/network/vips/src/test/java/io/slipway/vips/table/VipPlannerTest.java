@@ -34,6 +34,18 @@ class VipPlannerTest {
     }
 
     @Test
+    void onlyAClusterAtLoopbackAddressesPublishesAtLocalhost() {
+        List<Claim> claims = List.of(ready("/web", "127.0.0.1:8080", 1));
+
+        assertThat(planner.plan(VipTable.EMPTY, claims, Set.of("127.0.0.1", "127.0.0.2"), any -> false)
+                        .vips())
+                .containsOnlyKeys("127.0.0.1:8080/tcp");
+        assertThat(planner.plan(VipTable.EMPTY, claims, Set.of("127.0.0.1", "10.0.0.1"), any -> false)
+                        .vips())
+                .isEmpty();
+    }
+
+    @Test
     void onlyReadyBackendsServeOrElseThoseThatAreAboutToStop() {
         Claim stopping = claim("/web", "/web:80", 1, Backend.State.STOPPING);
         Claim unchecked = claim("/web", "/web:80", 2, Backend.State.UNCHECKED);

@@ -1,0 +1,151 @@
+package io.slipway.cli.compose;
+
+import io.slipway.client.App;
+import io.slipway.client.ClientException;
+import io.slipway.client.InstalledPackage;
+import io.slipway.client.Node;
+import io.slipway.client.SlipwayClient;
+import io.slipway.client.Task;
+import io.slipway.client.json.Json;
+import io.slipway.compose.file.Project;
+import io.slipway.compose.group.Target;
+import io.slipway.compose.group.Translation;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * What a Compose application finds in a cluster. See {@link Target} for the meanings.
+ *
+ * @param present the apps that an earlier deployment has put into the group
+ * @param registry host and port of the package {@code registry}
+ */
+record ClusterFacts(
+        String group,
+        boolean local,
+        boolean confined,
+        List<App> present,
+        Optional<Target.Edge> edge,
+        Optional<String> registry,
+        Optional<String> sharedNode) {
+    private static final String LOOPBACK = "localhost|127(\\.[0-9]+){3}";
+
+    /** Those of an installed cluster with edge and without policies. */
+    static ClusterFacts assumed(Project project, ComposeOptions options) {
+        return new ClusterFacts(
+                options.group(project, List.of()),
+                false,
+                false,
+                List.of(),
+                Optional.of(edge(Json.object(), options.hosts())),
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    static ClusterFacts of(SlipwayClient client, Project project, ComposeOptions options) {
+        List<Node> nodes = client.nodes().list();
+        List<String> ownPaths = ownPaths(ifOffered(() -> client.accounts().whoami(), Json.object()));
+        String group = options.group(project, ownPaths);
+        Json policy = ifOffered(() -> client.policies().show(group), Json.object());
+        List<App> present = client.apps().withLabels(Translation.SERVICE_LABEL).stream()
+                .filter(app -> app.id().matches(Pattern.quote(group) + "/[^/]+"))
+                .toList();
+        List<InstalledPackage> packages = ifOffered(() -> client.packages().list(), List.of());
+        return new ClusterFacts(
+                group,
+                !nodes.isEmpty()
+                        && nodes.stream().allMatch(node -> node.hostname().matches(LOOPBACK)),
+                policy.get("enforce").flag(false) && (policy.get("confined").flag(false) || !ownPaths.isEmpty()),
+                present,
+                installed(client, packages, "edge")
+                        .map(app -> edge(app.json().get("env"), hosts(options, present, app))),
+                installed(client, packages, "registry")
+                        .flatMap(app -> app.tasks().stream()
+                                .filter(task -> !task.ports().isEmpty())
+                                .map(task -> task.host() + ":" + task.ports().get(0))
+                                .findFirst()),
+                sharedNode(present, nodes));
+    }
+
+    /** A cluster without logins has no users and no policies, and one with them may hide things. */
+    private static <T> T ifOffered(Supplier<T> request, T otherwise) {
+        try {
+            return request.get();
+        } catch (ClientException e) {
+            if (e.status() / 100 == 4 || e.status() == 501) {
+                return otherwise;
+            }
+            throw e;
+        }
+    }
+
+    private static List<String> ownPaths(Json user) {
+        List<String> paths = Stream.of("grants", "group_grants")
+                .flatMap(field -> user.get(field).items().stream())
+                .filter(grant -> !grant.get("role").text("").equals("viewer"))
+                .map(grant -> grant.get("path").text("/"))
+                .distinct()
+                .toList();
+        return paths.contains("/") ? List.of() : paths;
+    }
+
+    private static Optional<App> installed(SlipwayClient client, List<InstalledPackage> packages, String name) {
+        return Stream.concat(
+                        Stream.of("/" + name),
+                        packages.stream().filter(one -> one.name().equals(name)).map(InstalledPackage::appId))
+                .flatMap(id -> ifOffered(() -> client.apps().find(id), Optional.<App>empty()).stream())
+                .findFirst();
+    }
+
+    private static Target.Edge edge(Json variables, List<String> hosts) {
+        return new Target.Edge(
+                variables.get("EDGE_GROUP").text("").matches("[\\w.-]+")
+                        ? variables.get("EDGE_GROUP").text("")
+                        : "external",
+                port(variables.get("EDGE_HTTP_PORT"), 80),
+                port(variables.get("EDGE_HTTPS_PORT"), 443),
+                hosts);
+    }
+
+    private static int port(Json variable, int otherwise) {
+        return variable.text()
+                .filter(text -> text.matches("[0-9]{1,5}"))
+                .map(Integer::valueOf)
+                .orElse(otherwise);
+    }
+
+    /** Hosts stay, so that a deployment without the option does not take the site away. */
+    private static List<String> hosts(ComposeOptions options, List<App> present, App edge) {
+        return !options.hosts().isEmpty()
+                ? options.hosts()
+                : present.stream()
+                        .flatMap(app -> app.labels().entrySet().stream())
+                        .filter(label -> label.getKey().matches("HAPROXY_[0-9]+_VHOST"))
+                        .map(label -> List.of(label.getValue().split(",")))
+                        .findFirst()
+                        .orElseGet(() -> edge.tasks().stream()
+                                .map(Task::host)
+                                .distinct()
+                                .sorted()
+                                .toList());
+    }
+
+    /** The node that has the data, or at first the one with the most free memory. */
+    private static Optional<String> sharedNode(List<App> present, List<Node> nodes) {
+        return present.stream()
+                .flatMap(app -> app.json().get("constraints").items().stream())
+                .map(Json::texts)
+                .filter(rule -> rule.size() == 3 && rule.subList(0, 2).equals(List.of("hostname", "IS")))
+                .map(rule -> rule.get(2))
+                .findFirst()
+                .or(() -> nodes.stream()
+                        .filter(node -> node.state().equals("active")
+                                && node.attributes().containsKey("container-engine"))
+                        .max(Comparator.comparing((Node node) -> !node.isPublic())
+                                .thenComparingDouble(node -> node.total("mem") - node.used("mem")))
+                        .map(Node::hostname));
+    }
+}

@@ -1,0 +1,86 @@
+package io.slipway.cli.compose;
+
+import io.slipway.compose.file.Notes;
+import io.slipway.compose.file.Project;
+import io.slipway.compose.group.Build;
+import io.slipway.compose.group.ImageFacts;
+import io.slipway.compose.group.Target;
+import io.slipway.compose.group.Translation;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/** Answers a translation from the facts of a cluster, and from the given sources of images and secrets. */
+record ClusterTarget(
+        ClusterFacts facts,
+        Function<Build, ImageFacts> builds,
+        Function<String, ImageFacts> images,
+        BiFunction<String, String, String> secrets)
+        implements Target {
+    private static final int FIRST_UNPRIVILEGED = 1024;
+
+    /** Why this user cannot listen at a port of the loopback address. */
+    static Optional<String> obstacleAt(int port) {
+        try {
+            new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    Translation translate(Project project, Notes notes) {
+        return ComposeOptions.checked(() -> Translation.of(project, this, notes));
+    }
+
+    @Override
+    public String group() {
+        return facts.group();
+    }
+
+    @Override
+    public boolean isLocal() {
+        return facts.local();
+    }
+
+    @Override
+    public boolean isConfined() {
+        return facts.confined();
+    }
+
+    /** The port itself may be in use by the application, so the one below it is tried as well. */
+    @Override
+    public boolean mayListenAt(int port) {
+        return port >= FIRST_UNPRIVILEGED
+                || obstacleAt(port).isEmpty()
+                || obstacleAt(Math.max(1, port - 1)).isEmpty();
+    }
+
+    @Override
+    public Optional<Edge> edge() {
+        return facts.edge();
+    }
+
+    @Override
+    public Optional<String> sharedNode() {
+        return facts.sharedNode();
+    }
+
+    @Override
+    public ImageFacts image(Build build) {
+        return builds.apply(build);
+    }
+
+    @Override
+    public ImageFacts image(String name) {
+        return images.apply(name);
+    }
+
+    @Override
+    public String secret(String path, String value) {
+        return secrets.apply(path, value);
+    }
+}

@@ -1,0 +1,89 @@
+package io.slipway.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slipway.client.json.Json;
+import io.slipway.http.HttpResponse;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** YAML and Compose files at the command line. No engine is found, because the environment has no PATH. */
+class ComposeTest {
+    private static final String WEB = "name: store\nservices:\n  web:\n    image: nginx\n";
+
+    private final FakeDoor door = new FakeDoor().on("GET /v2/pods", 200, "[]");
+
+    @AfterEach
+    void close() {
+        door.close();
+    }
+
+    private void refuse(String request, int status, String json) {
+        door.on(request, any -> HttpResponse.json(status, json.replace('\'', '"')));
+    }
+
+    @Test
+    void aRefusedYamlDefinitionHasItsLine(@TempDir Path folder) throws IOException {
+        refuse("POST /v2/apps", 422, "{'message':'no','details':[{'path':'/mem','errors':['too small']}]}");
+        Path file = Files.writeString(
+                folder.resolve("a.yml"), "id: a\r\nenv: {V: 1.10}\r\nmem: 1\r\n", StandardCharsets.UTF_16);
+
+        assertThat(CommandRun.of(door, "app", "add", file.toString()).err()).contains("a.yml:3: /mem: too small");
+        assertThat(door.bodies("POST /v2/apps")).containsExactly("{\"id\":\"a\",\"env\":{\"V\":\"1.10\"},\"mem\":1}");
+    }
+
+    @Test
+    void aVariableCannotChangeTheStructureOfYaml() {
+        CommandRun.withInput(
+                door,
+                "id: a # ${unset}\ncmd: ${c}\nmem: ${m}",
+                "deploy",
+                "-f",
+                "-",
+                "--var",
+                "c=x\nuser: root",
+                "--var",
+                "m=64",
+                "--dry-run");
+
+        assertThat(door.asked).anyMatch(request -> request.text().contains("\"cmd\":\"x\\nuser: root\",\"mem\":64"));
+    }
+
+    @Test
+    void aDevelopersGroupIsBelowTheirPathAndARefusalOfThePolicyHasItsLine() {
+        door.on("GET /acs/api/v1/auth/whoami", 200, "{\"grants\":[{\"role\":\"developer\",\"path\":\"/shop\"}]}");
+        String refusal =
+                "{'message':'the policy of /shop/store/web refuses container.docker.parameters[0], which wants NET_ADMIN. An admin allows that'}";
+        refuse("PUT /v2/apps", 403, refusal);
+        refuse("PUT /v2/apps/shop/store/web", 403, refusal);
+
+        assertThat(CommandRun.withInput(door, WEB + "    cap_add: [NET_ADMIN]", "deploy", "-f", "-")
+                        .err())
+                .contains("standard input:5: wants NET_ADMIN");
+    }
+
+    @Test
+    void aBuildForAClusterNeedsARegistry() {
+        CommandRun run = CommandRun.withInput(door, WEB + "    build: .", "deploy", "-f", "-");
+
+        assertThat(run.exitCode()).isEqualTo(2);
+        assertThat(run.err()).contains("input:5:", "slipway package install registry");
+    }
+
+    @Test
+    void importPrintsTheGroupAndStrictRefusesWarnings() {
+        CommandRun run = CommandRun.withInput(door, WEB + "    develop: {}", "import", "-", "--offline");
+
+        assertThat(Json.parse(run.out()).get("id").text()).contains("/store");
+        assertThat(run.err()).contains("input:5: 'develop' is not supported");
+        assertThat(door.asked).isEmpty();
+        assertThat(CommandRun.withInput(door, WEB + "    develop: {}", "deploy", "-f", "-", "--strict")
+                        .exitCode())
+                .isEqualTo(2);
+    }
+}

@@ -1,0 +1,74 @@
+package io.slipway.compose.file;
+
+import io.slipway.yaml.Yaml;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Replaces <code>$NAME</code>, <code>${NAME}</code>, its forms with defaults and errors, and <code>$$</code>. */
+record Interpolation(Map<String, String> variables, Notes notes) {
+    private static final Pattern NAME = Pattern.compile("[A-Za-z_]\\w*");
+    private static final Pattern BRACED = Pattern.compile("([A-Za-z_]\\w*)(?:(:?)([-+?])(.*))?", Pattern.DOTALL);
+    private static final int DEPTH_MAX = 50;
+
+    Yaml apply(Yaml document) {
+        return document.mapScalars(
+                value -> value.text().contains("$") ? value.withText(fill(value.text(), value)) : value);
+    }
+
+    String fill(String text, Yaml at) {
+        StringBuilder filled = new StringBuilder();
+        Matcher name = NAME.matcher(text);
+        int done = 0;
+        for (int sign = text.indexOf('$'); sign >= 0; sign = text.indexOf('$', done)) {
+            filled.append(text, done, sign);
+            if (text.startsWith("${", sign)) {
+                done = closingBrace(text, sign, at) + 1;
+                filled.append(value(text.substring(sign + 2, done - 1), at));
+            } else if (name.region(sign + 1, text.length()).lookingAt()) {
+                done = name.end();
+                filled.append(value(name.group(), at));
+            } else {
+                done = sign + (text.startsWith("$$", sign) ? 2 : 1);
+                filled.append('$');
+            }
+        }
+        return filled.append(text, done, text.length()).toString();
+    }
+
+    private static int closingBrace(String text, int from, Yaml at) {
+        int depth = 0;
+        for (int i = from; i < text.length() && depth < DEPTH_MAX; i++) {
+            if (text.charAt(i) == '{') {
+                depth++;
+            } else if (text.charAt(i) == '}' && --depth == 0) {
+                return i;
+            }
+        }
+        throw at.wrong("a ${ is not closed; write $$ for a dollar sign");
+    }
+
+    private String value(String expression, Yaml at) {
+        Matcher parts = BRACED.matcher(expression);
+        if (!parts.matches()) {
+            throw at.wrong("${" + expression + "} is not a variable; write ${NAME:-default}, or $$ for a dollar sign");
+        }
+        String name = parts.group(1);
+        String value = variables.getOrDefault(name, "");
+        boolean set = ":".equals(parts.group(2)) ? !value.isEmpty() : variables.containsKey(name);
+        String operator = Objects.requireNonNullElse(parts.group(3), "");
+        if (operator.equals(set ? "+" : "-")) {
+            return fill(parts.group(4), at);
+        }
+        if (!set && operator.equals("?")) {
+            throw at.wrong("the variable " + name + " needs a value"
+                    + (parts.group(4).isEmpty() ? "" : " (" + fill(parts.group(4), at) + ")")
+                    + "; set it in .env or with --var");
+        }
+        if (!set && operator.isEmpty()) {
+            notes.add(at, "the variable " + name + " is not set, so it is empty; set it in .env or with --var");
+        }
+        return value;
+    }
+}

@@ -1,0 +1,51 @@
+package io.slipway.compose.group;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * What an image adds to a service.
+ *
+ * @param ports those that it exposes, such as {@code 80} or {@code 53/udp}
+ * @param healthTest its {@code HEALTHCHECK} in the form of {@code healthcheck.test}; empty if none is known
+ */
+public record ImageFacts(String name, List<String> ports, List<String> healthTest) {
+    /** Clients of these servers have a default port, so no file of the project needs to name it. */
+    private static final String USUAL_PORTS = """
+            postgres postgresql postgis pgvector timescaledb timescaledb-ha=5432
+            mysql mysql-server mariadb percona percona-server=3306
+            redis valkey keydb dragonfly redismod redis-stack redis-stack-server=6379
+            mongo mongodb mongodb-community-server=27017
+            mssql mssql-server-linux azure-sql-edge=1433
+            memcached=11211
+            rabbitmq=5672 15672
+            nats=4222
+            eclipse-mosquitto=1883
+            elasticsearch opensearch=9200 9300
+            cassandra scylla=9042
+            kafka cp-kafka redpanda=9092
+            zookeeper cp-zookeeper=2181
+            clickhouse clickhouse-server=8123 9000
+            influxdb=8086
+            neo4j=7474 7687
+            minio=9000
+            mailhog mailpit=1025
+            nginx httpd caddy whoami=80
+            php wordpress nextcloud=80 9000
+            """;
+
+    /** What its name tells. */
+    public static ImageFacts byName(String name) {
+        String last =
+                name.replace("mssql/server", "mssql").replaceFirst(".*/", "").replaceFirst("[:@].*", "");
+        return new ImageFacts(
+                name,
+                USUAL_PORTS
+                        .lines()
+                        .map(line -> line.split("=", 2))
+                        .filter(row -> List.of(row[0].split(" ")).contains(last))
+                        .flatMap(row -> Stream.of(row[1].split(" ")))
+                        .toList(),
+                List.of());
+    }
+}

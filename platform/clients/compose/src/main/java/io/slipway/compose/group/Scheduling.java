@@ -1,0 +1,139 @@
+package io.slipway.compose.group;
+
+import io.slipway.client.json.Json;
+import io.slipway.compose.file.Notes;
+import io.slipway.compose.file.Quantities;
+import io.slipway.yaml.Yaml;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Translates how many instances a service has, where they run, and what they may use. */
+record Scheduling(Service service, Draft draft, Target target, Notes notes) {
+    static final String FIELDS = "deploy scale restart cpus mem_limit mem_reservation gpus";
+
+    private static final BigDecimal DEFAULT_CPUS = new BigDecimal("0.1");
+    private static final long DEFAULT_MIB = 256;
+    /** The baseline policy allows a limit of this many times what is booked. */
+    private static final int BURST = 4;
+
+    private static final Pattern CONSTRAINT =
+            Pattern.compile("node\\.(?:labels\\.|(?=hostname))([\\w.-]+) *([=!])= *(.+)");
+
+    void translate() {
+        Yaml deploy = service.get("deploy");
+        notes.others(deploy, "mode replicas resources restart_policy update_config placement labels");
+        deploy.get("labels").fields().forEach((name, value) -> draft.label(name, value.text(), value));
+        resources(deploy.get("resources"));
+        placement(deploy.get("placement"));
+        notes.others(deploy.get("restart_policy"), "condition");
+        for (Yaml restart : List.of(service.get("restart"), deploy.get("restart_policy", "condition"))) {
+            if (!restart.text().matches(service.isJob() ? "|no|none|false" : "|always|unless-stopped|any")) {
+                notes.add(
+                        restart,
+                        service.isJob()
+                                ? "it is not restarted: if it fails, the release fails"
+                                : "it is restarted whenever it ends; to run it once in each release, add 'x-slipway: {job: true}'");
+            }
+        }
+        if (!service.isJob()) {
+            instances(deploy);
+        } else if (Quantities.count(service.replicas(), 1) != 1) {
+            notes.add(service.replicas(), "a service that runs to its end has one instance");
+        }
+    }
+
+    private void instances(Yaml deploy) {
+        Yaml mode = deploy.get("mode");
+        if (mode.text().equals("global")) {
+            draft.set("everyNode", Json.of(!target.isLocal()), mode);
+        } else if (!mode.text().matches("|replicated")) {
+            notes.add(mode, "the mode '" + mode.text() + "' is not supported and has no effect");
+        }
+        if (!service.get(Service.EXTENSION).has("autoscale")) {
+            draft.set("instances", Json.of(Quantities.count(service.replicas(), 1)), service.replicas());
+        }
+        Yaml update = deploy.get("update_config");
+        notes.others(update, "order");
+        if (update.get("order").text().equals("stop-first")) {
+            draft.stopBeforeStart(update);
+            draft.set(
+                    "upgradeStrategy/minimumHealthCapacity",
+                    Json.of(new BigDecimal(service.isSingle() ? "0" : "0.5")),
+                    update);
+        }
+    }
+
+    private void resources(Yaml resources) {
+        Yaml limits = resources.get("limits");
+        Yaml reserved = resources.get("reservations");
+        notes.others(resources, "limits reservations");
+        notes.others(limits, "cpus memory pids");
+        notes.others(reserved, "cpus memory devices");
+        Yaml cpus = either(limits.get("cpus"), "cpus");
+        BigDecimal limit = Quantities.decimal(cpus);
+        BigDecimal booked = Quantities.decimal(reserved.get("cpus"));
+        BigDecimal usual = limit.signum() > 0 ? limit.min(DEFAULT_CPUS) : DEFAULT_CPUS;
+        draft.set("cpus", Json.of(booked.signum() > 0 ? booked : usual), reserved.get("cpus"));
+        draft.set("resourceLimits/cpus", limit.signum() > 0 ? Json.of(limit) : Json.of("unlimited"), cpus);
+        memory(either(reserved.get("memory"), "mem_reservation"), either(limits.get("memory"), "mem_limit"));
+        if (limits.has("pids")) {
+            draft.parameter("pids-limit", limits.get("pids").text(), limits.get("pids"));
+        }
+        Yaml devices = either(reserved.get("devices"), "gpus");
+        (devices.isScalar() ? List.of(devices.withFields(Map.of())) : devices.items()).forEach(this::gpus);
+    }
+
+    private Yaml either(Yaml inDeploy, String field) {
+        return inDeploy.isNull() ? service.get(field) : inDeploy;
+    }
+
+    private void memory(Yaml reservation, Yaml limit) {
+        long most = Quantities.mebibytes(limit);
+        long booked = Quantities.mebibytes(reservation);
+        if (booked == 0) {
+            booked = most > 0 ? Math.max(Math.min(most, DEFAULT_MIB), (most + BURST - 1) / BURST) : DEFAULT_MIB;
+        }
+        if (target.isConfined() && most == 0) {
+            most = BURST * booked;
+            notes.add(limit, "the policy needs a memory limit, so it gets " + most + " MiB; 'mem_limit' sets another");
+        } else if (target.isConfined() && most > BURST * booked) {
+            booked = (most + BURST - 1) / BURST;
+            notes.add(reservation, "it books " + booked + " MiB, because the policy asks for a quarter of the limit");
+        }
+        draft.set("mem", Json.of(booked), reservation);
+        draft.set("resourceLimits/mem", most > 0 ? Json.of(most) : Json.of("unlimited"), limit);
+    }
+
+    private void gpus(Yaml device) {
+        notes.others(device, "driver count capabilities");
+        boolean all = device.get("count").text().matches("|all|-1");
+        if (all) {
+            notes.add(device, "it gets one GPU; 'count' sets another number");
+        }
+        draft.set(
+                "gpus",
+                Json.of(draft.get("gpus").number(0) + (all ? 1 : Quantities.count(device.get("count"), 1))),
+                device);
+    }
+
+    private void placement(Yaml placement) {
+        notes.others(placement, "constraints");
+        for (Yaml constraint : placement.get("constraints").items()) {
+            Matcher parts = CONSTRAINT.matcher(constraint.text());
+            if (parts.matches() && !target.isLocal()) {
+                draft.add(
+                        "constraints",
+                        Json.texts(List.of(
+                                parts.group(1),
+                                parts.group(2).equals("=") ? "LIKE" : "UNLIKE",
+                                Pattern.quote(parts.group(3)))),
+                        constraint);
+            } else {
+                notes.add(constraint, "this constraint has no effect; node.hostname and node.labels work on a cluster");
+            }
+        }
+    }
+}

@@ -1,0 +1,42 @@
+package io.slipway.compose.group;
+
+import java.util.List;
+import java.util.Optional;
+
+/** What a translation has to know about the cluster that will run it. */
+public interface Target {
+    /** The absolute id of the group. */
+    String group();
+
+    /** Whether all agents run on the machine that has the project's files, as with {@code slipway up}. */
+    boolean isLocal();
+
+    /** Whether the group has to obey a policy. */
+    boolean isConfined();
+
+    /** Whether a local cluster has the right to listen at this port. */
+    boolean mayListenAt(int port);
+
+    /** The load balancer, if there is one. */
+    Optional<Edge> edge();
+
+    /** The node for services that share a volume, if one is known. */
+    Optional<String> sharedNode();
+
+    /** The image that a build results in. */
+    ImageFacts image(Build build);
+
+    /** What is known about an image that is not built. */
+    ImageFacts image(String name);
+
+    /** The path of a secret that will have this value: {@code path}, unless that has another one. */
+    String secret(String path, String value);
+
+    /**
+     * A load balancer.
+     *
+     * @param group its {@code HAPROXY_GROUP}
+     * @param hosts the names by which clients reach the application there
+     */
+    record Edge(String group, int httpPort, int httpsPort, List<String> hosts) {}
+}

@@ -1,0 +1,207 @@
+package io.slipway.compose.group;
+
+import io.slipway.client.json.Json;
+import io.slipway.compose.file.Notes;
+import io.slipway.compose.file.Project;
+import io.slipway.compose.file.Quantities;
+import io.slipway.marathonapi.AppDefinition;
+import io.slipway.yaml.Place;
+import io.slipway.yaml.Yaml;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** A Compose application as the definition of a group for {@code slipway deploy}. */
+public final class Translation {
+    /** Marks the apps that come from a Compose file, with the name of their service. */
+    public static final String SERVICE_LABEL = "SLIPWAY_COMPOSE_SERVICE";
+
+    private static final String FIELDS = String.join(
+            " ",
+            "image build platform pull_policy profiles depends_on attach",
+            ContainerSettings.FIELDS,
+            Scheduling.FIELDS,
+            Copies.FIELDS,
+            Mounts.FIELDS,
+            Networking.FIELDS);
+
+    private final Project project;
+    private final Target target;
+    private final Notes notes;
+    private final List<Service> services;
+    private final Mentions mentions;
+    private final Map<String, ImageFacts> built = new HashMap<>();
+    private final Map<String, Place> places = new HashMap<>();
+    private final List<Json> apps = new ArrayList<>();
+    private final List<Json> jobs = new ArrayList<>();
+    private final List<PublishedPort> published = new ArrayList<>();
+
+    private Translation(Project project, Target target, Notes notes) {
+        this.project = project;
+        this.target = target;
+        this.notes = notes;
+        this.services = Service.allOf(project, target.group());
+        this.mentions = new Mentions(services);
+    }
+
+    /**
+     * Translates a project.
+     *
+     * @param notes gets all that will differ from the files
+     * @throws io.slipway.runtime.text.TextException for what is wrong or cannot run, with its line
+     */
+    public static Translation of(Project project, Target target, Notes notes) {
+        Translation translation = new Translation(project, target, notes);
+        translation.translate();
+        return translation;
+    }
+
+    /** The group, with {@code releaseJobs} if there are any. */
+    public Json group() {
+        Json group = Json.object().with("id", target.group()).with("apps", Json.array(apps));
+        return jobs.isEmpty() ? group : group.with("releaseJobs", Json.array(jobs));
+    }
+
+    /** Where clients will reach the services. */
+    public List<PublishedPort> published() {
+        return List.copyOf(published);
+    }
+
+    /** The line that a field of the group, such as {@code /apps(0)/mem} or {@code /shop/db:/mem}, comes from. */
+    public Place place(String path) {
+        return places.entrySet().stream()
+                .filter(known -> (path + "/").startsWith(known.getKey() + "/") || path.startsWith(known.getKey() + "("))
+                .max(Comparator.comparingInt(known -> known.getKey().length()))
+                .map(Map.Entry::getValue)
+                .orElse(project.model().place());
+    }
+
+    private void translate() {
+        for (Yaml config : project.model().get("configs").fields().values()) {
+            mentions.search(
+                    config.has("file")
+                            ? LocalFiles.skim(Path.of(config.get("file").text()))
+                            : config.get("content").text());
+        }
+        networks();
+        services.stream().filter(service -> service.has("build")).forEach(service -> {
+            Build build = Build.of(service, project, notes);
+            ImageFacts image = target.image(build);
+            built.put(service.id(), image);
+            build.tags().forEach(tag -> built.put(withoutLatest(tag), image));
+            built.put(project.name() + "-" + service.name(), image);
+        });
+        for (Service service : services) {
+            Draft draft = draft(service);
+            List<Json> list = service.isJob() ? jobs : apps;
+            String prefix = (service.isJob() ? "/releaseJobs(" : "/apps(") + list.size() + ")";
+            draft.places().forEach((path, place) -> places.put(prefix + path, place));
+            draft.places().forEach((path, place) -> places.put(service.id() + ":" + path, place));
+            list.add(draft.json());
+        }
+    }
+
+    private void networks() {
+        Yaml networks = project.model().get("networks");
+        networks.fields()
+                .values()
+                .forEach(network -> notes.others(
+                        network.get("driver").text().matches("bridge|overlay") ? network.without("driver") : network,
+                        "name attachable"));
+        List<Set<String>> joined = services.stream()
+                .map(service -> service.get("networks").fields().keySet())
+                .map(names -> names.isEmpty() ? Set.of("default") : names)
+                .toList();
+        if (joined.stream().anyMatch(one -> joined.stream().anyMatch(other -> Collections.disjoint(one, other)))) {
+            notes.add(networks, "networks do not keep services apart: each one reaches all others");
+        }
+    }
+
+    private Draft draft(Service service) {
+        notes.others(service.yaml(), FIELDS);
+        Draft draft = new Draft(service);
+        draft.label(SERVICE_LABEL, service.name(), service.yaml());
+        draft.label(AppDefinition.PORT_VARIABLES_LABEL, "false", service.yaml());
+        ImageFacts image = image(service, draft);
+        new ContainerSettings(service, draft, notes)
+                .translate(image, Service.isAwaited(project, service.name(), Service.HEALTHY));
+        new Scheduling(service, draft, target, notes).translate();
+        Copies copies = new Copies(draft, notes);
+        copies.addGrants(service, project, target);
+        new Mounts(service, draft, copies, project, target, notes).translate();
+        new Networking(service, draft, target, notes, published)
+                .translate(Stream.concat(image.ports().stream(), mentions.of(service).stream())
+                        .toList());
+        if (!target.isLocal()
+                && services.size() > 1
+                && draft.get("container/portMappings").equals(Json.array(List.of()))) {
+            notes.add(
+                    service.yaml(),
+                    "no port of '" + service.name()
+                            + "' is known, so others cannot reach it; if they do, add 'expose'");
+        }
+        order(service, draft);
+        draft.overlay(service.get(Service.EXTENSION).without("job"));
+        return draft;
+    }
+
+    private ImageFacts image(Service service, Draft draft) {
+        String name = service.get("image").text();
+        ImageFacts image = built.get(service.has("build") ? service.id() : withoutLatest(name));
+        draft.set("container/type", "DOCKER", service.yaml());
+        if (image == null) {
+            if (!name.matches("\\w[\\w./:@-]*(?<!:)")) {
+                throw service.get("image")
+                        .wrong(
+                                name.isEmpty()
+                                        ? "the service '" + service.name() + "' needs 'image' or 'build'"
+                                        : "'" + name + "' is not the name of an image, such as nginx:1.27");
+            }
+            image = target.image(name);
+            Yaml policy = service.get("pull_policy");
+            if (policy.text().equals("always")) {
+                draft.set("container/docker/forcePullImage", Json.of(true), policy);
+            } else if (!policy.text().matches("|missing|if_not_present")) {
+                notes.add(policy, "this pull_policy has no effect: the image is pulled if it is missing");
+            }
+            if (service.has("platform")) {
+                notes.add(service.get("platform"), "'platform' has no effect: each node pulls the image for its own");
+            }
+        }
+        draft.set("container/docker/image", image.name(), service.get("image"));
+        return image;
+    }
+
+    private static String withoutLatest(String image) {
+        return image.replaceFirst(":latest$", "");
+    }
+
+    /** An app does not name the jobs that it waits for: they name it. */
+    private void order(Service service, Draft draft) {
+        Yaml at = service.get("depends_on");
+        at.fields()
+                .values()
+                .forEach(how -> notes.others(
+                        Quantities.flag(how.get("restart")) ? how : how.without("restart"), "condition required"));
+        services.stream()
+                .filter(other -> service.needs().contains(other.name()) && (service.isJob() || !other.isJob()))
+                .map(Service::id)
+                .sorted()
+                .forEach(id -> draft.add("dependencies", Json.of(id), at));
+        if (service.isJob()) {
+            draft.set(
+                    "before",
+                    Json.texts(services.stream()
+                            .filter(other -> !other.isJob() && other.needs().contains(service.name()))
+                            .map(Service::id)
+                            .toList()),
+                    service.yaml());
+        }
+    }
+}

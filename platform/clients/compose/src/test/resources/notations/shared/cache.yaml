@@ -1,0 +1,4 @@
+services:
+  cache:
+    image: redis:${TAG}
+    volumes: ["./redis.conf:/redis.conf"]
