@@ -12,9 +12,16 @@ import java.util.Map;
  * @param state whether it should get requests
  * @param weight its share of the requests, in relation to the others that get any: 1 to {@link #WEIGHT_MAX}
  * @param containers the running tasks of a pod by the names of their containers; empty for an app
+ * @param index its number among the instances of its app
  */
 public record Endpoint(
-        String taskId, String host, List<Integer> ports, State state, int weight, Map<String, String> containers) {
+        String taskId,
+        String host,
+        List<Integer> ports,
+        State state,
+        int weight,
+        Map<String, String> containers,
+        int index) {
     /** The weight of all endpoints, unless a release divides the requests. */
     public static final int WEIGHT = 100;
 
@@ -44,6 +51,12 @@ public record Endpoint(
     /** One with the usual weight. */
     public Endpoint(String taskId, String host, List<Integer> ports, State state) {
         this(taskId, host, ports, state, WEIGHT);
+    }
+
+    /** The first instance. */
+    public Endpoint(
+            String taskId, String host, List<Integer> ports, State state, int weight, Map<String, String> containers) {
+        this(taskId, host, ports, state, weight, containers, 0);
     }
 
     /** One of an app. */

@@ -25,6 +25,11 @@ public record NameUse(NetworkName name, String field, String text) {
         if (!service.isEmpty()) {
             uses.add(of(Kind.SERVICE, ServiceLabels.NAME, service));
         }
+        if (spec.portRequests().stream().anyMatch(port -> port.labels().containsKey(FixedName.LABEL))) {
+            // The ids of two teams can give the same domain. A name has one owner for all its ports.
+            uses.add(new NameUse(
+                    NetworkName.of(Kind.VIP, FixedName.domain(spec.id())), FixedName.LABEL, spec.id() + ":1"));
+        }
         String dotted = spec.id().reversed();
         Stream.of(DnsLabels.label(dotted, DnsLabels.MAX), dotted)
                 .distinct()

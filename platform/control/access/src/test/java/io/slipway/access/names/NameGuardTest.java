@@ -71,6 +71,7 @@ class NameGuardTest {
         }
         String fields = switch (kind) {
             case "vip" -> "'portDefinitions':[{'port':0,'labels':{'VIP_0':'%s'}}]";
+            case "fixed" -> "'portDefinitions':[{'port':0,'labels':{'SLIPWAY_NAMES':'%s'}}]";
             case "task" -> "'labels':{'vip_PORT0':'%s'}";
             case "port" -> "'portDefinitions':[{'port':%s}],'labels':{'HAPROXY_0_GROUP':'external'}";
             case "path" -> "'labels':{'HAPROXY_0_VHOST':'bank.example','HAPROXY_0_PATH':'%s'}";
@@ -289,5 +290,12 @@ class NameGuardTest {
         app("/shop/new", kind, value).labels().forEach(pod.putObject("labels")::put);
         assertThatThrownBy(() -> guard.check(ANN, root, with(PodJson.read(pod)), true))
                 .hasMessageContaining(why);
+    }
+
+    @Test
+    void theDomainOfFixedNamesHasOneOwner() {
+        allowed("fixed", "node:9042");
+        root = with(app("/shopnew", "fixed", "broker:9092"));
+        refused("fixed", "node:9042", "is taken by /shopnew");
     }
 }

@@ -146,7 +146,8 @@ public final class EndpointViews {
                                         ? Endpoint.State.STANDBY
                                         : one.state(),
                                 (int) Math.max(1, Math.round(weight)),
-                                one.containers()))
+                                one.containers(),
+                                one.index()))
                         .toList());
     }
 
@@ -172,7 +173,8 @@ public final class EndpointViews {
                 run.ports(),
                 state(app, instance, run),
                 Endpoint.WEIGHT,
-                containers);
+                containers,
+                instance.index());
     }
 
     private static Endpoint.State state(RunSpec app, Instance instance, Run run) {

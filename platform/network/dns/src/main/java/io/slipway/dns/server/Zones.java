@@ -28,6 +28,8 @@ final class Zones {
             name.equals("ready") ? List.of(new Answer.Address("127.0.0.1")) : List.of(),
             Map.of()));
 
+    private static final Found UNKNOWN = new Found(false, List.of(), Map.of());
+
     private final Names tasks;
     private final VipNames vips;
     private final Clock clock;
@@ -51,12 +53,29 @@ final class Zones {
     Authority of(Name name, boolean localClient) {
         Name origin = originIn(TASKS, name);
         if (origin != null) {
-            return new Authority(origin, tasks, clock);
+            return new Authority(
+                    origin,
+                    origin.getLabelString(0).equals("autoip")
+                            ? tasksOr(localClient ? vips.local() : vips.remote())
+                            : tasks,
+                    clock);
         } else if (name.subdomain(PROBE)) {
             return new Authority(PROBE, READY, clock);
         }
         origin = originIn(VIPS, name);
         return origin == null ? null : new Authority(origin, localClient ? vips.local() : vips.remote(), clock);
+    }
+
+    /** The nodes of data services have their names among those of tasks, but a fixed port needs a virtual IP. */
+    private Names tasksOr(Names virtual) {
+        return name -> name.endsWith(".marathon")
+                ? tasks.find(name)
+                : virtual.find(name)
+                        .exceptionally(noTable -> UNKNOWN)
+                        .thenCompose(vip -> vip.exists()
+                                ? tasks.find(name)
+                                        .handle((task, failure) -> failure == null && task.exists() ? task : vip)
+                                : tasks.find(name));
     }
 
     private static @Nullable Name originIn(List<Name> zones, Name name) {

@@ -288,7 +288,7 @@ class DnsServerTest {
 
     private static Names onlyWeb(String address) {
         return name -> CompletableFuture.completedFuture(
-                name.equals("web.marathon")
+                name.matches("web\\.(marathon|kafka)")
                         ? new Found(true, List.of(new Answer.Address(address)), Map.of())
                         : new Found(false, List.of(), Map.of()));
     }
@@ -303,6 +303,10 @@ class DnsServerTest {
                 .hasSize(3);
         assertThat(data(udp("few.marathon.agentip.dcos.thisdcos.global", Type.A), Section.ANSWER))
                 .isNotEmpty();
+        assertThat(data(udp("web.kafka.autoip.dcos.thisdcos.directory", Type.A), Section.ANSWER))
+                .containsExactly("127.1.2.3");
+        assertThat(udp("web.marathon.autoip.dcos.thisdcos.directory", Type.A).getRcode())
+                .isEqualTo(Rcode.NXDOMAIN);
         assertThat(data(udp("ready.spartan", Type.A), Section.ANSWER)).containsExactly("127.0.0.1");
         Message unknown = udp("few.marathon.l4lb.thisdcos.directory", Type.A);
         assertThat(unknown.getRcode()).isEqualTo(Rcode.NXDOMAIN);

@@ -55,6 +55,7 @@ final class Claims {
                 claims.add(new Claim(task.owner(), task.framework(), label.name(), label.protocol(), backend));
             }
         }
+        apps.values().forEach(app -> claims.addAll(FixedClaims.of(app, zone::addresses)));
         return claims;
     }
 

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The virtual IPs of a master: the table, while it leads, and its own data path. Thread-safe. */
 public final class ClusterVips {
@@ -125,6 +126,12 @@ public final class ClusterVips {
                 Claims.of(input.zone(), input.apps(), stopping(before, input.draining())),
                 nodes,
                 backend -> !complete && !input.heard().contains(backend.ip()));
+        next = new VipTable(
+                next.vips(),
+                Stream.concat(
+                                next.problems().stream(),
+                                input.apps().values().stream().flatMap(app -> FixedClaims.problems(app.app())))
+                        .toList());
         changes.publish(next);
         next.problems().stream()
                 .filter(problem -> !before.problems().contains(problem))
