@@ -43,8 +43,10 @@ final class ServiceEndpoints extends NodeCall {
             terminal().line(addresses(all.get(endpoint)));
             return;
         }
-        Table table = new Table("ENDPOINT", "ADDRESSES");
-        all.fields().forEach((name, json) -> table.row(name, addresses(json)));
+        Table table = new Table("ENDPOINT", "ADDRESSES", "FIXED NAME");
+        all.fields()
+                .forEach((name, json) -> table.row(
+                        name, addresses(json), String.join(",", json.get("vips").texts())));
         table.print(terminal());
     }
 

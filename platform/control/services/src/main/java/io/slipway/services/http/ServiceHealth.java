@@ -3,7 +3,6 @@ package io.slipway.services.http;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.json.Json;
-import io.slipway.services.plan.Reply;
 import io.slipway.services.plan.ServiceSpec;
 import io.slipway.services.plan.ServiceState;
 import java.util.ArrayList;
@@ -19,17 +18,6 @@ final class ServiceHealth {
     private static final int FAILED = 500;
 
     private ServiceHealth() {}
-
-    /** The warnings in the report of a node, {@code {"warnings":["..."]}}; none if it has no such report. */
-    static List<String> warnings(Reply report) {
-        List<String> warnings = new ArrayList<>();
-        if (report instanceof Reply.Answer answer
-                && answer.yes()
-                && !answer.reason().isEmpty()) {
-            Json.parse(answer.reason()).path("warnings").forEach(warning -> warnings.add(warning.asText()));
-        }
-        return warnings;
-    }
 
     /**
      * The health.

@@ -4,6 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.json.Json;
+import io.slipway.marathonapi.FixedName;
+import io.slipway.marathonapi.NameUse;
+import io.slipway.marathonapi.PortRequest;
+import io.slipway.marathonapi.RunSpec;
+import io.slipway.marathonapi.VipLabel;
 import io.slipway.services.plan.ServiceSpec;
 import io.slipway.services.plan.ServiceState;
 import java.util.ArrayList;
@@ -86,7 +91,7 @@ final class ServiceJson {
     }
 
     /** The addresses of a port; empty if no node has one of this name. */
-    static Optional<JsonNode> endpoint(ServiceState state, String port) {
+    static Optional<JsonNode> endpoint(ServiceState state, RunSpec app, String port) {
         List<String> addresses = new ArrayList<>();
         boolean known = false;
         for (ServiceState.Node node : state.nodes()) {
@@ -99,6 +104,39 @@ final class ServiceJson {
         ObjectNode json = Json.object();
         json.set("address", Json.texts(addresses));
         json.set("dns", Json.texts(addresses));
+        addNames(json, state, app, port);
         return known ? Optional.of(json) : Optional.empty();
+    }
+
+    /** The names of a port, and those of another one whose shared name is that of this port. */
+    private static void addNames(ObjectNode json, ServiceState state, RunSpec app, String endpoint) {
+        List<String> shared = new ArrayList<>();
+        for (PortRequest port : app.portRequests()) {
+            List<FixedName> names = FixedName.in(port.labels()).stream()
+                    .filter(name -> name.problem(app.id()).isEmpty())
+                    .toList();
+            if (!endpoint.equals(port.name())
+                    && names.stream().noneMatch(name -> name.text().startsWith(endpoint + ":"))) {
+                continue;
+            }
+            names.stream().filter(name -> !name.isPerInstance()).forEach(name -> shared.add(name.address(app.id(), 0)));
+            names.stream()
+                    .filter(FixedName::isPerInstance)
+                    .findFirst()
+                    .ifPresent(name -> json.set(
+                            "names",
+                            Json.texts(state.indexes().stream()
+                                    .map(index -> name.address(app.id(), index))
+                                    .toList())));
+            for (NameUse use : NameUse.vipsOfPort(port.labels())) {
+                VipLabel label = VipLabel.parse(use.text());
+                shared.add(use.name().value()
+                        + (label.isAddress() ? ":" : ".marathon.l4lb.thisdcos.directory:")
+                        + label.port());
+            }
+        }
+        if (!shared.isEmpty()) {
+            json.put("vip", shared.get(0)).set("vips", Json.texts(shared));
+        }
     }
 }

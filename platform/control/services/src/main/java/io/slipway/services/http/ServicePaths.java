@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ServicePaths {
     private static final Pattern PATH = Pattern.compile(
-            "/+service/+(.+)" + "(/v1/(?:plans|pod|hosts|endpoints|configurations|show|health|debug|state)(?:/.*)?"
+            "/+service/+(.+)"
+                    + "(/v1/(?:plans|pod|hosts|endpoints|configurations|show|health|debug|state|topics|brokers)(?:/.*)?"
                     + "|/v2/debug/offers)",
             Pattern.DOTALL);
 

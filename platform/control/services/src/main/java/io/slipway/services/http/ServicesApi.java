@@ -91,9 +91,10 @@ public final class ServicesApi implements HttpHandler {
         get("/endpoints", (service, at) -> done(json(200, ServiceJson.endpoints(service.state()))));
         get(
                 "/endpoints/{name}",
-                (service, at) -> done(ServiceJson.endpoint(service.state(), at.get("name"))
-                        .map(json -> json(200, json))
-                        .orElseGet(ServicesApi::notFound)));
+                (service, at) -> done(
+                        ServiceJson.endpoint(service.state(), service.view().app(), at.get("name"))
+                                .map(json -> json(200, json))
+                                .orElseGet(ServicesApi::notFound)));
         StateRoutes stored = new StateRoutes(engine);
         get("/state/frameworkId", (service, at) -> stored.frameworkId(service));
         get("/state/properties", (service, at) -> stored.properties(service));
@@ -112,6 +113,9 @@ public final class ServicesApi implements HttpHandler {
                 (request, at) -> service(at).thenApply(service -> json(200, ServiceJson.offers(service.state()))));
         get("/health", (service, at) -> health(service));
         router.on("GET", APP + "/show/{report}", this::report);
+        get("/brokers", (service, at) -> report(service, "broker-ids", ""));
+        get("/topics", (service, at) -> report(service, "topic-names", ""));
+        get("/topics/{topic}", (service, at) -> topic(service, at.get("topic")));
         get("/configurations", (service, at) -> configurationIds(service.view().versions()));
         get(
                 "/configurations/targetId",
@@ -208,7 +212,7 @@ public final class ServicesApi implements HttpHandler {
                             service.spec(),
                             service.state(),
                             plans.stream().map(PlanJson::write).toList(),
-                            ServiceHealth.warnings(warnings));
+                            warnings.warnings().orElse(List.of()));
                     return json(json.path("value").asInt(), json);
                 });
     }
@@ -365,18 +369,27 @@ public final class ServicesApi implements HttpHandler {
             return done(notFound());
         }
         String query = request.query().written().replaceFirst("^[?]", "");
-        return service(at)
-                .thenCompose(service -> engine.report(service.state(), name, query))
-                .thenApply(reply -> {
-                    if (reply instanceof Reply.Answer answer) {
-                        return answer.reason().isEmpty()
-                                ? notFound()
-                                : answer.yes()
-                                        ? HttpResponse.json(200, answer.reason())
-                                        : HttpResponse.message(400, answer.reason());
-                    }
-                    return HttpResponse.message(503, "no node answers: " + ((Reply.Unreachable) reply).reason());
-                });
+        return service(at).thenCompose(service -> report(service, name, query));
+    }
+
+    /** A topic as the Kafka of DC/OS describes it. */
+    private CompletionStage<HttpResponse> topic(Service service, String topic) {
+        return topic.matches("[A-Za-z0-9._-]{1,249}")
+                ? report(service, "topic-state", "topic=" + topic)
+                : done(notFound());
+    }
+
+    private CompletionStage<HttpResponse> report(Service service, String name, String query) {
+        return engine.report(service.state(), name, query).thenApply(reply -> {
+            if (reply instanceof Reply.Answer answer) {
+                return answer.reason().isEmpty()
+                        ? notFound()
+                        : answer.yes()
+                                ? HttpResponse.json(200, answer.reason())
+                                : HttpResponse.message(400, answer.reason());
+            }
+            return HttpResponse.message(503, "no node answers: " + ((Reply.Unreachable) reply).reason());
+        });
     }
 
     /** What a node has to do; its parameters are in the record, not in the request that names the step. */

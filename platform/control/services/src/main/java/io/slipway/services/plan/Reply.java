@@ -1,5 +1,10 @@
 package io.slipway.services.plan;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.json.Json;
+import java.util.List;
+import java.util.Optional;
+
 /** The latest reply to a {@link Request}. */
 public sealed interface Reply {
     /**
@@ -32,5 +37,16 @@ public sealed interface Reply {
         COMPLETE,
         /** It has failed, or the node refuses it. */
         FAILED
+    }
+
+    /** The texts of a report {@code {"warnings":["..."]}}; empty if the node has given none. */
+    default Optional<List<String>> warnings() {
+        return this instanceof Answer answer && answer.yes() && !answer.reason().isEmpty()
+                ? Optional.of(Json.parse(answer.reason())
+                        .path("warnings")
+                        .valueStream()
+                        .map(JsonNode::asText)
+                        .toList())
+                : Optional.empty();
     }
 }

@@ -34,6 +34,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,6 +64,7 @@ public final class PlanEngine {
     private final Map<String, Session> sessions = new HashMap<>();
     private final ChangedServices changed;
     private final LostNodeWatch lost;
+    private final WarningWatch warnings;
     private final NodePauses pauses;
     private final HostGates gates;
     /** Why updates do not start, by app. */
@@ -102,6 +104,7 @@ public final class PlanEngine {
                 events,
                 apps,
                 app -> core.find(app, ServiceSpec.REPLACE).map(PlanRun::startedAt));
+        this.warnings = new WarningWatch(this, apps);
         this.shell = new Shell<>(loop, log, LOG_NAME, core, effect -> {}, new Role());
     }
 
@@ -305,10 +308,11 @@ public final class PlanEngine {
         sessions.keySet()
                 .removeIf(id -> active.stream().noneMatch(run -> run.id().equals(id)));
         active.forEach(run -> read(run, session(run)));
+        warnings.tick(loop.clock().nanoTime());
         health = UNIT.reporting(
-                active.stream()
-                        .map(this::view)
-                        .flatMap(view -> view.needsPerson().stream())
+                Stream.concat(
+                                warnings.problems(),
+                                active.stream().map(this::view).flatMap(view -> view.needsPerson().stream()))
                         .toList(),
                 "active plans: " + active.size());
         findUpdates();
@@ -469,6 +473,7 @@ public final class PlanEngine {
         sessions.clear();
         obstacles.clear();
         lost.end();
+        warnings.end();
         if (timer != null) {
             timer.cancel();
             timer = null;

@@ -67,6 +67,7 @@ public final class FakeService implements SchedulerView {
 
     String deployment = "";
     boolean questions = true;
+    boolean watched;
     boolean deleted;
     boolean failing;
     int requests;
@@ -111,7 +112,7 @@ public final class FakeService implements SchedulerView {
     private AppDefinition definition() {
         return AppDefinition.of(PathId.absolute("/db"))
                 .instances(size)
-                .labels(Map.of("SLIPWAY_SERVICE_PLANS", label))
+                .labels(Map.of("SLIPWAY_SERVICE_PLANS", label, "SLIPWAY_SERVICE_WARNINGS", String.valueOf(watched)))
                 .container(new Container(
                         Container.Type.MESOS,
                         null,
