@@ -44,6 +44,20 @@
             <version>${version.aws}</version>
         </dependency>
         <dependency>
+            <!-- A part of Cassandra, which is fetched beside this jar. -->
+            <groupId>org.apache.cassandra</groupId>
+            <artifactId>cassandra-driver-core</artifactId>
+            <version>3.12.1</version>
+            <classifier>shaded</classifier>
+            <scope>provided</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
             <groupId>io.slipway</groupId>
             <artifactId>slipway-testing</artifactId>
             <scope>test</scope>

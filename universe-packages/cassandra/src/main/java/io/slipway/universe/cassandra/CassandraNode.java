@@ -8,10 +8,12 @@ import io.slipway.universe.cassandra.beans.CassandraException;
 import io.slipway.universe.cassandra.beans.MBeans;
 import io.slipway.universe.cassandra.beans.Tables;
 import io.slipway.universe.cassandra.cluster.Peers;
+import io.slipway.universe.cassandra.shell.CqlShell;
 import io.slipway.universe.discovery.AppState;
 import io.slipway.universe.discovery.Discovery;
 import io.slipway.universe.discovery.DiscoveryException;
 import io.slipway.universe.discovery.TaskSettings;
+import io.slipway.universe.discovery.console.ConsoleServer;
 import io.slipway.universe.discovery.health.HealthServer;
 import io.slipway.universe.discovery.operation.NodeOperation;
 import io.slipway.universe.discovery.operation.OperationServer;
@@ -19,6 +21,7 @@ import io.slipway.universe.discovery.shutdown.GracefulShutdown;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationTargetException;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -65,6 +68,8 @@ public final class CassandraNode {
             Map<String, NodeOperation> operations =
                     new NodeOperations(cassandra.storage(), peers, probe, data).all(node, environment);
             OperationServer.serve(server, environment, node.appId(), node.index(), operations);
+            InetSocketAddress cql = new InetSocketAddress(address, node.cqlPort());
+            ConsoleServer.start((arguments, in, out, err) -> CqlShell.run(cql, arguments, in, out, err));
             GracefulShutdown.onSigterm(
                     environment, node.appId(), node.index(), new NodeDecommission(cassandra, peers, data));
             Housekeeping housekeeping = new Housekeeping(

@@ -5,6 +5,7 @@ import io.slipway.runtime.loop.Daemons;
 import io.slipway.runtime.time.Clock;
 import io.slipway.universe.discovery.Discovery;
 import io.slipway.universe.discovery.DiscoveryException;
+import io.slipway.universe.discovery.console.ConsoleServer;
 import io.slipway.universe.discovery.health.HealthServer;
 import io.slipway.universe.discovery.operation.NodeOperation;
 import io.slipway.universe.discovery.operation.OnceServing;
@@ -12,6 +13,7 @@ import io.slipway.universe.discovery.operation.OperationServer;
 import io.slipway.universe.discovery.shutdown.GracefulShutdown;
 import io.slipway.universe.kafka.access.BrokerConnection;
 import io.slipway.universe.kafka.access.CredentialFilter;
+import io.slipway.universe.kafka.console.TopicConsole;
 import io.slipway.universe.kafka.disk.DiskGuard;
 import io.slipway.universe.kafka.disk.DiskLimits;
 import io.slipway.universe.kafka.operation.KafkaOperations;
@@ -104,6 +106,7 @@ public final class KafkaNode {
         });
         format(node, access, file);
         member.keep();
+        ConsoleServer.start(new TopicConsole(broker));
         new DiskGuard(broker, node.index(), LOGS, disk, Clock.system(), System.out).start(probe::hasServed);
         return access.arguments(CONFIGURATION);
     }

@@ -1,13 +1,18 @@
 package io.slipway.universe.kafka;
 
+import io.slipway.runtime.text.DnsLabels;
 import io.slipway.universe.kafka.access.Security;
 import io.slipway.universe.kafka.quorum.Quorum;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
 
 /** Renders {@code server.properties} of one node. */
 final class ServerProperties {
     private static final int MEBIBYTE = 1 << 20;
+    private static final Pattern OWN_LISTENERS =
+            Pattern.compile("(?m)^\\s*(listeners|advertised\\.listeners|listener\\.security\\.protocol\\.map)[\\s=:]");
 
     private ServerProperties() {}
 
@@ -25,12 +30,15 @@ final class ServerProperties {
         lines.add("process.roles=" + (quorum.controller() ? "broker,controller" : "broker"));
         lines.add("node.id=" + node.index());
         lines.add(quorum.property());
-        lines.add("listeners=" + client + (quorum.controller() ? "," + controller : ""));
-        lines.add("advertised.listeners=" + client);
+        boolean named =
+                node.namedPort() > 0 && !OWN_LISTENERS.matcher(node.more()).find();
+        lines.add("listeners=" + client + (named ? ",NAMED://" + node.host() + ":" + node.namedPort() : "")
+                + (quorum.controller() ? "," + controller : ""));
+        lines.add("advertised.listeners=" + client + (named ? ",NAMED://" + namedAddress(node) : ""));
         lines.add("controller.listener.names=CONTROLLER");
         lines.add("inter.broker.listener.name=" + security.protocol());
         lines.add("listener.security.protocol.map=" + security.protocol() + ":" + security.protocol() + ",CONTROLLER:"
-                + security.protocol());
+                + security.protocol() + (named ? ",NAMED:" + security.protocol() : ""));
         lines.add("broker.rack=" + rack);
         lines.add("replica.selector.class=org.apache.kafka.common.replica.RackAwareReplicaSelector");
         lines.add("log.dirs=" + logs);
@@ -51,9 +59,22 @@ final class ServerProperties {
         // Kafka's own default, 128 MiB, does not fit into a small heap.
         lines.add("log.cleaner.dedupe.buffer.size=" + Math.max(8, Math.min(128, node.heapMb() / 16)) * MEBIBYTE);
         lines.addAll(security.serverProperties());
+        String prefix = "listener.name." + security.protocol().toLowerCase(Locale.ROOT) + ".";
+        if (named && node.more().contains(prefix)) {
+            // What the user demands of clients, such as certificates, holds at both ports.
+            lines.add(node.more().replace(prefix, "listener.name.named."));
+        }
         if (!node.more().isEmpty()) {
             lines.add(node.more());
         }
         return String.join("\n", lines) + "\n";
+    }
+
+    /** Where clients go after their first request. In a container, a loopback address would be the container itself. */
+    private static String namedAddress(NodeSettings node) {
+        return node.host().matches("localhost|127\\.[0-9.]+")
+                ? "kafka-" + node.index() + "-broker." + DnsLabels.label(node.appId(), DnsLabels.MAX)
+                        + ".autoip.dcos.thisdcos.directory:9092"
+                : node.host() + ":" + node.namedPort();
     }
 }

@@ -124,4 +124,28 @@ class ServerPropertiesTest {
                 .hasMessageContaining("PORT_CONTROLLER")
                 .hasMessageContaining("KAFKA_NODES is '0'");
     }
+
+    @Test
+    void clientsOfTheFixedNamesGetAddressesThatContainersReach() {
+        assertThat(rendered(node("PORT_NAMED", "31003", "MARATHON_APP_ID", "/data/log"))
+                        .getProperty("advertised.listeners"))
+                .endsWith(":31000,NAMED://kafka-0-broker.datalog.autoip.dcos.thisdcos.directory:9092");
+        assertThat(rendered(node("PORT_NAMED", "31003", "HOST", "10.0.0.4")))
+                .containsEntry("advertised.listeners", "PLAINTEXT://10.0.0.4:31000,NAMED://10.0.0.4:31003");
+    }
+
+    @Test
+    void theSecondPortRespectsTheUsersListeners() {
+        assertThat(rendered(node(
+                        "PORT_NAMED", "1", "KAFKA_SERVER_PROPERTIES", "listener.name.plaintext.max.connections=5")))
+                .containsEntry("listener.name.named.max.connections", "5")
+                .containsEntry("listener.name.plaintext.max.connections", "5");
+        assertThat(rendered(node(
+                                "PORT_NAMED",
+                                "1",
+                                "KAFKA_SERVER_PROPERTIES",
+                                "listener.security.protocol.map=PLAINTEXT:SSL"))
+                        .toString())
+                .doesNotContain("NAMED");
+    }
 }

@@ -6,16 +6,10 @@ import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.RawInput;
 import io.slipway.cli.terminal.Terminal;
 import io.slipway.client.App;
-import io.slipway.client.ClientException;
 import io.slipway.client.Task;
 import io.slipway.client.TaskCommand;
-import io.slipway.runtime.loop.Daemons;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.PrintStream;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -39,8 +33,6 @@ import picocli.CommandLine.Parameters;
             "  slipway app exec /db -- tar cz data >data.tar.gz"
         })
 final class AppExec extends ApiCommand {
-    private static final int PIECE_BYTES = 1 << 18;
-    private static final Duration INPUT_PAUSE = Duration.ofMillis(50);
     private static final List<String> SHELL =
             List.of("/bin/sh", "-c", "command -v bash >/dev/null && exec bash; exec sh");
 
@@ -97,10 +89,11 @@ final class AppExec extends ApiCommand {
                 TaskCommand running = start(chosen, Optional.of(new TaskCommand.Terminal(size.get(0), size.get(1))));
                 RawInput raw = RawInput.begin();
                 try (raw) {
-                    exitCode = follow(running, true);
+                    exitCode = new CommandStreams(context()).follow(running, true);
                 }
             } else {
-                exitCode = follow(start(chosen, Optional.empty()), interactive || command.isEmpty());
+                exitCode = new CommandStreams(context())
+                        .follow(start(chosen, Optional.empty()), interactive || command.isEmpty());
             }
         } catch (IOException e) {
             throw new CommandException(e.getMessage() + ".");
@@ -123,45 +116,5 @@ final class AppExec extends ApiCommand {
     private TaskCommand start(Task in, Optional<TaskCommand.Terminal> size) {
         List<String> words = command.isEmpty() ? SHELL : command;
         return user == null ? client().exec(in, words, size) : client().execAs(user, in, words, size);
-    }
-
-    /** The output is bytes, so it does not go through the terminal's writers. */
-    private int follow(TaskCommand running, boolean withInput) throws IOException {
-        Thread stop = new Thread(() -> stop(running), "stop-command");
-        Runtime.getRuntime().addShutdownHook(stop);
-        Daemons.start("input", () -> feed(running, withInput ? context().in() : InputStream.nullInputStream()));
-        return running.await((error, bytes) -> {
-            PrintStream stream = error ? System.err : System.out;
-            stream.write(bytes, 0, bytes.length);
-            if (stream.checkError()) {
-                throw new IOException("the output was closed, so the command is stopped");
-            }
-        });
-    }
-
-    private void feed(TaskCommand running, InputStream in) {
-        byte[] buffer = new byte[PIECE_BYTES];
-        try {
-            for (int got = 0; got >= 0; ) {
-                got = in.read(buffer);
-                byte[] piece = Arrays.copyOf(buffer, Math.max(0, got));
-                while (!running.offer(piece)) {
-                    context().pause().pause(INPUT_PAUSE);
-                }
-            }
-        } catch (IOException | ClientException e) {
-            if (!(e instanceof ClientException gone && gone.status() == 404)) {
-                terminal().note("slipway: stopping the command, because its input is incomplete: " + e.getMessage());
-                stop(running);
-            }
-        }
-    }
-
-    private static void stop(TaskCommand running) {
-        try {
-            running.stop();
-        } catch (ClientException e) {
-            return; // its agent stops it after a minute
-        }
     }
 }

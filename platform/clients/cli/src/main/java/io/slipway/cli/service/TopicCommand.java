@@ -6,11 +6,13 @@ import picocli.CommandLine.Command;
 @Command(
         name = "topic",
         customSynopsis = "slipway service SERVICE topic COMMAND",
-        description = "Shows, creates and changes the topics of a Kafka service.",
+        description = "Shows, creates, changes, writes and reads the topics of a Kafka service.",
         mixinStandardHelpOptions = true,
         subcommands = {
             TopicList.class,
             TopicDescribe.class,
+            TopicRecords.Produce.class,
+            TopicRecords.Consume.class,
             TopicChanges.Create.class,
             TopicChanges.Partitions.class,
             TopicChanges.Replicas.class,

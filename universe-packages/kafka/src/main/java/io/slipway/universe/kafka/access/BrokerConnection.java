@@ -36,6 +36,15 @@ public record BrokerConnection(String address, Map<String, String> security) {
         return settings;
     }
 
+    /** The settings of a producer or consumer, with its own ones. */
+    public Map<String, Object> clientSettings(String clientId, Map<String, Object> own) {
+        Map<String, Object> settings = new HashMap<>(security);
+        settings.put(AdminClientConfig.CLIENT_ID_CONFIG, clientId);
+        settings.put(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, address);
+        settings.putAll(own);
+        return settings;
+    }
+
     private Map<String, Object> settings(String clientId, int timeoutMs) {
         Map<String, Object> settings = new HashMap<>(security);
         settings.put(AdminClientConfig.CLIENT_ID_CONFIG, clientId);

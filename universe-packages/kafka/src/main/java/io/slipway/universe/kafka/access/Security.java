@@ -119,6 +119,8 @@ public final class Security {
             lines.add("sasl.mechanism.controller.protocol=SCRAM-SHA-256");
             lines.add(clients + ".sasl.enabled.mechanisms=SCRAM-SHA-512,SCRAM-SHA-256");
             lines.add(clients + ".scram-sha-512.sasl.jaas.config=" + LOGIN_MODULE + ";");
+            lines.add("listener.name.named.sasl.enabled.mechanisms=SCRAM-SHA-512");
+            lines.add("listener.name.named.scram-sha-512.sasl.jaas.config=" + LOGIN_MODULE + ";");
             lines.add(controllers + ".sasl.enabled.mechanisms=SCRAM-SHA-256");
             for (String listener : List.of(clients, controllers)) {
                 lines.add(listener + ".scram-sha-256.sasl.server.callback.handler.class=" + LOGIN_CLASS);

@@ -28,6 +28,9 @@ final class TopicReports {
     static Map<String, NodeOperation> of(KafkaAdmin admin) {
         return Map.of(
                 "show-topics", KafkaOperations.calling(admin, (client, parameters) -> all(client)),
+                "show-topic-names", KafkaOperations.calling(admin, (client, parameters) -> names(client)),
+                "show-topic-state", KafkaOperations.calling(admin, TopicReports::state),
+                "show-broker-ids", KafkaOperations.calling(admin, (client, parameters) -> brokers(client)),
                 "show-topic", KafkaOperations.calling(admin, TopicReports::one));
     }
 
@@ -109,5 +112,46 @@ final class TopicReports {
 
     private static Json ids(List<Node> nodes) {
         return Json.array(nodes.stream().map(node -> Json.of(node.id())).toList());
+    }
+
+    /** The answer to {@code GET /v1/topics} of the Kafka of DC/OS. */
+    private static String names(Admin admin) throws InterruptedException {
+        return Json.texts(get(admin.listTopics().names()).stream().sorted().toList())
+                .toString();
+    }
+
+    /** The same for {@code /v1/brokers}. */
+    private static String brokers(Admin admin) throws InterruptedException {
+        return Json.texts(get(admin.describeCluster().nodes()).stream()
+                        .map(Node::id)
+                        .sorted()
+                        .map(String::valueOf)
+                        .toList())
+                .toString();
+    }
+
+    /** The same for {@code /v1/topics/NAME}. */
+    private static String state(Admin admin, Map<String, String> parameters) throws InterruptedException {
+        String name = parameters.getOrDefault(TOPIC, "");
+        if (!get(admin.listTopics(new ListTopicsOptions().listInternal(true)).names())
+                .contains(name)) {
+            return ""; // not found
+        }
+        List<Json> partitions = Objects.requireNonNull(
+                        get(admin.describeTopics(List.of(name)).allTopicNames()).get(name))
+                .partitions()
+                .stream()
+                .map(one -> Json.object()
+                        .with(
+                                Integer.toString(one.partition()),
+                                Json.object()
+                                        .with(
+                                                "leader",
+                                                one.leader() == null
+                                                        ? -1
+                                                        : one.leader().id())
+                                        .with("isr", ids(one.isr()))))
+                .toList();
+        return Json.object().with("partitions", Json.array(partitions)).toString();
     }
 }
