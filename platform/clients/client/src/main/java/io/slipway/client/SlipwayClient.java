@@ -215,6 +215,11 @@ public final class SlipwayClient {
         return new StatefulService(api, name);
     }
 
+    /** The connectors of the Kafka Connect with this id. */
+    public Connectors connectors(String service) {
+        return new Connectors(api, service);
+    }
+
     /** The pool of Jenkins build agents at {@code /service/<name>}. */
     public AgentPool agentPool(String name) {
         return new AgentPool(api, name);

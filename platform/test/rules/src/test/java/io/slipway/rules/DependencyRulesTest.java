@@ -95,6 +95,7 @@ class DependencyRulesTest {
             may("universe.discovery", "client http runtime"),
             may("universe.framework", "framework placement http runtime resources " + API),
             may("universe.kafka", SERVICE_SDK),
+            may("universe.kafkaconnect", SERVICE_SDK),
             may("universe.cassandra", SERVICE_SDK),
             may("universe.edge", SERVICE_SDK),
             may("universe.controller", SERVICE_SDK),
@@ -334,9 +335,13 @@ class DependencyRulesTest {
         onlyIn("com.github.difflib..", "io.slipway.cli.deploy..");
         onlyIn("software.amazon..", "io.slipway.universe.cassandra..", "io.slipway.backups.store..");
         onlyIn("com.google.crypto..", "io.slipway.backups.file..");
-        onlyIn("org.apache.kafka..", "io.slipway.universe.kafka..", "io.slipway.pipeline.timeseries..");
+        onlyIn(
+                "org.apache.kafka..",
+                "io.slipway.universe.kafka..",
+                "io.slipway.universe.kafkaconnect..",
+                "io.slipway.pipeline.timeseries..");
         onlyIn("org.apache.spark..", "io.slipway.universe.sparkmanager..", "io.slipway.pipeline.batch..");
-        onlyIn("com.datastax..", "io.slipway.pipeline.timeseries..");
+        onlyIn("com.datastax..", "io.slipway.universe.cassandra.shell..", "io.slipway.pipeline.timeseries..");
         onlyIn("org.flywaydb..", "io.slipway.pipeline.timeseries..");
         onlyIn("io.micrometer..", "io.slipway.runtime.metrics..");
     }

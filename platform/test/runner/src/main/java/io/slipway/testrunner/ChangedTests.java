@@ -80,6 +80,7 @@ public final class ChangedTests {
         folders.put("universe-packages/", List.of("system", "services", "jenkins"));
         folders.put("universe-packages/jenkins/agents/", List.of("jenkins"));
         folders.put("universe-packages/jenkins/controller/", List.of("jenkins"));
+        folders.put("universe-packages/kafka-connect/", List.of("services"));
         folders.put("universe-packages/kafka/", List.of("services"));
         folders.put("universe-packages/cassandra/", List.of("services"));
         folders.put("universe-packages/checks/", List.of("services"));

@@ -192,4 +192,18 @@ final class TlsCluster implements AutoCloseable {
         processes.forEach(RoleProcess::close);
         TaskProcesses.endAllBelow(folder);
     }
+
+    /** A shell of the first admin. */
+    TypedCommands shell() {
+        cli("cluster", "list");
+        return new TypedCommands(
+                folder,
+                Map.of(
+                        "SLIPWAY_CONFIG",
+                        folder.resolve("client").toString(),
+                        "SLIPWAY_URL",
+                        door().toString(),
+                        "SLIPWAY_TOKEN",
+                        login));
+    }
 }

@@ -181,6 +181,8 @@ class PackageSourcesTest {
         "kafka,      {'kafka':{'num-partitions':10001}}, num-partitions",
         "kafka,      {'kafka':{'server-properties':'log.retention.bytes=10GB'}}, whole numbers",
         "kafka,      {'kafka':{'server-properties':'a=b\\ncompression.type'}}, server-properties",
+        "kafka-connect, {'plugins':[{'name':'a'}]}, plugins",
+        "kafka-connect, {'plugins':[{'name':'a';'maven':'debezium'}]}, group:artifact:version",
         "cassandra,  {'node':{'heap':2048}},     heap",
         "cassandra,  {'backup':{'location':'s3://B'}}, location",
         "cassandra,  {'node':{'heap':64}},       heap",
@@ -210,5 +212,22 @@ class PackageSourcesTest {
         assertThat(accepted(json))
                 .anySatisfy(app ->
                         assertThat(String.valueOf(app.cmd())).contains("Endpoints /" + below + " broker --wait"));
+    }
+
+    @Test
+    void eachPluginOfConnectHasItsOwnFolder() throws IOException {
+        ObjectNode json = PackageSource.named("kafka-connect")
+                .render("{'plugins':[{'name':'a','maven':'g:a:1'},{'name':'b','zip':'https://example.com/b'}]}");
+
+        accepted(json);
+        assertThat(json.findValuesAsText("destPath")).startsWith("plugins/a", "plugins/b/plugin.zip");
+    }
+
+    /** {@code dcos service log} finds the app by this label. */
+    @ParameterizedTest
+    @ValueSource(strings = {"kafka", "cassandra"})
+    void dataServicesHaveTheirNameAsInDcos(String name) throws IOException {
+        assertThat(accepted(PackageSource.named(name).render(null)).get(0).labels())
+                .containsEntry("DCOS_PACKAGE_FRAMEWORK_NAME", name);
     }
 }

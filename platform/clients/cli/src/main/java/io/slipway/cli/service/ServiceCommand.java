@@ -22,6 +22,7 @@ import picocli.CommandLine.Parameters;
             ServiceControllers.class,
             ServiceTasks.class,
             TopicCommand.class,
+            ConnectorCommand.class,
             UserCommand.class
         },
         footer = {

@@ -33,6 +33,7 @@ record Workload(PathId path, String kind, Origin origin, List<Wish> wishes) {
                 "jenkins",
                 "jenkins-agents",
                 "kafka",
+                "kafka-connect",
                 "kairosdb",
                 "monitoring",
                 "registry",
