@@ -3,6 +3,7 @@ package io.slipway.agent;
 import io.slipway.agent.check.NetworkProber;
 import io.slipway.agent.checkpoint.Checkpoints;
 import io.slipway.agent.cleanup.DiskCleanup;
+import io.slipway.agent.container.docker.SharedGateway;
 import io.slipway.agent.container.process.NodeFolders;
 import io.slipway.agent.exec.ExecSessions;
 import io.slipway.agent.executor.ExecutorPort;
@@ -174,17 +175,18 @@ public final class Agent {
             AgentGateway gateway,
             TaskFetcher fetcher,
             Map<String, String> environment) {
-        return start(config, context, gateway, fetcher, environment, NodeFolders.NONE);
+        return start(config, context, gateway, fetcher, environment, NodeFolders.NONE, Optional.empty());
     }
 
-    /** The same for an agent whose node has more folders than the work folder. */
+    /** The same for an agent whose node has more folders than the work folder, and perhaps a gateway for names. */
     public static Agent start(
             AgentConfig config,
             ComponentContext context,
             AgentGateway gateway,
             TaskFetcher fetcher,
             Map<String, String> environment,
-            NodeFolders node) {
+            NodeFolders node,
+            Optional<SharedGateway> names) {
         EventLoop loop = context.loop();
         WorkFolder work = WorkFolder.open(config.work());
         WorkerThreads threads = WorkerThreads.start(config.hostname());
@@ -210,7 +212,7 @@ public final class Agent {
             TaskServices services = new TaskServices(
                     loop,
                     threads.retrying(loop),
-                    containers.open(work.name(), logs.outputs(), loop, threads.executor()),
+                    containers.open(work.name(), logs.outputs(), loop, threads.executor(), names),
                     fetcher,
                     checkpoints,
                     new Sandboxes(config.work()),

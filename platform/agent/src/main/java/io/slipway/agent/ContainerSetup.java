@@ -5,6 +5,7 @@ import io.slipway.agent.container.Containerizers;
 import io.slipway.agent.container.docker.DockerContainerizer;
 import io.slipway.agent.container.docker.DockerSettings;
 import io.slipway.agent.container.docker.EngineSockets;
+import io.slipway.agent.container.docker.SharedGateway;
 import io.slipway.agent.container.process.NodeFolders;
 import io.slipway.agent.container.process.ProcessContainerizer;
 import io.slipway.agent.container.process.ProcessSettings;
@@ -21,6 +22,7 @@ import io.slipway.runtime.loop.EventLoop;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -69,7 +71,9 @@ record ContainerSetup(
      *
      * @param name of the agent; unique on the machine
      */
-    Containerizers open(String name, TaskOutputs outputs, EventLoop loop, Executor blocking) throws IOException {
+    Containerizers open(
+            String name, TaskOutputs outputs, EventLoop loop, Executor blocking, Optional<SharedGateway> gateway)
+            throws IOException {
         AgentConfig.Containment containment = config.containers();
         ProcessSettings settings = new ProcessSettings(
                 config.work(),
@@ -102,6 +106,6 @@ record ContainerSetup(
                 ContainerKind.PROCESS,
                 processes,
                 ContainerKind.DOCKER,
-                new DockerContainerizer(docker, loop, processes, outputs)));
+                new DockerContainerizer(docker, loop, processes, outputs, gateway)));
     }
 }

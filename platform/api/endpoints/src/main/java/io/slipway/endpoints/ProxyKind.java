@@ -36,8 +36,7 @@ public enum ProxyKind {
         if (app.labels().containsKey("DCOS_SERVICE_NAME")) {
             kinds.add(FRONT_DOOR);
         }
-        if (app.portRequests().stream()
-                .anyMatch(port -> !VipLabel.in(port.labels()).isEmpty())) {
+        if (app.portRequests().stream().anyMatch(port -> !VipLabel.of(app, port).isEmpty())) {
             kinds.add(VIP);
         }
         if (app.isBalanced()) {

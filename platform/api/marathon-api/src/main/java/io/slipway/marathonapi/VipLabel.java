@@ -1,5 +1,6 @@
 package io.slipway.marathonapi;
 
+import io.slipway.runtime.text.ShortNames;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -12,6 +13,9 @@ import java.util.stream.Stream;
  * @param target a name, or an IPv4 address
  */
 public record VipLabel(String target, int port) {
+    /** Begins a value whose name is a {@link ShortNames short name}. */
+    public static final String IN_GROUP = "group:";
+
     private static final int PORT_MAX = 65_535;
     private static final int OCTET_MAX = 255;
     private static final Pattern FORM = Pattern.compile("(.+):([0-9]{1,5})");
@@ -26,6 +30,21 @@ public record VipLabel(String target, int port) {
                 .map(Map.Entry::getValue)
                 .sorted()
                 .toList();
+    }
+
+    /** All that a port of a definition asks for: by its labels, and as a mapped port of a container. */
+    public static List<String> of(RunSpec spec, PortRequest port) {
+        Integer inside = port.containerPort();
+        return inside == null || inside == 0 || port.hostPort() == null || spec.usesHostNetwork()
+                ? in(port.labels())
+                : Stream.concat(in(port.labels()).stream(), shortNames(spec.id(), spec.labels(), inside))
+                        .toList();
+    }
+
+    /** The values that give a port the short names of the app or pod with these labels. */
+    public static Stream<String> shortNames(PathId id, Map<String, String> labels, int port) {
+        return ShortNames.of(id.toString(), labels.get(ShortNames.LABEL)).stream()
+                .map(name -> IN_GROUP + name + ":" + port);
     }
 
     /** @throws IllegalArgumentException says what is wrong */

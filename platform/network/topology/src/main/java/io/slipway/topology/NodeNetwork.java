@@ -16,8 +16,10 @@ import io.slipway.routing.TrafficReporter;
 import io.slipway.runtime.health.UnitHealth;
 import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.lifecycle.Closers;
+import io.slipway.runtime.text.ShortNames;
 import io.slipway.runtime.time.Clock;
 import io.slipway.topology.names.NodeDns;
+import io.slipway.topology.names.TaskLabels;
 import io.slipway.vips.NodeVips;
 import io.slipway.vips.VipsApi;
 import io.slipway.vips.copy.VipCopy;
@@ -61,7 +63,8 @@ public final class NodeNetwork implements AutoCloseable {
                 vips::isUsed,
                 tasks -> vips().traffic(tasks).join());
         closers.add("reports on virtual IPs", TrafficReporter.start(source, masters));
-        VipNames vipNames = new VipNames(names(vips, vips::localAddress), names(vips, Vip::address));
+        VipNames vipNames = new VipNames(
+                orTasks(names(vips, vips::localAddress), names), orTasks(names(vips, Vip::address), names));
         dns = closers.add("DNS", new NodeDns(config.dns(), names, vipNames, clock));
     }
 
@@ -73,6 +76,19 @@ public final class NodeNetwork implements AutoCloseable {
     /** Its DNS server. */
     public NodeDns dns() {
         return dns;
+    }
+
+    /**
+     * A short name without a virtual IP leads to the agents of its app, which suits one on the host's network. The names
+     * of tasks may be unknown for a while; a failure would then end the client's search for any name without a dot.
+     */
+    private static Names orTasks(Names vips, Names tasks) {
+        return name -> vips.find(name)
+                .thenCompose(found -> found.answers().isEmpty() && name.endsWith(ShortNames.SUFFIX)
+                        ? tasks.find(name.substring(0, name.lastIndexOf('.') + 1) + TaskLabels.MARATHON)
+                                .thenApply(app -> app.answers().isEmpty() ? found : app)
+                                .exceptionally(failure -> found)
+                        : CompletableFuture.completedFuture(found));
     }
 
     private static Names names(NodeVips vips, Function<Vip, String> address) {

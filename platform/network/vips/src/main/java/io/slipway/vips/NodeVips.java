@@ -17,6 +17,7 @@ import io.slipway.vips.table.Usage;
 import io.slipway.vips.table.Vip;
 import io.slipway.vips.table.VipTable;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,8 +57,9 @@ public final class NodeVips implements AutoCloseable {
     private volatile Mode mode;
     private volatile UnitHealth health = UNIT.well("no virtual IPs are known yet");
 
+    private volatile @Nullable DataPath path;
+
     // Owned by the worker.
-    private @Nullable DataPath path;
     private VipTable saved = VipTable.EMPTY;
     private VipTable carried = VipTable.EMPTY;
     private String whyProxy = "";
@@ -133,6 +135,11 @@ public final class NodeVips implements AutoCloseable {
     /** The address for clients on this machine. */
     public String localAddress(Vip vip) {
         return mode == Mode.PROXY ? vip.localAddress() : vip.address();
+    }
+
+    /** See {@link DataPath#entrance}. Blocks. */
+    public Optional<InetSocketAddress> entrance(Vip vip) {
+        return Optional.ofNullable(path).flatMap(present -> present.entrance(vip));
     }
 
     private void apply(@Nullable VipTable table, boolean again) {

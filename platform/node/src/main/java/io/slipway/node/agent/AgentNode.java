@@ -18,6 +18,7 @@ import io.slipway.output.NestedContainers;
 import io.slipway.runtime.time.Clock;
 import io.slipway.topology.NodeNetwork;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -69,7 +70,8 @@ public final class AgentNode implements Node {
                 events,
                 loop -> ports.connectToMasters(loop, running),
                 ports.taskUrl(),
-                settings.stopTasks());
+                settings.stopTasks(),
+                Optional.empty());
         Agent agent = agents.agents().get(0);
         running.complete(agent);
         NodeNetwork.Config config = new NodeNetwork.Config(

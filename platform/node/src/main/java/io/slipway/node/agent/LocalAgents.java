@@ -3,6 +3,7 @@ package io.slipway.node.agent;
 import io.slipway.agent.Agent;
 import io.slipway.agent.AgentConfig;
 import io.slipway.agent.AgentException;
+import io.slipway.agent.container.docker.SharedGateway;
 import io.slipway.agent.container.process.NodeFolders;
 import io.slipway.agent.fetch.ArtifactsTaskFetcher;
 import io.slipway.artifacts.Fetcher;
@@ -55,6 +56,7 @@ public record LocalAgents(List<Agent> agents) {
      * @param gateway creates an agent's connection to the master, on the agent's event loop
      * @param frontDoor where tasks reach the masters' API
      * @param stopTasks whether tasks are stopped with the process
+     * @param names through which containers reach a cluster on loopback
      */
     public static LocalAgents start(
             ProcessContext process,
@@ -65,7 +67,8 @@ public record LocalAgents(List<Agent> agents) {
             EventLog events,
             Function<EventLoop, AgentGateway> gateway,
             URI frontDoor,
-            boolean stopTasks) {
+            boolean stopTasks,
+            Optional<SharedGateway> names) {
         Closers closers = process.closers();
         Fetcher fetcher = closers.add(
                 "fetcher",
@@ -94,7 +97,8 @@ public record LocalAgents(List<Agent> agents) {
                     gateway.apply(context.loop()),
                     new ArtifactsTaskFetcher(fetcher, threads, javaSource, frontDoor),
                     environment,
-                    folders(home, process.distribution())));
+                    folders(home, process.distribution()),
+                    names));
             closers.onClose("agent " + config.hostname(), () -> agent.close(stopTasks));
             agents.add(agent);
         }

@@ -4,6 +4,7 @@ import io.slipway.access.Auth;
 import io.slipway.access.AuthConfig;
 import io.slipway.agent.Agent;
 import io.slipway.agent.AgentConfig;
+import io.slipway.agent.container.docker.SharedGateway;
 import io.slipway.artifacts.cache.CacheLimits;
 import io.slipway.dns.server.DnsServer;
 import io.slipway.frontdoor.AgentRoutes;
@@ -146,7 +147,8 @@ public final class LocalCluster implements Node {
                 controlPlane.events(),
                 loop -> controlPlane.master().agentGateway(),
                 URI.create(url),
-                settings.stopTasks());
+                settings.stopTasks(),
+                Optional.of(gateway(process, home, controlPlane, settings.stopTasks())));
         controlPlane.open(door, routes(agents.agents(), controlPlane.dns()));
         Optional<InetSocketAddress> dns = controlPlane.dns().server().map(DnsServer::address);
         process.announce(home, url);
@@ -160,6 +162,14 @@ public final class LocalCluster implements Node {
                 controlPlane.scheduler(),
                 settings.auth() ? isolation(controlPlane) : List.of(),
                 dns);
+    }
+
+    private static SharedGateway gateway(
+            ProcessContext process, Home home, ControlPlane controlPlane, boolean stopTasks) {
+        LoopbackAccess access = new LoopbackAccess(controlPlane.network(), controlPlane::zone);
+        SharedGateway gateway = new SharedGateway(home.resolve("gateway"), access, process.clock());
+        process.closers().onClose("gateway", () -> gateway.close(stopTasks));
+        return gateway;
     }
 
     /** What users with a login could expect, and do not get. */

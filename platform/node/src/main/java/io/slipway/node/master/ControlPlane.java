@@ -3,6 +3,7 @@ package io.slipway.node.master;
 import io.slipway.access.Auth;
 import io.slipway.access.AuthConfig;
 import io.slipway.admission.Admission;
+import io.slipway.dns.names.Zone;
 import io.slipway.dns.server.DnsConfig;
 import io.slipway.endpoints.Prometheus;
 import io.slipway.events.EventFile;
@@ -38,6 +39,7 @@ import io.slipway.scheduler.Scheduler;
 import io.slipway.scheduler.SchedulerConfig;
 import io.slipway.scheduler.http.SchedulerApi;
 import io.slipway.services.http.ServicePaths;
+import io.slipway.topology.NodeNetwork;
 import io.slipway.topology.names.NodeDns;
 import java.net.URI;
 import java.time.Duration;
@@ -242,6 +244,16 @@ public final class ControlPlane {
     /** The DNS server of this master. */
     public NodeDns dns() {
         return shared.network().dns();
+    }
+
+    /** Its DNS server and virtual IPs. */
+    public NodeNetwork network() {
+        return shared.network();
+    }
+
+    /** The nodes and tasks that have names now. */
+    public Zone zone() {
+        return shared.names().zone();
     }
 
     /** The event log. */

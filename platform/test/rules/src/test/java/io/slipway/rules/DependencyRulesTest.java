@@ -322,6 +322,7 @@ class DependencyRulesTest {
         onlyIn("com.google.re2j..", "io.slipway.agent.logs.search..", "io.slipway.pipeline.timeseries.prometheus..");
         onlyIn("com.github.dockerjava..", "io.slipway.agent.container.docker..", "io.slipway.testcontainers..");
         onlyIn("org.testcontainers..", "io.slipway.testcontainers..");
+        onlyIn("com.sun.jna..", "io.slipway.agent.container.gateway..");
         onlyIn("picocli..", "io.slipway.cli..", "io.slipway.node.command..", "io.slipway.installer.cli..");
         onlyIn("com.github.mustachejava..", "io.slipway.packages.render..");
         onlyIn("org.yaml..", "io.slipway.yaml..", "io.slipway.installer..");

@@ -56,6 +56,7 @@ public final class DockerContainerizer implements Containerizer {
     private final Images images;
     private final EngineCleanup cleanup;
     private final GroupNetworks networks;
+    private final Optional<SharedGateway> gateway;
     private final Gpus gpus;
     private final Optional<ContainerWeights> weights;
     private final boolean canIdle;
@@ -74,7 +75,11 @@ public final class DockerContainerizer implements Containerizer {
      * @param processes knows the users and the cgroups of this machine
      */
     public DockerContainerizer(
-            DockerSettings settings, EventLoop loop, ProcessContainerizer processes, TaskOutputs outputs)
+            DockerSettings settings,
+            EventLoop loop,
+            ProcessContainerizer processes,
+            TaskOutputs outputs,
+            Optional<SharedGateway> gateway)
             throws IOException {
         this.settings = settings;
         this.loop = loop;
@@ -85,6 +90,8 @@ public final class DockerContainerizer implements Containerizer {
         this.images = new Images(engine, settings, loop.clock(), records);
         this.cleanup = new EngineCleanup(engine, settings, records);
         this.networks = new GroupNetworks(engine);
+        this.gateway = gateway;
+        gateway.ifPresent(shared -> shared.register(settings));
         this.gpus = new Gpus(engine);
         this.canIdle = processes.cpuWeights().filter(CpuWeights::reachesEngine).isPresent();
         this.weights = processes.cpuWeights().map(machine -> new ContainerWeights(machine, engine, loop));
@@ -158,10 +165,11 @@ public final class DockerContainerizer implements Containerizer {
         ObjectNode request = requests.json(present.inspected());
         confined.ifPresent(container -> container.restrict(request));
         request.put("Image", present.name());
+        ContainerNames names = new ContainerNames(settings, gateway, spec.environment());
         Optional<ContainerId> holder = GroupNetworks.holderOf(image);
         if (holder.isPresent()) {
             networks.use(spec.id(), holder.get());
-            JsonNode running = networks.provide(holder.get(), requests.holder(holder.get()));
+            JsonNode running = networks.provide(holder.get(), requests.holder(holder.get()), names);
             requests.join(request, running.path("Id").asText());
         }
         ContainerRecords records = new ContainerRecords(spec.records());
@@ -171,7 +179,8 @@ public final class DockerContainerizer implements Containerizer {
         new VolumeSeeds(engine, settings.agent(), spec).fill(present.name(), image.container());
         String name = ContainerRequest.name(spec.id());
         NewVolumes volumes = NewVolumes.of(engine, image.container());
-        JsonNode created = gpus.create("/containers/create?name=" + Engine.encode(name), request, image.gpus());
+        JsonNode created = names.create(
+                request, () -> gpus.create("/containers/create?name=" + Engine.encode(name), request, image.gpus()));
         String id = created.path("Id").asText();
         String user = request.path("User")
                 .asText(present.inspected().at("/Config/User").asText(""));
@@ -184,7 +193,9 @@ public final class DockerContainerizer implements Containerizer {
         JsonNode unused = engine.send(Engine.Call.of("POST", "/containers/" + id + "/start"));
         Started started = started(spec, engine.get("/containers/" + id + "/json"));
         records.saveStarted(started);
-        return watch(spec, started, output, images.withDigest(image, present));
+        Container container = watch(spec, started, output, images.withDigest(image, present));
+        names.warning().ifPresent(container.warning()::complete);
+        return container;
     }
 
     private Started started(ContainerSpec spec, JsonNode inspected) throws EngineException {

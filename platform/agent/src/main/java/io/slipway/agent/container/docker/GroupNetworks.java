@@ -60,7 +60,7 @@ final class GroupNetworks {
      * @param request creates it
      * @return what the engine says about it
      */
-    synchronized JsonNode provide(ContainerId holder, ObjectNode request) throws IOException {
+    synchronized JsonNode provide(ContainerId holder, ObjectNode request, ContainerNames names) throws IOException {
         String name = ContainerRequest.name(holder);
         Optional<JsonNode> found = engine.find("/containers/" + name + "/json");
         if (found.isPresent() && found.get().at("/State/Running").asBoolean()) {
@@ -71,7 +71,9 @@ final class GroupNetworks {
         }
         if (found.isEmpty()) {
             PauseImage.provide(engine);
-            JsonNode unused = engine.send(Engine.Call.post("/containers/create?name=" + Engine.encode(name), request));
+            JsonNode unused = names.create(
+                    request,
+                    () -> engine.send(Engine.Call.post("/containers/create?name=" + Engine.encode(name), request)));
         }
         JsonNode unused = engine.send(Engine.Call.of("POST", "/containers/" + name + "/start"));
         return engine.get("/containers/" + name + "/json");

@@ -9,6 +9,7 @@ import java.net.NetworkInterface;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -23,8 +24,11 @@ record Started(String id, long pid, Instant at, String address, boolean terminal
     /** Blocks. */
     static Started of(JsonNode inspected, Instant now) {
         String address = "";
-        for (JsonNode network : inspected.at("/NetworkSettings/Networks")) {
-            if (isOwnAddress(network.path("Gateway").asText(""))) {
+        for (Map.Entry<String, JsonNode> named :
+                inspected.at("/NetworkSettings/Networks").properties()) {
+            JsonNode network = named.getValue();
+            if (!named.getKey().startsWith(GatewayContainer.PREFIX)
+                    && isOwnAddress(network.path("Gateway").asText(""))) {
                 address = network.path("IPAddress").asText("");
             }
         }

@@ -9,6 +9,9 @@ public final class ClusterDomains {
     /** The domain of Mesos-DNS. Nobody can register a name in it. */
     public static final String MESOS = "mesos";
 
+    /** The zone with the names of virtual IPs. */
+    public static final String VIPS = "l4lb.thisdcos.directory";
+
     /** All of them. */
     public static final List<String> ALL = List.of(MESOS, "thisdcos.directory", "thisdcos.global");
 

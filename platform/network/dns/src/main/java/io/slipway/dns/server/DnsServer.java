@@ -25,6 +25,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -124,6 +125,15 @@ public final class DnsServer implements AutoCloseable {
      */
     public CompletableFuture<JsonNode> resolve(String name, String type) {
         return LocalQuery.ask(responder(), name, type);
+    }
+
+    /**
+     * Responds to a query that this process has received for a client in another network.
+     *
+     * @param replacement the address that the client gets for one of the cluster
+     */
+    public CompletableFuture<byte[]> relay(byte[] query, boolean tcp, UnaryOperator<String> replacement) {
+        return responder().relay(query, tcp, replacement);
     }
 
     /** Created by the first query, so that a node starts without loading the library. */

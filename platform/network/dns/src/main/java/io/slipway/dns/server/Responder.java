@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.xbill.DNS.DClass;
@@ -46,6 +47,15 @@ final class Responder {
 
     /** Never fails; no bytes if there is to be no response. */
     CompletableFuture<byte[]> respond(byte[] bytes, InetAddress client, boolean tcp) {
+        return respond(bytes, client, tcp, zones);
+    }
+
+    /** See {@link DnsServer#relay}. */
+    CompletableFuture<byte[]> relay(byte[] bytes, boolean tcp, UnaryOperator<String> replacement) {
+        return respond(bytes, own, tcp, zones.withAddresses(replacement));
+    }
+
+    private CompletableFuture<byte[]> respond(byte[] bytes, InetAddress client, boolean tcp, Zones seen) {
         if (bytes.length < Header.LENGTH || bytes[2] < 0) { // a response: answering it could start a loop
             return CompletableFuture.completedFuture(SILENCE);
         }
@@ -59,7 +69,7 @@ final class Responder {
                     response(unreadable, Reply.error(Rcode.FORMERR), 0).toWire());
         }
         return CompletableFuture.completedFuture(query)
-                .thenCompose(same -> reply(query, client))
+                .thenCompose(same -> reply(query, client, seen))
                 .exceptionally(failure -> {
                     LOG.debug("cannot answer {}", query.getQuestion(), failure);
                     return Reply.error(Rcode.SERVFAIL);
@@ -67,13 +77,13 @@ final class Responder {
                 .thenApply(reply -> fitted(query, reply, tcp));
     }
 
-    private CompletableFuture<Reply> reply(Message query, InetAddress client) {
+    private CompletableFuture<Reply> reply(Message query, InetAddress client, Zones seen) {
         int problem = problem(query, client);
         if (problem != Rcode.NOERROR) {
             return CompletableFuture.completedFuture(Reply.error(problem));
         }
         Record question = query.getQuestion();
-        Authority authority = zones.of(question.getName(), client.isLoopbackAddress() || client.equals(own));
+        Authority authority = seen.of(question.getName(), client.isLoopbackAddress() || client.equals(own));
         if (authority != null) {
             return authority.answer(question);
         }

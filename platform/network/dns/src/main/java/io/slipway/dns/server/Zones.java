@@ -9,6 +9,7 @@ import io.slipway.runtime.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.xbill.DNS.Name;
@@ -42,6 +43,14 @@ final class Zones {
 
     private static List<Name> names(String... zones) {
         return Stream.of(zones).map(zone -> Name.fromConstantString(zone + ".")).toList();
+    }
+
+    /** The zones as a client on another machine sees them, with each address replaced. */
+    Zones withAddresses(UnaryOperator<String> replacement) {
+        UnaryOperator<Names> replaced =
+                names -> name -> names.find(name).thenApply(found -> found.withAddresses(replacement));
+        Names remote = replaced.apply(vips.remote());
+        return new Zones(replaced.apply(tasks), new VipNames(remote, remote), clock);
     }
 
     static boolean contain(Name name) {

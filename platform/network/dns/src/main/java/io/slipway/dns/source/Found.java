@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.UnaryOperator;
 
 /**
  * What is known of a name.
@@ -47,6 +48,18 @@ public record Found(boolean exists, List<Answer> answers, Map<String, List<Answe
             }
         }
         return new Found(found.isPresent(), answers, targets);
+    }
+
+    /** The same with each address replaced. */
+    public Found withAddresses(UnaryOperator<String> replacement) {
+        UnaryOperator<List<Answer>> replaced = some -> some.stream()
+                .map(one -> one instanceof Answer.Address address
+                        ? new Answer.Address(replacement.apply(address.ip()))
+                        : one)
+                .toList();
+        Map<String, List<Answer>> others = new HashMap<>(targets);
+        others.replaceAll((target, addresses) -> replaced.apply(addresses));
+        return new Found(exists, replaced.apply(answers), others);
     }
 
     /** As masters send it to agents. */

@@ -3,6 +3,7 @@ package io.slipway.topology.names;
 import io.slipway.dns.names.Entry;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.VipLabel;
+import io.slipway.mesosapi.ContainerInfo;
 import io.slipway.mesosapi.DiscoveryInfo;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.mesosapi.TaskState;
@@ -40,12 +41,11 @@ public final class TaskLabels {
             List<Integer> hostPorts,
             @Nullable Boolean healthy) {
         List<Entry.Port> labels = labels(task, hostPorts);
+        labels.addAll(shortNames(task, framework));
         if (labels.isEmpty() || (state != TaskState.TASK_RUNNING && state != TaskState.TASK_KILLING)) {
             return Optional.empty();
         }
-        Optional<PathId> app = InstanceId.ofTask(task.taskId())
-                .filter(any -> framework.equals(MARATHON))
-                .map(ref -> ref.instance().app());
+        Optional<PathId> app = app(task, framework);
         return Optional.of(new Entry.Backend(
                 frameworkId,
                 task.taskId().value(),
@@ -55,6 +55,27 @@ public final class TaskLabels {
                 app.map(PathId::toString).orElse(""),
                 state(task, state, healthy).name(),
                 labels));
+    }
+
+    private static Optional<PathId> app(TaskInfo task, String framework) {
+        return InstanceId.ofTask(task.taskId())
+                .filter(any -> framework.equals(MARATHON))
+                .map(ref -> ref.instance().app());
+    }
+
+    /** A task of a pod has the mappings of the whole pod, and announces its own ports. */
+    private static List<Entry.Port> shortNames(TaskInfo task, String framework) {
+        ContainerInfo container = task.container();
+        DiscoveryInfo discovery = task.discovery();
+        if (container == null || discovery == null) {
+            return List.of();
+        }
+        return container.portMappings().stream()
+                .filter(mapping -> discovery.ports().stream().anyMatch(port -> port.number() == mapping.hostPort()))
+                .flatMap(mapping -> app(task, framework).stream()
+                        .flatMap(id -> VipLabel.shortNames(id, task.labels(), mapping.containerPort()))
+                        .map(label -> new Entry.Port(mapping.hostPort(), label, mapping.protocol())))
+                .toList();
     }
 
     private static Backend.State state(TaskInfo task, TaskState state, @Nullable Boolean healthy) {

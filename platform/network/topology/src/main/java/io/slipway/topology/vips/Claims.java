@@ -9,6 +9,7 @@ import io.slipway.marathonapi.PortRequest;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.VipLabel;
 import io.slipway.runtime.collections.PersistentMap;
+import io.slipway.runtime.text.ShortNames;
 import io.slipway.topology.names.TaskLabels;
 import io.slipway.vips.table.Backend;
 import io.slipway.vips.table.Claim;
@@ -52,7 +53,12 @@ final class Claims {
             for (Entry.Port label : task.labels()) {
                 Backend backend = new Backend(
                         task.id(), addresses.getOrDefault(task.agentId(), ""), label.number(), state, weight);
-                claims.add(new Claim(task.owner(), task.framework(), label.name(), label.protocol(), backend));
+                claims.add(new Claim(
+                        task.owner(),
+                        domain(label.name(), task.app(), task.framework()),
+                        label.name(),
+                        label.protocol(),
+                        backend));
             }
         }
         apps.values().forEach(app -> claims.addAll(FixedClaims.of(app, zone::addresses)));
@@ -62,10 +68,14 @@ final class Claims {
     /** So an app keeps its virtual IP while no task runs. */
     private static void addDefinition(RunSpec app, List<Claim> claims) {
         for (PortRequest port : app.portRequests()) {
-            for (String label : VipLabel.in(port.labels())) {
+            for (String label : VipLabel.of(app, port)) {
                 for (String protocol : port.protocol().split(",", -1)) {
                     claims.add(new Claim(
-                            VipLabel.owner(app.id(), app.labels()), TaskLabels.MARATHON, label, protocol, null));
+                            VipLabel.owner(app.id(), app.labels()),
+                            domain(label, app.id().toString(), TaskLabels.MARATHON),
+                            label,
+                            protocol,
+                            null));
                 }
             }
         }
@@ -76,6 +86,13 @@ final class Claims {
                 .map(known -> known.endpoints().stream()
                         .flatMap(one -> one.tasks().stream().map(task -> Map.entry(task, one)))
                         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
+    }
+
+    /** The group of a short name comes from the id alone, so no label can claim a name in another group. */
+    private static String domain(String label, String app, String framework) {
+        return label.startsWith(VipLabel.IN_GROUP)
+                ? ShortNames.domain(ShortNames.groupOf(app)).orElse("")
+                : framework;
     }
 
     /** A task that fails or has not passed its checks does not begin to serve because it is to be stopped. */

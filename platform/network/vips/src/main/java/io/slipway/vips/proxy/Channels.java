@@ -2,6 +2,7 @@ package io.slipway.vips.proxy;
 
 import io.slipway.runtime.time.Clock;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channel;
 import java.nio.channels.SelectableChannel;
@@ -42,6 +43,11 @@ final class Channels implements AutoCloseable {
         default void tick(long nanos) {}
 
         void close();
+    }
+
+    /** A handler that clients connect to. */
+    interface Port extends Handler {
+        InetSocketAddress address() throws IOException;
     }
 
     Channels(Clock clock) throws IOException {

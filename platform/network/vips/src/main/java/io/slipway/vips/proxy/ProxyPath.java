@@ -7,6 +7,7 @@ import io.slipway.vips.table.Vip;
 import io.slipway.vips.table.VipTable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,6 +22,7 @@ public final class ProxyPath implements DataPath {
     private final Channels channels;
     private final Map<String, Rotation> rotations = new HashMap<>();
     private final Map<Place, Channels.Handler> ports = new HashMap<>();
+    private final Map<String, Channels.Port> entrances = new HashMap<>();
     private List<String> problems = List.of();
 
     private record Place(String key, String address) {
@@ -44,8 +46,14 @@ public final class ProxyPath implements DataPath {
         List<String> found = new ArrayList<>();
         Map<Place, Vip> wanted = new LinkedHashMap<>();
         rotations.keySet().retainAll(table.vips().keySet());
+        List.copyOf(entrances.keySet()).stream()
+                .filter(key -> !rotations.containsKey(key))
+                .forEach(key -> Objects.requireNonNull(entrances.remove(key)).close());
         for (Vip vip : table.vips().values()) {
             rotations.computeIfAbsent(vip.key(), any -> new Rotation()).update(vip);
+            if (vip.isShortName()) {
+                continue; // nobody has asked to take ports such as 5432 from the programs of this machine
+            }
             if (vip.backends().stream().anyMatch(backend -> backend.port() == vip.port())) {
                 found.add(vip.key()
                         + " only leads to a task on this machine: a proxy would take the port that its tasks need");
@@ -72,15 +80,34 @@ public final class ProxyPath implements DataPath {
         Rotation rotation = Objects.requireNonNull(rotations.get(vip.key()));
         InetSocketAddress address = new InetSocketAddress(vip.localAddress(), vip.port());
         try {
-            ports.put(
-                    new Place(vip),
-                    vip.isUdp() ? new UdpPort(channels, rotation, address) : new TcpPort(channels, rotation, address));
+            ports.put(new Place(vip), open(vip, rotation, address));
             return Optional.empty();
         } catch (IOException e) {
             return Optional.of(
                     vip.key() + ": cannot listen at " + vip.localAddress() + ":" + vip.port() + ": " + e.getMessage()
                             + "; a proxy needs an address of this machine and a port that is free and permitted");
         }
+    }
+
+    private Channels.Port open(Vip vip, Rotation rotation, InetSocketAddress address) throws IOException {
+        return vip.isUdp() ? new UdpPort(channels, rotation, address) : new TcpPort(channels, rotation, address);
+    }
+
+    /** Any free port, since the virtual IP's own may be taken or not permitted. */
+    @Override
+    public Optional<InetSocketAddress> entrance(Vip vip) {
+        return channels.call(() -> Optional.ofNullable(rotations.get(vip.key())).map(rotation -> {
+            try {
+                Channels.Port port = entrances.get(vip.key());
+                if (port == null) {
+                    port = open(vip, rotation, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+                    entrances.put(vip.key(), port);
+                }
+                return port.address();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }));
     }
 
     @Override

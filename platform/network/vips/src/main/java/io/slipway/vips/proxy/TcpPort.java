@@ -9,7 +9,7 @@ import java.nio.channels.SocketChannel;
 import org.slf4j.LoggerFactory;
 
 /** Accepts the connections of one virtual IP. They go on when it is closed. */
-final class TcpPort implements Channels.Handler {
+final class TcpPort implements Channels.Port {
     private static final int BACKLOG = 1024;
 
     private final Channels channels;
@@ -27,6 +27,11 @@ final class TcpPort implements Channels.Handler {
             server.close();
             throw e;
         }
+    }
+
+    @Override
+    public InetSocketAddress address() throws IOException {
+        return (InetSocketAddress) server.getLocalAddress();
     }
 
     @Override

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /** Passes on the datagrams of one virtual IP. A client stays with its backend while that serves. */
-final class UdpPort implements Channels.Handler {
+final class UdpPort implements Channels.Port {
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final Channels channels;
@@ -34,6 +34,11 @@ final class UdpPort implements Channels.Handler {
             server.close();
             throw e;
         }
+    }
+
+    @Override
+    public InetSocketAddress address() throws IOException {
+        return (InetSocketAddress) server.getLocalAddress();
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.slipway.vips.table;
 
+import io.slipway.runtime.text.ClusterDomains;
+import io.slipway.runtime.text.ShortNames;
 import java.util.List;
 
 /**
@@ -11,7 +13,7 @@ import java.util.List;
  */
 public record Vip(String name, String address, String protocol, int port, String owner, List<Backend> backends) {
     /** The zone of their names. */
-    public static final String ZONE = "l4lb.thisdcos.directory";
+    public static final String ZONE = ClusterDomains.VIPS;
 
     /** How the addresses of names begin. */
     static final String NAMED = "11.";
@@ -29,6 +31,11 @@ public record Vip(String name, String address, String protocol, int port, String
     /** Identifies it in a {@link VipTable}. */
     public String key() {
         return place() + "/" + protocol;
+    }
+
+    /** Whether its name is a short name in a group. */
+    public boolean isShortName() {
+        return name.endsWith(ShortNames.SUFFIX);
     }
 
     /** Whether its protocol is UDP. */

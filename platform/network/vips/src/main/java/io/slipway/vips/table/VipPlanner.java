@@ -2,6 +2,7 @@ package io.slipway.vips.table;
 
 import io.slipway.marathonapi.VipLabel;
 import io.slipway.runtime.collections.PersistentMap;
+import io.slipway.runtime.text.ShortNames;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -103,12 +104,15 @@ public record VipPlanner(List<String> networks, UnaryOperator<String> dnsName) {
 
         private Optional<Bid> read(Claim claim) {
             try {
-                VipLabel label = VipLabel.parse(claim.label());
+                boolean inGroup = claim.label().startsWith(VipLabel.IN_GROUP);
+                VipLabel label = VipLabel.parse(claim.label().substring(inGroup ? VipLabel.IN_GROUP.length() : 0));
                 String protocol =
                         claim.protocol().isEmpty() ? "tcp" : claim.protocol().toLowerCase(Locale.ROOT);
                 require(List.of("tcp", "udp").contains(protocol), "the protocol of its port is neither tcp nor udp");
-                String name = label.isAddress() ? "" : name(label.target(), claim.framework());
-                String address = label.isAddress() ? allowed(label.target()) : addresses.of(name);
+                String name = inGroup
+                        ? shortName(label.target(), claim.framework())
+                        : label.isAddress() ? "" : name(label.target(), claim.framework());
+                String address = name.isEmpty() ? allowed(label.target()) : addresses.of(name);
                 return Optional.of(
                         bid(new Vip(name, address, protocol, label.port(), claim.owner(), List.of()), claim.label()));
             } catch (IllegalArgumentException e) {
@@ -123,7 +127,14 @@ public record VipPlanner(List<String> networks, UnaryOperator<String> dnsName) {
             require(
                     own.length() + framework.length() <= NAME_MAX,
                     "its name and its framework's have more than " + NAME_MAX + " characters");
+            require(!("." + framework).endsWith(ShortNames.SUFFIX), "the name of its framework is that of short names");
             return own + "." + framework;
+        }
+
+        private static String shortName(String name, String domain) {
+            require(!domain.isEmpty(), "only apps and pods in a group have short names; use an id such as /shop/db");
+            require(ShortNames.isValid(name), "a short name has up to 80 lower-case letters, digits, '_', '-' and '.'");
+            return name + "." + domain;
         }
 
         private String allowed(String address) {

@@ -1,0 +1,66 @@
+package io.slipway.agent.container.gateway;
+
+import io.slipway.runtime.files.WholeFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/**
+ * The gateway's address for each one of the cluster that a container has looked up. They are kept in a file, because
+ * containers outlive this process and may never look a name up again. Thread-safe; blocks.
+ */
+final class StandIns {
+    private final Subnet range;
+    private final Path file;
+    private final List<String> originals = new ArrayList<>();
+
+    StandIns(Subnet range, Path file) throws IOException {
+        this.range = range;
+        this.file = file;
+        if (Files.exists(file)) {
+            Files.readAllLines(file).stream().limit(capacity()).forEach(originals::add);
+        }
+    }
+
+    private int capacity() {
+        return range.size() - 2;
+    }
+
+    /** @param inUse the cluster's addresses that serve; when all stand-ins are taken, another one loses its own */
+    synchronized String assign(String original, Supplier<Set<String>> inUse) {
+        if (!originals.contains(original)) {
+            if (originals.size() < capacity()) {
+                originals.add(original);
+            } else {
+                Set<String> used = inUse.get();
+                originals.set(
+                        IntStream.range(0, capacity())
+                                .filter(index -> !used.contains(originals.get(index)))
+                                .findFirst()
+                                .orElseThrow(
+                                        () -> new IllegalStateException("all addresses of " + range + " are in use")),
+                        original);
+            }
+            WholeFile.writeText(file, String.join("\n", originals));
+        }
+        return of(original).orElseThrow();
+    }
+
+    synchronized Optional<String> of(String original) {
+        int index = originals.indexOf(original);
+        return index < 0 ? Optional.empty() : Optional.of(range.address(index + 1));
+    }
+
+    synchronized Optional<String> original(String standIn) {
+        return IntStream.range(0, originals.size())
+                .filter(index -> range.address(index + 1).equals(standIn))
+                .mapToObj(originals::get)
+                .findFirst();
+    }
+}

@@ -1,0 +1,68 @@
+package io.slipway.agent.container.gateway;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The IPv4 network of a gateway and its containers. The first quarter has the engine and the gateway, the second the
+ * containers, and the upper half the addresses that stand in for those of the cluster.
+ */
+public record Subnet(int base, int bits) {
+    /** @throws IllegalArgumentException unless it is a network such as {@code 172.18.0.0/16} that is large enough */
+    public static Subnet parse(String text) {
+        if (!text.matches("[0-9]{1,3}(\\.[0-9]{1,3}){3}/([89]|1[0-9]|2[0-5])")) {
+            throw new IllegalArgumentException("the engine's network is '" + text + "'; expected IPv4 with at least 128"
+                    + " addresses. Change its default-address-pools");
+        }
+        int[] parts =
+                Stream.of(text.split("[./]", -1)).mapToInt(Integer::parseInt).toArray();
+        return new Subnet(parts[0] << 24 | parts[1] << 16 | parts[2] << 8 | parts[3], parts[4]);
+    }
+
+    /** The address of the engine's machine. */
+    public String engine() {
+        return address(1);
+    }
+
+    /** Not so if the engine runs in a virtual machine, or without root. Blocks. */
+    public boolean isOnThisMachine() {
+        try {
+            return NetworkInterface.getByInetAddress(InetAddress.getByName(engine())) != null;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** The address of the gateway's name server. */
+    public String gateway() {
+        return address(2);
+    }
+
+    /** From which the engine gives addresses to containers. */
+    public Subnet containers() {
+        return new Subnet(base + size() / 4, bits + 2);
+    }
+
+    Subnet standIns() {
+        return new Subnet(base + size() / 2, bits + 1);
+    }
+
+    int size() {
+        return 1 << (Integer.SIZE - bits);
+    }
+
+    String address(int index) {
+        return IntStream.of(24, 16, 8, 0)
+                .mapToObj(shift -> String.valueOf(((base + index) >>> shift) & 0xff))
+                .collect(Collectors.joining("."));
+    }
+
+    @Override
+    public String toString() {
+        return address(0) + "/" + bits;
+    }
+}

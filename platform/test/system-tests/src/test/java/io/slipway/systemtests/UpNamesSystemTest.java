@@ -1,0 +1,110 @@
+package io.slipway.systemtests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slipway.testing.LongTest;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
+import io.slipway.testing.SystemTest;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Containers and processes find each other on a plain {@code slipway up}. */
+@Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES, Need.CURL})
+@LongTest(seconds = 90)
+@SystemTest
+class UpNamesSystemTest {
+    private static final String PAGE = "in the image";
+    private static final String SMALL = "'cpus':0.05,'mem':32,'taskKillGracePeriodSeconds':0,";
+    private static final String BRIDGE = "'networks':[{'mode':'container/bridge'}]";
+
+    @TempDir
+    Path folder;
+
+    private Laptop laptop;
+
+    private void container(String id, String mappings, String fields) {
+        laptop.send(
+                "POST",
+                "/v2/apps",
+                "{'id':'" + id + "'," + SMALL + "'container':{'docker':{'image':'test-web',"
+                        + "'parameters':[{'key':'label','value':'" + id + "'}]},'portMappings':[" + mappings + "]},"
+                        + fields + "}");
+    }
+
+    private void reaches(String client, String url, String expected) {
+        laptop.await(expected, () -> laptop.in(client, "wget -qO- http://" + url));
+    }
+
+    @Test
+    void withoutRootContainersReachEachOtherAndProcesses() throws IOException {
+        try (Laptop started = new Laptop(folder, Laptop.NOBODY)) {
+            laptop = started;
+            laptop.up("--agents", "3");
+            deploy();
+            for (String url : List.of(
+                    "web",
+                    "my_web",
+                    "front.marathon.l4lb.thisdcos.directory:81",
+                    "web.shop.marathon.mesos:30700",
+                    "web-shop.marathon.autoip.dcos.thisdcos.directory:30700",
+                    "pod")) {
+                reaches("/shop/client", url, PAGE);
+            }
+            reaches("/shop/client", "db:5432", "a process");
+            reaches("/shop/client", "leader.mesos:7070/v2/apps", "/shop/db");
+            reaches("/shop/web", "client", PAGE); // which declares no port
+            reaches("/shop/local", "web", PAGE);
+            reaches("/shop/local", "web.shop.marathon.mesos:30700", PAGE);
+            reaches("/bank/client", "front.marathon.l4lb.thisdcos.directory:81", PAGE);
+            assertThat(laptop.in("/bank/client", "wget -qO- http://web")).doesNotContain(PAGE);
+            reaches("/shop/client", "later", "Connection refused");
+            reaches("/shop/client", "leader.mesos:61053", "Connection refused"); // no task's port
+            addressesOutliveTheClusterAndTheGateway();
+        }
+    }
+
+    private void deploy() {
+        container(
+                "/shop/web",
+                "{'containerPort':80,'hostPort':30700,'labels':{'VIP_0':'/front:81'}}",
+                BRIDGE
+                        + ",'labels':{'SLIPWAY_SHORT_NAMES':'web,my_web'},'healthChecks':[{'protocol':'COMMAND','delaySeconds':0,"
+                        + "'intervalSeconds':10,'timeoutSeconds':9,'command':{'value':'wget -qO- http://web'}}]");
+        container("/shop/later", "{'containerPort':80}", BRIDGE + ",'instances':0");
+        container("/shop/client", "", BRIDGE);
+        container("/bank/client", "", BRIDGE);
+        container("/shop/local", "", "'cmd':'sleep 3600'");
+        laptop.send(
+                "POST",
+                "/v2/apps",
+                "{'id':'/shop/db'," + SMALL + "'portDefinitions':[{'labels':{'VIP_0':'group:db:5432'}}],"
+                        + "'cmd':'echo a process >index.html; busybox httpd -f -p $HOST:$PORT0'}");
+        laptop.send(
+                "POST",
+                "/v2/pods",
+                "{'id':'/shop/pod'," + BRIDGE + ",'containers':[{'name':'web','resources':{'cpus':0.05,'mem':32},"
+                        + "'image':{'kind':'DOCKER','id':'test-web'},"
+                        + "'endpoints':[{'name':'http','containerPort':80,'hostPort':0}]}]}");
+    }
+
+    private void addressesOutliveTheClusterAndTheGateway() throws IOException {
+        String address =
+                laptop.in("/shop/client", "wget -O- http://db:5432").replaceFirst("(?s).*?\\((.*?)\\).*", "$1");
+        laptop.stop();
+        laptop.up("--agents", "3", "--stop-tasks");
+        reaches("/shop/client", address, "a process");
+
+        laptop.engine.docker(
+                "kill",
+                laptop.engine.docker("ps", "-qf", "name=slipway-gateway").strip());
+        reaches("/shop/client", "web", PAGE);
+
+        laptop.stop();
+        assertThat(laptop.engine.docker("ps", "-a") + laptop.engine.docker("network", "ls"))
+                .doesNotContain("slipway-gateway");
+    }
+}
