@@ -12,11 +12,11 @@ public interface JobRunner {
      */
     void check(List<AppDefinition> jobs, ChangeReview review, boolean dryRun);
 
-    /** Stores the job and starts its run for this release, unless that run exists. */
-    CompletableFuture<Report> start(String release, AppDefinition job);
+    /** Stores the job and starts a run with this id, unless that run exists. */
+    CompletableFuture<Report> start(String run, AppDefinition job);
 
     /** Reports on the run, and with {@code stop} ends it. One that does not exist has failed. */
-    CompletableFuture<Report> follow(String release, PathId job, boolean stop);
+    CompletableFuture<Report> follow(String run, PathId job, boolean stop);
 
     /** @param note why the run waits or has failed; may be empty */
     record Report(boolean ended, boolean succeeded, String note) {}

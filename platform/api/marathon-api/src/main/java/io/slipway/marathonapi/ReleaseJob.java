@@ -62,11 +62,6 @@ public record ReleaseJob(
         return String.join(".", path.segments());
     }
 
-    /** The id of the one run that a release has of each of its jobs. */
-    public static String runId(String release) {
-        return "release-" + release;
-    }
-
     /** Reads the field {@code jobs} of a request. */
     static List<ReleaseJob> readAll(List<JsonNode> all, AppRequests requests) {
         if (all.size() > MAX) {

@@ -450,4 +450,28 @@ class EnforcementTest {
             again.ok(ADMIN, "POST", "/v2/apps", app("/lab/new", ",'user':'root'"));
         }
     }
+
+    @Test
+    void jobsOfReleasesAndVariablesOfRunsAreJudgedLikeJobs() {
+        String path = "/slipway/v1/releases";
+        String release = "{'apps':[" + app("/shop/cart", "") + "],'jobs':[{'from':'/shop/cart'%s}]}";
+        String secret = ",'secrets':{'s':{'source':'bank/key'}},'env':{'S':{'secret':'s'}}";
+        assertThat(cluster.refusal("shop", "POST", path, release.formatted(",'user':'root'")))
+                .contains("root");
+        assertThat(cluster.refusal("shop", "POST", path, release.formatted(",'id':'/bank/x'")))
+                .contains("/bank");
+        assertThat(cluster.refusal("shop", "POST", path, release.formatted(secret)))
+                .contains("bank/key");
+        cluster.ok("bank", "POST", "/v2/apps", app("/bank/hidden", ",'instances':0"));
+        assertThat(cluster.refusal("shop", "POST", path, release.formatted("},{'id':'/shop/y','from':'/bank/hidden'")))
+                .contains("/bank/hidden");
+        cluster.ok("shop", "POST", path, release.formatted(""));
+        assertThat(cluster.agent.user("/shop/cart/release", 1)).isEqualTo("team-shop");
+
+        cluster.ok(ADMIN, "POST", "/v1/jobs", "{'id':'shop.given','run':{'cmd':'work'" + secret + "}}");
+        assertThat(cluster.refusal("shop", "POST", "/v1/jobs/shop.given/runs", "{'env':{'A':'b'}}"))
+                .contains("bank/key");
+        assertThat(cluster.refusal("bank", "POST", "/v1/jobs/shop.given/backfill", "{'from':'2020-01-01T00:00Z'}"))
+                .contains("given");
+    }
 }

@@ -6,6 +6,7 @@ import io.slipway.jobs.state.Attempt;
 import io.slipway.jobs.state.JobEntry;
 import io.slipway.jobs.state.Run;
 import io.slipway.mesosapi.Call;
+import io.slipway.mesosapi.TaskOwner;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -22,7 +23,12 @@ final class Runs {
 
     /** A run that is not due by a schedule, for {@link #start}. */
     static Run unscheduled(Changes changes, String job, String id) {
-        return Run.created(job, id, null, changes.now(), null);
+        Run run = Run.created(job, id, null, changes.now(), null);
+        if (!TaskOwner.ofTask(TaskIds.next(run).value()).equals(Optional.of(TaskOwner.ofJob(job)))) {
+            // Policies, isolation and the permission to read output all find the job by the id of its task.
+            throw new IllegalArgumentException("tasks of a run '" + id + "' would not count as those of " + job);
+        }
+        return run;
     }
 
     /** Starts a new run, as far as the concurrency policy of its job allows. */

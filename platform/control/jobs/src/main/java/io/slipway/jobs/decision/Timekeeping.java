@@ -142,7 +142,7 @@ public final class Timekeeping {
 
     /** Unique, and sorted by the nominal time. */
     static String backfillId(Instant time, String request) {
-        return "backfill-" + MINUTES.format(time) + "-" + request;
+        return "backfill-" + request.toLowerCase(Locale.ROOT) + "-" + MINUTES.format(time);
     }
 
     static Run.Nominal nominal(Schedule schedule, Instant time) {

@@ -77,17 +77,17 @@ public final class ReleaseRuns implements JobRunner {
     }
 
     @Override
-    public CompletableFuture<Report> start(String release, AppDefinition app) {
+    public CompletableFuture<Report> start(String id, AppDefinition app) {
         Job job = job(app);
-        return jobs.change(operations -> run(operations.state(), release, app.id())
+        return jobs.change(operations -> run(operations.state(), id, app.id())
                 .map(this::report)
                 .or(() -> conflict(operations.state(), job).map(why -> new Report(true, false, why)))
-                .orElseGet(() -> report(operations.putAndStart(job, ReleaseJob.runId(release)))));
+                .orElseGet(() -> report(operations.putAndStart(job, id))));
     }
 
     @Override
-    public CompletableFuture<Report> follow(String release, PathId job, boolean stop) {
-        return jobs.change(operations -> run(operations.state(), release, job)
+    public CompletableFuture<Report> follow(String id, PathId job, boolean stop) {
+        return jobs.change(operations -> run(operations.state(), id, job)
                 .map(run -> stop && run.end() == null && run.stopping() == null
                         ? operations.stop(run.job(), run.id())
                         : run)
@@ -95,9 +95,8 @@ public final class ReleaseRuns implements JobRunner {
                 .orElseGet(() -> new Report(true, false, stop ? Run.STOPPED_ON_REQUEST : "it was removed")));
     }
 
-    private static Optional<Run> run(JobsState state, String release, PathId job) {
-        return Optional.ofNullable(state.jobs().get(ReleaseJob.jobId(job)))
-                .flatMap(entry -> entry.run(ReleaseJob.runId(release)));
+    private static Optional<Run> run(JobsState state, String id, PathId job) {
+        return Optional.ofNullable(state.jobs().get(ReleaseJob.jobId(job))).flatMap(entry -> entry.run(id));
     }
 
     private Report report(Run run) {

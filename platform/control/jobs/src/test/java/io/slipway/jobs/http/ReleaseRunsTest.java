@@ -25,6 +25,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ReleaseRunsTest {
     private static final AppDefinition JOB = app("");
+    private static final String FIRST = "release-1-202601010000";
+    private static final String SECOND = "release-2-202601010000";
 
     private final JobsFixture jobs = new JobsFixture();
 
@@ -42,24 +44,24 @@ class ReleaseRunsTest {
 
     @Test
     void aReleaseHasOneRunHoweverOftenItAsks() {
-        assertThat(answer(jobs.releases().start("r1", JOB)).ended()).isFalse();
+        assertThat(answer(jobs.releases().start(FIRST, JOB)).ended()).isFalse();
         jobs.failOver(Duration.ofSeconds(3));
-        answer(jobs.releases().start("r1", JOB));
+        answer(jobs.releases().start(FIRST, JOB));
         assertThat(jobs.get("/v1/jobs/shop.migrate/runs")).hasSize(1);
         jobs.master().end(jobs.master().running().get(0).taskId(), TaskState.TASK_FINISHED, "");
         jobs.pass(Duration.ofSeconds(1));
-        assertThat(answer(jobs.releases().start("r1", JOB)).succeeded()).isTrue();
+        assertThat(answer(jobs.releases().start(FIRST, JOB)).succeeded()).isTrue();
         assertThat(jobs.master().running()).isEmpty();
     }
 
     @Test
     void theNextReleaseWaitsUntilTheLastRunHasStopped() {
-        answer(jobs.releases().start("r1", JOB));
-        assertThat(answer(jobs.releases().start("r2", JOB)).note()).contains("waits for other runs");
-        answer(jobs.releases().follow("r1", JOB.id(), true));
+        answer(jobs.releases().start(FIRST, JOB));
+        assertThat(answer(jobs.releases().start(SECOND, JOB)).note()).contains("waits for other runs");
+        answer(jobs.releases().follow(FIRST, JOB.id(), true));
         assertThat(jobs.master().running())
                 .extracting(task -> task.taskId().value())
-                .containsExactly("shop.migrate_release-r2.1");
+                .containsExactly("shop.migrate_" + SECOND + ".1");
     }
 
     @Test
@@ -67,7 +69,7 @@ class ReleaseRunsTest {
         jobs.send(201, "POST", "/v1/jobs", "{\"id\":\"shop.migrate\",\"run\":{\"cmd\":\"mine\"}}");
         assertThatThrownBy(() -> jobs.releases().check(List.of(JOB), ChangeReview.NONE, false))
                 .hasMessageContaining("no release has created");
-        assertThat(answer(jobs.releases().start("r1", JOB)).ended()).isTrue();
+        assertThat(answer(jobs.releases().start(FIRST, JOB)).ended()).isTrue();
         assertThat(jobs.get("/v1/jobs/shop.migrate").at("/run/cmd").asText()).isEqualTo("mine");
     }
 

@@ -58,7 +58,7 @@ public final class JobObserver {
     private static CompletableFuture<JobRunner.Report> ask(JobRunner jobs, Release release, JobStatus job) {
         boolean wanted = release.status().awaitsJobs();
         return wanted && job.phase() == JobStatus.Phase.STARTING
-                ? jobs.start(release.id(), release.job(job.id()).app())
-                : jobs.follow(release.id(), job.id(), !wanted);
+                ? jobs.start(release.runId(), release.job(job.id()).app())
+                : jobs.follow(release.runId(), job.id(), !wanted);
     }
 }

@@ -127,7 +127,7 @@ final class ReleaseRoutes {
             json.withArrayProperty("jobs")
                     .addObject()
                     .put("id", ReleaseJob.jobId(job.id()))
-                    .put("run", ReleaseJob.runId(release.id()))
+                    .put("run", release.runId())
                     .put("state", job.phase().text())
                     .put("since", Timestamps.format(job.since()))
                     .put("note", job.note());

@@ -4,6 +4,7 @@ import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.ApiEvent;
 import io.slipway.marathonapi.JobRunner;
 import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.ReleaseJob;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.ServiceLabels;
 import io.slipway.replication.Decision;
@@ -21,11 +22,21 @@ import io.slipway.scheduler.release.ReleaseStatus;
 import io.slipway.scheduler.state.SchedulerCore;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Decides about the jobs of releases, by the rules of {@link JobPlanner} and {@link JobMachine}. */
 public final class ReleaseJobs {
     private ReleaseJobs() {}
+
+    /** A job shows the definition that it copies, so the caller has to own that. */
+    static void checkSources(List<ReleaseJob> jobs, Options options) {
+        options.review()
+                .checkEnding(jobs.stream()
+                        .flatMap(job -> Stream.ofNullable(job.from()))
+                        .collect(Collectors.toSet()));
+    }
 
     /** @throws ApiError if the jobs of a new release cannot run, or the caller may not run them */
     static void check(List<PlannedJob> jobs, SchedulerCore core, Options options, @Nullable JobRunner runner) {

@@ -98,6 +98,7 @@ public final class Releases {
         List<PathId> apps = StagedRequests.apps(request, changes);
         List<PlannedJob> jobs = List.of();
         if (!request.jobs().isEmpty()) {
+            ReleaseJobs.checkSources(request.jobs(), options);
             jobs = JobPlanner.plan(request.jobs(), operations.treeOf(request), apps, policy.timeout());
             ReleaseJobs.check(jobs, core, options, runner);
         }

@@ -8,8 +8,11 @@ import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.VersionInfo;
 import io.slipway.runtime.format.Since;
 import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -24,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * @param status its current status
  */
 public record Release(String id, @JsonUnwrapped Plan plan, ReleaseStatus status) {
+    private static final DateTimeFormatter MINUTES =
+            DateTimeFormatter.ofPattern("yyyyMMddHHmm", Locale.ROOT).withZone(ZoneOffset.UTC);
+
     /**
      * What a release changes. While it is active, only the numbers of instances in {@code before} can change.
      *
@@ -188,5 +194,10 @@ public record Release(String id, @JsonUnwrapped Plan plan, ReleaseStatus status)
                 && status.jobs().stream()
                         .anyMatch(job -> job.phase() != JobStatus.Phase.SUCCEEDED
                                 && job(job.id()).before().contains(app.id()));
+    }
+
+    /** The id of the one run that it has of each job. It has the form of a scheduled run, as all nodes expect. */
+    public String runId() {
+        return "release-" + id.split("-", 2)[0] + "-" + MINUTES.format(plan.startedAt);
     }
 }
