@@ -20,7 +20,12 @@ final class PackageErrors {
         } catch (ClientException e) {
             throw switch (e.type()) {
                 case "PackageNotFound" ->
-                    new CommandException("there is no package '" + name + "'." + packages(client, name));
+                    new CommandException("there is no package '" + name + "'."
+                            + e.body()
+                                    .at("data", "replacement")
+                                    .text()
+                                    .map(advice -> " " + advice + ".")
+                                    .orElseGet(() -> packages(client, name)));
                 case "VersionNotFound" ->
                     new CommandException(e.getMessage() + ". Available versions: "
                             + String.join(", ", client.packages().versions(name)) + ".");

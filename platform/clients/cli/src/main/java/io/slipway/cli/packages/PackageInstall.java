@@ -39,6 +39,13 @@ final class PackageInstall extends ApiCommand {
     @Option(names = "--render", description = "Show what would run, without installing it.")
     private boolean render;
 
+    @Option(names = "--cli", description = "As in DC/OS: install no service. Its commands are built in already.")
+    private boolean cli;
+
+    @Option(names = "--yes", description = "As in DC/OS; has no effect, because nothing is asked.")
+    @SuppressWarnings("UnusedVariable")
+    private boolean yes;
+
     @Mixin
     private final WaitOptions waitOptions = new WaitOptions();
 
@@ -48,6 +55,10 @@ final class PackageInstall extends ApiCommand {
 
     @Override
     protected void run() {
+        if (cli) {
+            nameCommands();
+            return;
+        }
         Json options = given.read(context());
         Packages.Installation order = new Packages.Installation(name, version, options, appId);
         if (render) {
@@ -88,6 +99,23 @@ final class PackageInstall extends ApiCommand {
                         .orElse("Hosts and ports: slipway app tasks " + app.id()))
                 .forEach(terminal()::line);
         installed.get("postInstallNotes").text().ifPresent(terminal()::line);
+    }
+
+    private void nameCommands() {
+        var unused = PackageErrors.explained(
+                client(), name, () -> client().packages().versions(name));
+        String help = "slipway "
+                + switch (name) {
+                    case "spark" -> "spark";
+                    case "jenkins", "jenkins-agents" -> "ci";
+                    default -> "service";
+                }
+                + " --help";
+        if (json()) {
+            terminal().json(Json.object().with("packageName", name).with("commands", help));
+        } else {
+            terminal().line("Nothing to install: the commands for " + name + " are built in. See '" + help + "'.");
+        }
     }
 
     private void warnWithoutTokens(List<String> apps) {

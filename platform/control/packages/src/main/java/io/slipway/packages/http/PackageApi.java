@@ -20,6 +20,7 @@ import io.slipway.packages.install.Installed;
 import io.slipway.packages.install.Managers;
 import io.slipway.packages.install.Removal;
 import io.slipway.packages.install.Services;
+import io.slipway.packages.options.DcosOptions;
 import io.slipway.packages.options.Merging;
 import io.slipway.packages.options.OptionRules;
 import io.slipway.packages.options.OptionsSchema;
@@ -278,13 +279,13 @@ final class PackageApi {
      */
     private record Requested(Catalog.Entry entry, Map<String, String> addresses) {
         ObjectNode render(InstallRequest request) {
-            ObjectNode resolved = OptionsSchema.resolve(entry.definition(), request.options());
+            ObjectNode given = DcosOptions.translate(entry.definition(), request.options());
+            ObjectNode resolved = OptionsSchema.resolve(entry.definition(), given);
             entry.definition()
                     .config()
-                    .ifPresent(config ->
-                            OptionRules.checkChange(config, Merging.defaults(config), resolved, request.options()));
+                    .ifPresent(config -> OptionRules.checkChange(config, Merging.defaults(config), resolved, given));
             Rendering.Order order =
-                    new Rendering.Order(entry.definition(), entry.source().uri(), request.options(), request.appId());
+                    new Rendering.Order(entry.definition(), entry.source().uri(), given, request.appId());
             return FetchPins.add(Rendering.render(order), addresses);
         }
     }

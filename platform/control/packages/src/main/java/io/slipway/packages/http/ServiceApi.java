@@ -12,6 +12,7 @@ import io.slipway.http.HttpRequest;
 import io.slipway.packages.install.Caller;
 import io.slipway.packages.install.Installed;
 import io.slipway.packages.install.Services;
+import io.slipway.packages.options.DcosOptions;
 import io.slipway.packages.options.FixedOptions;
 import io.slipway.packages.options.Merging;
 import io.slipway.packages.options.OptionRules;
@@ -96,7 +97,10 @@ final class ServiceApi {
         ResourceUrls urls = ResourceUrls.of(http);
         return services.get(Caller.of(http), request.appId())
                 .thenCombine(repositories.catalog(), (installed, catalog) -> plan(installed, catalog, request))
-                .thenComposeAsync(plan -> execute(Caller.of(http), plan, request.options(), urls), worker);
+                .thenComposeAsync(
+                        plan -> execute(
+                                Caller.of(http), plan, DcosOptions.translate(plan.current, request.options()), urls),
+                        worker);
     }
 
     private record Plan(
@@ -109,8 +113,8 @@ final class ServiceApi {
             Map<String, String> addresses) {}
 
     private static Plan plan(Installed installed, Catalog catalog, ServiceUpdateRequest request) {
-        ObjectNode options = options(installed, request);
         PackageDefinition current = current(installed, catalog);
+        ObjectNode options = options(installed, request.replace(), DcosOptions.translate(current, request.options()));
         String version = request.packageVersion();
         boolean same = current.version().equals(version);
         if (version == null || (same && catalog.find(current.name(), version).isEmpty())) {
@@ -145,9 +149,9 @@ final class ServiceApi {
                 catalog.addresses());
     }
 
-    private static ObjectNode options(Installed installed, ServiceUpdateRequest request) {
-        ObjectNode given = request.options() == null ? JSON.objectNode() : request.options();
-        if (request.replace()) {
+    private static ObjectNode options(Installed installed, boolean replace, @Nullable ObjectNode sent) {
+        ObjectNode given = sent == null ? JSON.objectNode() : sent;
+        if (replace) {
             return given;
         }
         return installed

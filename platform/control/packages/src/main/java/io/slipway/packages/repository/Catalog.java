@@ -108,7 +108,7 @@ public record Catalog(
     /** The error for a package that was not found. */
     public CosmosError missing(String name, @Nullable String version) {
         CosmosError missing = version == null || versions(name).isEmpty()
-                ? CosmosError.packageNotFound(name)
+                ? DcosPackages.notFound(name)
                 : CosmosError.versionNotFound(name, version);
         if (failures.isEmpty()) {
             return missing;
