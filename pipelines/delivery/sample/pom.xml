@@ -11,6 +11,7 @@
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <!-- The same sources make the same jar, whenever and wherever they are built. -->
         <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
+        <sources.excluded>**/Migrate.java</sources.excluded>
     </properties>
 
     <dependencies>
@@ -34,6 +35,11 @@
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-compiler-plugin</artifactId>
                 <version>3.14.1</version>
+                <configuration>
+                    <excludes>
+                        <exclude>${sources.excluded}</exclude>
+                    </excludes>
+                </configuration>
             </plugin>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
@@ -54,4 +60,27 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <profile>
+            <id>postgresql</id>
+            <activation>
+                <property>
+                    <name>env.POSTGRESQL</name>
+                </property>
+            </activation>
+            <properties>
+                <sources.excluded>none</sources.excluded>
+            </properties>
+            <dependencies>
+                <!-- app-postgresql.json fetches the same version. -->
+                <dependency>
+                    <groupId>org.flywaydb</groupId>
+                    <artifactId>flyway-core</artifactId>
+                    <version>12.4.0</version>
+                    <scope>provided</scope>
+                </dependency>
+            </dependencies>
+        </profile>
+    </profiles>
 </project>

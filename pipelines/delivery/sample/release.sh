@@ -2,6 +2,7 @@
 # Builds, tests and publishes a commit, releases it to staging, runs a smoke test, and releases it to production. For
 # freestyle jobs and manual use. The previous version is restored if a release or the smoke test in production fails.
 # Variables: SLIPWAY_URL, SLIPWAY_TOKEN in clusters with logins, and ARTIFACTS: a folder that all nodes share.
+# With POSTGRESQL (host:port) the service has a database, which each release migrates first.
 set -eu
 commit=${GIT_COMMIT:-$(git rev-parse HEAD)}
 
@@ -14,7 +15,8 @@ mkdir -p "$ARTIFACTS"
 cp target/greeting.jar "$artifact"
 
 release() { # stage, instances
-  slipway deploy -f app.json --auto-rollback --commit "$commit" --artifact target/greeting.jar \
+  slipway deploy -f "app${POSTGRESQL:+-postgresql}.json" ${POSTGRESQL:+--var POSTGRESQL} \
+    --auto-rollback --commit "$commit" --artifact target/greeting.jar \
     --var stage="$1" --var instances="$2" --var artifact="file:$artifact"
 }
 

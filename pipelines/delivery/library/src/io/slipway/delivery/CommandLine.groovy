@@ -12,11 +12,11 @@ class CommandLine implements Serializable {
      *
      * @param options file; optional: vars (a map), varFile, artifact (a file) or artifactSha256, timeout,
      *     autoRollback (default: true), force, strategy, steps and checks (lists), keepOld, holdTimeout, approve,
-     *     agent, stash
+     *     agent, stash, job
      */
     static String deploy(Map options) {
         check(options, ['file', 'vars', 'varFile', 'artifact', 'artifactSha256', 'timeout', 'autoRollback', 'force',
-                'strategy', 'steps', 'checks', 'keepOld', 'holdTimeout', 'approve', 'agent', 'stash'])
+                'strategy', 'steps', 'checks', 'keepOld', 'holdTimeout', 'approve', 'agent', 'stash', 'job'])
         if (!options.file) {
             throw new IllegalArgumentException("slipwayDeploy needs a file, such as file: 'app.json'")
         }
@@ -35,6 +35,7 @@ class CommandLine implements Serializable {
         if (options.force) {
             words += ['--force']
         }
+        words += option('--job', options.job)
         words += option('--strategy', options.strategy)
         words += option('--steps', options.steps ? list(options.steps).join(',') : null)
         for (one in list(options.checks ?: [])) {

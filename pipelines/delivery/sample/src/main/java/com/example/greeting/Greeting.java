@@ -6,6 +6,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.Map;
 import java.util.Properties;
 
@@ -40,6 +44,9 @@ public final class Greeting {
         HttpServer server = HttpServer.create(address, 0);
         server.createContext("/health", exchange -> respond(exchange, "ok"));
         server.createContext("/", exchange -> respond(exchange, greeting.message()));
+        if (environment.containsKey("DATABASE_URL")) {
+            server.createContext("/visit", exchange -> visit(exchange, environment));
+        }
         server.start();
         System.out.println("listening on " + address);
     }
@@ -47,6 +54,23 @@ public final class Greeting {
     /** The response. */
     String message() {
         return text + " from " + commit;
+    }
+
+    /** Counts a visit in the table that the migrations have created. */
+    private static void visit(HttpExchange exchange, Map<String, String> environment) throws IOException {
+        try (Connection database = DriverManager.getConnection(
+                        environment.get("DATABASE_URL"),
+                        environment.get("DATABASE_USER"),
+                        environment.get("DATABASE_PASSWORD"));
+                ResultSet row =
+                        database.createStatement().executeQuery("insert into visits default values returning number")) {
+            row.next();
+            respond(exchange, "visit " + row.getLong(1));
+        } catch (SQLException e) {
+            System.err.println("cannot count a visit: " + e.getMessage());
+            exchange.sendResponseHeaders(500, -1);
+            exchange.close();
+        }
     }
 
     private static void respond(HttpExchange exchange, String text) throws IOException {

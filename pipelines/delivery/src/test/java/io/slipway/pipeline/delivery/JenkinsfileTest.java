@@ -102,4 +102,20 @@ class JenkinsfileTest {
                 .hasStackTraceContaining("unknown options: time; expected file, vars");
         assertThatThrownBy(() -> step("slipwayDeploy", Map.of())).hasStackTraceContaining("needs a file");
     }
+
+    @Test
+    void releasesWithMigrationsIfThereIsADatabase() {
+        Build build = new Build(
+                Map.of("ARTIFACTS", "https://repository.example/raw", "POSTGRESQL", "db:5432"),
+                Map.of(),
+                script -> new Build.Result(0, SHA + "  target/greeting.jar\n"));
+        Library.script(Path.of("sample", "Jenkinsfile"), build).run();
+        assertThat(build.log())
+                .filteredOn(line -> line.startsWith("slipway deploy"))
+                .hasSize(2)
+                .allSatisfy(line -> assertThat(line).contains("-f app-postgresql.json", "--var POSTGRESQL=db:5432"));
+        assertThat(step("slipwayDeploy", Map.of("file", "a", "job", "./migrate up")))
+                .asString()
+                .endsWith("--job './migrate up'");
+    }
 }
