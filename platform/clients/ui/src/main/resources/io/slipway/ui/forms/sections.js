@@ -145,6 +145,7 @@ export const jobSections = isNew => [
       isNew && text('Id', 'id', { required: true, help: 'Lower-case names with dots in between, such as reports.daily.' }),
       text('Description', 'description'), long('Command', 'run.cmd'), text('Image', 'run.docker.image'),
       amount('CPUs', 'run.cpus'), amount('Memory (MiB)', 'run.mem'), amount('Disk (MiB)', 'run.disk'),
+      amount('Time limit (seconds)', 'run.timeoutSeconds'),
       items('Schedules', 'schedules',
         { id: 'default', cron: '0 3 * * *', timezone: Intl.DateTimeFormat().resolvedOptions().timeZone },
         [text('Name', 'id'), text('Cron', 'cron'), text('Time zone', 'timezone'), check('On', 'enabled', { fallback: true })],

@@ -89,6 +89,7 @@ function Details({ job }) {
   const columns = [
     { name: 'Started', cell: run => html`<${Time} at=${run.createdAt} />` },
     { name: 'Result', cell: run => html`<${Status} is=${run.status} /><small>${sentence(run.reason ?? '')}</small>` },
+    { name: 'Interval ends', minor: true, cell: run => run.intervalEnd && html`<${Time} at=${run.intervalEnd} />` },
     { name: 'Took', numeric: true, cell: run => run.finishedAt && duration(seconds(run)) },
     { name: 'Actions', unnamed: true, cell: run => html`<${RunActions} job=${job.id} run=${run} />` },
   ];
@@ -103,6 +104,8 @@ function Details({ job }) {
           ['Description', job.description], ['Image', job.run.docker?.image],
           ['Command', html`<code><${Folded} text=${job.run.cmd ?? job.run.args?.join(' ') ?? ''} /></code>`],
           ['Resources', `${count(job.run.cpus, 'CPU')}, ${mebibytes(job.run.mem)}`],
+          ['Time limit', job.run.timeoutSeconds && duration(job.run.timeoutSeconds)],
+          ['Concurrency', job.concurrencyPolicy],
           ['Priority', job.run.priority?.toString()],
           ['Schedules', job.schedules?.length ? job.schedules.map(schedule) : 'None'],
           ['Runs after', job.dependencies?.map(one => one.id).join(', ')],

@@ -31,6 +31,16 @@ export function ReleaseList({ service }) {
   return html`<${List} list=${list} label="Releases" columns=${COLUMNS} none="None. 'slipway deploy' starts a release." />`;
 }
 
+const awaitsJobs = release => release.jobs?.some(job => job.state !== 'succeeded');
+const hasRun = job => ['running', 'succeeded', 'failed'].includes(job.state);
+
+const JOBS = [
+  { name: 'Job', cell: job => (hasRun(job) ? html`<a href=${links.job(job.id)}>${job.id}</a>` : job.id) },
+  { name: 'Status', cell: job => html`<${Status} is=${job.state} /><small>${sentence(job.note)}</small>` },
+  { name: 'Since', numeric: true, minor: true, cell: job => html`<${Time} at=${job.since} />` },
+  { name: 'Actions', unnamed: true, cell: job => hasRun(job) && html`<a href="${links.job(job.id)}/-/logs">Output</a>` },
+];
+
 /** The step is sent along, so that a click does not end a later step than the one on the screen. */
 function Steering({ release }) {
   const act = (verb, query = {}) => () => send('POST', withQuery(`${PATH}/${release.id}/${verb}`, query));
@@ -43,7 +53,7 @@ function Steering({ release }) {
   return release.state === 'deploying' && html`
     <${Action} label="Abort" title="Abort the release" confirm="Abort and roll back" kind="danger" run=${act('abort')}
       done="Rolling back."><p>Requests go back to the previous version, and the new instances are removed.</p><//>
-    ${release.stage && html`
+    ${release.stage && !awaitsJobs(release) && html`
       <${Action} label="Hold" run=${act('hold', { step })} done="The release is held at this step." />
       <${Action} label="Promote fully" title="Skip all steps" run=${act('promote', { full: true })} done="Promoted.">
         <p>The new version gets all requests, without the checks of the remaining steps.</p>
@@ -95,7 +105,8 @@ function Release({ id }) {
     <//>
     <${Loaded} state=${state}>${() => html`
       ${[release.problem, release.rollbackProblem].map(one => one && html`<${Note} kind="bad">${sentence(one.message)}<//>`)}
-      ${release.stage && html`<${Stage} release=${release} />`}
+      ${release.jobs && html`<${Card} title="Jobs"><${Table} label="Jobs" columns=${JOBS} rows=${release.jobs} /><//>`}
+      ${release.stage && !awaitsJobs(release) && html`<${Stage} release=${release} />`}
       <${ReleaseHistory} id=${release.id} services=${ids} />
       <${Card} title="Release">
         <${Facts} of=${[
