@@ -48,6 +48,9 @@ public record Firewall(Inventory inventory, HostSpec host) {
         if (host.isMaster()) {
             ports.add(new Port(String.valueOf(inventory.ports().frontDoor()), "tcp"));
             ports.add(new Port(String.valueOf(inventory.ports().log()), "tcp"));
+            Stream.of(inventory.masterSettings().getOrDefault("extra-ports", "").split("\\D+", -1))
+                    .filter(port -> !port.matches("0*"))
+                    .forEach(port -> ports.add(new Port(port, "tcp")));
         }
         if (host.runsTasks()) {
             ports.add(new Port(String.valueOf(inventory.ports().agent()), "tcp"));

@@ -164,6 +164,17 @@ class InstallerCommandsTest {
     }
 
     @Test
+    void opensTheExtraPortsOfMasters() throws IOException {
+        Files.writeString(
+                folder.resolve("cluster.yaml"),
+                "masters: [10.0.0.1]\nagents: [10.0.0.2]\nmaster-settings:\n  extra-ports: \"8080,5050\"\n");
+        assertThat(run("install", "firewall", "10.0.0.1", "--network", "10.0.0.0/24"))
+                .as(err.toString())
+                .isZero();
+        assertThat(out.toString()).contains("port 8080 proto tcp", "port 5050 proto tcp");
+    }
+
+    @Test
     void printsTheFirewallRulesOfAHost() throws IOException {
         Files.writeString(
                 folder.resolve("cluster.yaml"),

@@ -20,6 +20,16 @@ public final class MasterKeys {
                             + " address of their agent, which forwards requests to a running master.")
             .optional();
 
+    public static final Setting<List<Integer>> EXTRA_PORTS = Setting.of(
+                    "extra-ports",
+                    "a port",
+                    text -> Integer.valueOf(
+                            Setting.require(text, text.matches("\\d{1,5}") && Integer.parseInt(text) <= 65535)),
+                    "Up to four further ports of the front door, with the same logins and TLS."
+                            + " `8080,5050` are those of Marathon and Mesos in DC/OS.")
+            .or("")
+            .list();
+
     public static final Setting<Optional<Path>> TLS_CERTIFICATE = CommonKeys.file(
             "tls-certificate",
             "a file with certificates in PEM, the server's first",
@@ -194,6 +204,7 @@ public final class MasterKeys {
             LOSS_SLOW,
             PLACEMENT,
             PROMETHEUS_URL,
+            EXTRA_PORTS,
             HISTORY,
             DnsKeys.ON,
             DnsKeys.PORT,

@@ -117,6 +117,7 @@ public final class LocalCluster implements Node {
                 OverloadLimits.DEFAULT,
                 settings.crossOrigin(),
                 door);
+        List<Integer> extraPorts = ProcessContext.alsoListen(server, settings.extraPorts());
         String url = ProcessContext.url(settings.host(), server.port());
         ControlPlane controlPlane = ControlPlane.start(
                 process,
@@ -148,7 +149,7 @@ public final class LocalCluster implements Node {
                 loop -> controlPlane.master().agentGateway(),
                 URI.create(url),
                 settings.stopTasks(),
-                Optional.of(gateway(process, home, controlPlane, settings.stopTasks())));
+                Optional.of(gateway(process, home, controlPlane, extraPorts, settings.stopTasks())));
         controlPlane.open(door, routes(agents.agents(), controlPlane.dns()));
         Optional<InetSocketAddress> dns = controlPlane.dns().server().map(DnsServer::address);
         process.announce(home, url);
@@ -165,8 +166,8 @@ public final class LocalCluster implements Node {
     }
 
     private static SharedGateway gateway(
-            ProcessContext process, Home home, ControlPlane controlPlane, boolean stopTasks) {
-        LoopbackAccess access = new LoopbackAccess(controlPlane.network(), controlPlane::zone);
+            ProcessContext process, Home home, ControlPlane controlPlane, List<Integer> extraPorts, boolean stopTasks) {
+        LoopbackAccess access = new LoopbackAccess(controlPlane.network(), controlPlane::zone, extraPorts);
         SharedGateway gateway = new SharedGateway(home.resolve("gateway"), access, process.clock());
         process.closers().onClose("gateway", () -> gateway.close(stopTasks));
         return gateway;

@@ -17,7 +17,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** What the containers of {@code slipway up} reach: its names, virtual IPs, tasks and front door. */
-record LoopbackAccess(NodeNetwork network, Supplier<Zone> zones) implements ClusterAccess {
+record LoopbackAccess(NodeNetwork network, Supplier<Zone> zones, List<Integer> extraPorts) implements ClusterAccess {
     @Override
     public byte[] respond(byte[] query, boolean tcp, UnaryOperator<String> replacement) {
         return network.dns()
@@ -33,6 +33,7 @@ record LoopbackAccess(NodeNetwork network, Supplier<Zone> zones) implements Clus
         Zone zone = zones.get();
         for (Entry.Master master : zone.masters()) {
             add(all, zone.addresses(master.host()), master.port(), false);
+            extraPorts.forEach(port -> add(all, zone.addresses(master.host()), port, false));
         }
         for (Entry.Task task : zone.tasks()) {
             List<String> addresses = zone.addresses(task);

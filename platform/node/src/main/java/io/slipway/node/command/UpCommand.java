@@ -103,6 +103,13 @@ final class UpCommand implements Callable<Integer> {
     private @Nullable String prometheusUrl;
 
     @Option(
+            names = "--extra-ports",
+            paramLabel = "PORT",
+            split = ",",
+            description = "Further ports of the front door: 8080,5050 are those of Marathon and Mesos in DC/OS.")
+    private List<Integer> extraPorts = List.of();
+
+    @Option(
             names = "--java-source",
             paramLabel = "SOURCE",
             defaultValue = "${env:SLIPWAY_JAVA_SOURCE:-" + JavaSource.DEFAULT + "}",
@@ -127,6 +134,7 @@ final class UpCommand implements Callable<Integer> {
             UpSettings settings = UpSettings.of(
                             home, host, port, agents, Optional.ofNullable(resources), allowedHosts, stopTasks)
                     .withAuth(auth)
+                    .withExtraPorts(extraPorts)
                     .withJavaSource(javaSource)
                     .withPrometheus(Optional.ofNullable(prometheusUrl))
                     .withOrigins(allowedOrigins);

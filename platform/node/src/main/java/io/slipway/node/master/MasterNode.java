@@ -71,6 +71,7 @@ public final class MasterNode implements Node {
                 settings.limits(),
                 settings.crossOrigin(),
                 door);
+        ProcessContext.alsoListen(server, settings.values().get(MasterKeys.EXTRA_PORTS));
         if (!settings.auth().on()) {
             listen.warnIfPublic(LOG, "anyone who can reach this address controls the cluster");
         }

@@ -42,6 +42,9 @@ public final class ProcessContext implements AutoCloseable {
 
     private static final long EVENT_FILE_BYTES = 10 << 20;
 
+    /** Each takes two of the server's threads. */
+    private static final int EXTRA_PORTS_MAX = 4;
+
     private final Distribution distribution;
     private final Clock clock;
     private final PathTable paths;
@@ -160,6 +163,26 @@ public final class ProcessContext implements AutoCloseable {
     /** The same, also for the pages of other sites. */
     public HttpServer listen(HttpServerConfig config, OverloadLimits limits, CrossOrigin sites, HttpHandler handler) {
         return listen(config, limits, sites, handler, "--port");
+    }
+
+    /**
+     * Opens further ports of the front door, and returns them.
+     *
+     * @throws NodeException when one is not available
+     */
+    public static List<Integer> alsoListen(HttpServer server, List<Integer> ports) {
+        if (ports.size() > EXTRA_PORTS_MAX) {
+            throw new NodeException("--extra-ports " + ports + ": expected at most " + EXTRA_PORTS_MAX + ".");
+        }
+        try {
+            return ports.stream()
+                    .distinct()
+                    .filter(port -> port != server.port())
+                    .map(server::alsoListen)
+                    .toList();
+        } catch (HttpServerException e) {
+            throw new NodeException(e.getMessage() + " (--extra-ports).", e);
+        }
     }
 
     /** @param option the option that sets the port, for the message of an error */

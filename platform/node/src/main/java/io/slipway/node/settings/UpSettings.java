@@ -34,6 +34,7 @@ import java.util.Optional;
  * @param crossOrigin the other sites whose pages may use the APIs
  * @param prometheusUrl the cluster's Prometheus, if it has one
  * @param javaSource where missing versions of Java come from; empty if they are not fetched
+ * @param extraPorts further ports of the front door
  */
 public record UpSettings(
         Path home,
@@ -46,7 +47,8 @@ public record UpSettings(
         boolean auth,
         CrossOrigin crossOrigin,
         Optional<String> prometheusUrl,
-        Optional<JavaSource> javaSource) {
+        Optional<JavaSource> javaSource,
+        List<Integer> extraPorts) {
     /** The limit up to which agents get disjoint port ranges below 31000. */
     static final int AGENTS_MAX = 20;
 
@@ -90,7 +92,8 @@ public record UpSettings(
                 false,
                 CrossOrigin.NONE,
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                List.of());
     }
 
     /** The same with a login, or without one. */
@@ -106,7 +109,8 @@ public record UpSettings(
                 on,
                 crossOrigin,
                 prometheusUrl,
-                javaSource);
+                javaSource,
+                extraPorts);
     }
 
     /**
@@ -127,7 +131,8 @@ public record UpSettings(
                     auth,
                     CrossOrigin.of(origins, auth),
                     prometheusUrl,
-                    javaSource);
+                    javaSource,
+                    extraPorts);
         } catch (IllegalArgumentException e) {
             throw new ConfigException(List.of("--allow-origin: " + e.getMessage()));
         }
@@ -151,7 +156,8 @@ public record UpSettings(
                     auth,
                     crossOrigin,
                     url.map(CommonKeys::url),
-                    javaSource);
+                    javaSource,
+                    extraPorts);
         } catch (IllegalArgumentException e) {
             throw new ConfigException(List.of(
                     "--prometheus-url '" + url.orElse("") + "': expected an address such as http://127.0.0.1:9090"));
@@ -176,10 +182,35 @@ public record UpSettings(
                     auth,
                     crossOrigin,
                     prometheusUrl,
-                    JavaSource.parse(source));
+                    JavaSource.parse(source),
+                    extraPorts);
         } catch (IllegalArgumentException e) {
             throw new ConfigException(List.of("--java-source '" + source + "': expected " + JavaSource.EXPECTED));
         }
+    }
+
+    /**
+     * The same with further ports.
+     *
+     * @throws ConfigException if one is invalid
+     */
+    public UpSettings withExtraPorts(List<Integer> ports) {
+        if (ports.stream().anyMatch(one -> one < 0 || one > 65535)) {
+            throw new ConfigException(List.of("--extra-ports " + ports + ": expected 0 to 65535, such as 8080,5050"));
+        }
+        return new UpSettings(
+                home,
+                host,
+                port,
+                agents,
+                resources,
+                allowedHosts,
+                stopTasks,
+                auth,
+                crossOrigin,
+                prometheusUrl,
+                javaSource,
+                List.copyOf(ports));
     }
 
     /**

@@ -54,7 +54,7 @@ class AuthSystemTest {
 
     @Test
     void fromTheFirstPasswordToTheAuditLog() throws IOException, InterruptedException {
-        try (Slipway slipway = Slipway.up(folder.resolve("home"), "--auth")) {
+        try (Slipway slipway = Slipway.up(folder.resolve("home"), "--auth", "--extra-ports", "0")) {
             String url = slipway.url();
             String password = passwordIn(slipway);
             assertThat(cli(url, "app", "list").err()).contains("slipway auth login");
@@ -66,6 +66,7 @@ class AuthSystemTest {
             String text = Slipway.JSON.readTree(token).path("token").asText();
             assertThat(text).isNotEmpty();
 
+            anExtraPortHasTheSameLogins(slipway, text);
             assertThat(add(url, text, "/team/a")).isZero();
             assertThat(add(url, text, "/other")).isEqualTo(1);
             assertThat(cli(url, "policy", "show", "/team/a").out()).contains("are enforced", "run as team-team");
@@ -94,6 +95,18 @@ class AuthSystemTest {
                     .contains("\"concerns\":\"/team/a\"", "\"who\":\"dev\"")
                     .doesNotContain(password, DEV_PASSWORD, text, "$2a$");
             PermissionTable.check(slipway);
+        }
+    }
+
+    private static void anExtraPortHasTheSameLogins(Slipway slipway, String token) throws IOException {
+        Matcher port = Pattern.compile("listening on (\\S+) too")
+                .matcher(Files.readString(slipway.home().resolve("logs/slipway.log")));
+        assertThat(port.find()).isTrue();
+        Slipway extra = Slipway.at("http://" + port.group(1));
+        for (String path : List.of("/v2/apps", "/master/state")) {
+            assertThat(extra.get(path).statusCode()).isEqualTo(401);
+            assertThat(extra.get(path, "Authorization", "token=" + token).statusCode())
+                    .isEqualTo(200);
         }
     }
 

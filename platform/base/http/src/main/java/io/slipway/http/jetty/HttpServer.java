@@ -62,11 +62,13 @@ public final class HttpServer implements AutoCloseable {
             Violation.AMBIGUOUS_PATH_ENCODING,
             Violation.ILLEGAL_PATH_CHARACTERS);
 
+    private final HttpServerConfig config;
     private final Server server;
     private final ServerConnector connector;
     private final RequestHandler handler;
 
-    private HttpServer(Server server, ServerConnector connector, RequestHandler handler) {
+    private HttpServer(HttpServerConfig config, Server server, ServerConnector connector, RequestHandler handler) {
+        this.config = config;
         this.server = server;
         this.connector = connector;
         this.handler = handler;
@@ -95,16 +97,7 @@ public final class HttpServer implements AutoCloseable {
         server.setStopTimeout(config.stopTimeout().toMillis());
         server.setErrorHandler(new JsonErrors());
 
-        HttpConfiguration http = new HttpConfiguration();
-        http.setSendServerVersion(false);
-        http.setRequestHeaderSize(REQUEST_HEADER_MAX_BYTES);
-        http.setUriCompliance(PATHS);
-        ServerConnector connector = new ServerConnector(server, 1, SELECTORS, connections(config, http));
-        connector.setHost(config.host());
-        connector.setPort(config.port());
-        connector.setAcceptQueueSize(BACKLOG);
-        connector.setIdleTimeout(config.idleTimeout().toMillis());
-        connector.setShutdownIdleTimeout(SHUTDOWN_IDLE_MS);
+        ServerConnector connector = connector(server, config, config.port(), SELECTORS);
         server.addConnector(connector);
 
         long heap = Runtime.getRuntime().maxMemory();
@@ -113,14 +106,48 @@ public final class HttpServer implements AutoCloseable {
         RequestHandler requests =
                 new RequestHandler(new TemporaryErrorPages(around.apply(gate)), config, heap / ANSWERS_SHARE);
         server.setHandler(new GracefulHandler(requests));
-        open(connector, config, server);
-        HttpServer started = new HttpServer(server, connector, requests);
+        open(connector, server);
+        HttpServer started = new HttpServer(config, server, connector, requests);
         LOG.info(
                 "listening on {}:{}{}",
                 config.host(),
                 started.port(),
                 config.tls().isPresent() ? ", with TLS" : "");
         return started;
+    }
+
+    /**
+     * Serves at a further port too, with the same handler, TLS and limits. Returns that port.
+     *
+     * @throws HttpServerException if it is not available
+     */
+    public int alsoListen(int port) {
+        ServerConnector further = connector(server, config, port, 1);
+        try {
+            further.open();
+            server.addConnector(further);
+            server.manage(further);
+            further.start();
+        } catch (Exception e) {
+            further.close();
+            throw new HttpServerException(explain(further, e), e);
+        }
+        LOG.info("listening on {}:{} too", config.host(), further.getLocalPort());
+        return further.getLocalPort();
+    }
+
+    private static ServerConnector connector(Server server, HttpServerConfig config, int port, int selectors) {
+        HttpConfiguration http = new HttpConfiguration();
+        http.setSendServerVersion(false);
+        http.setRequestHeaderSize(REQUEST_HEADER_MAX_BYTES);
+        http.setUriCompliance(PATHS);
+        ServerConnector connector = new ServerConnector(server, 1, selectors, connections(config, http));
+        connector.setHost(config.host());
+        connector.setPort(port);
+        connector.setAcceptQueueSize(BACKLOG);
+        connector.setIdleTimeout(config.idleTimeout().toMillis());
+        connector.setShutdownIdleTimeout(SHUTDOWN_IDLE_MS);
+        return connector;
     }
 
     private static ConnectionFactory[] connections(HttpServerConfig config, HttpConfiguration http) {
@@ -130,24 +157,25 @@ public final class HttpServer implements AutoCloseable {
     }
 
     /** Binds the port before any thread starts, so that nothing has to be cleaned up if it is not available. */
-    private static void open(ServerConnector connector, HttpServerConfig config, Server server) {
+    private static void open(ServerConnector connector, Server server) {
         try {
             connector.open();
             server.start();
         } catch (Exception e) {
             connector.close();
             stopQuietly(server);
-            throw new HttpServerException(explain(config, e), e);
+            throw new HttpServerException(explain(connector, e), e);
         }
     }
 
-    private static String explain(HttpServerConfig config, Exception failure) {
-        String where = "cannot listen on " + config.host() + ":" + config.port() + ": ";
+    private static String explain(ServerConnector connector, Exception failure) {
+        String where = "cannot listen on " + connector.getHost() + ":" + connector.getPort() + ": ";
         Throwable cause = failure instanceof IOException && failure.getCause() != null ? failure.getCause() : failure;
         String text = String.valueOf(cause.getMessage()).toLowerCase(Locale.ROOT);
         if (cause instanceof BindException && text.contains("in use")) {
             return where + "the port is in use, perhaps by another instance of this program; `ss -ltnp 'sport = :"
-                    + config.port() + "'` shows the process. Stop it, or choose another port (0 for any free one)";
+                    + connector.getPort()
+                    + "'` shows the process. Stop it, or choose another port (0 for any free one)";
         }
         if (text.contains("permission denied")) {
             return where + "this user may not use that port; choose one above 1023";

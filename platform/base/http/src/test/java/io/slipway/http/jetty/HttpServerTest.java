@@ -430,6 +430,8 @@ class HttpServerTest {
                 .isInstanceOf(HttpServerException.class)
                 .hasMessageContaining("cannot listen on 127.0.0.1:" + server.port() + ": the port is in use")
                 .hasMessageContaining("choose another port");
+        int further = server.alsoListen(0);
+        assertThatThrownBy(() -> server.alsoListen(further)).hasMessageContaining(further + ": the port is in use");
     }
 
     @Test
