@@ -374,13 +374,18 @@ class EdgeTest {
 
     @Test
     void speaksHttp2WithClientsAndWithTasks() throws IOException, InterruptedException, GeneralSecurityException {
-        configure(Map.of("EDGE_KEEP_ALIVE_SECONDS", "5")); // its end waits for the idle client
+
         String own = certificate("localhost");
         int inner = Ports.free(); // HAProxy itself is the task that speaks HTTP/2
         edge.takeCertificates(Map.of("own", own), "", List.of());
         try (ServerSocket raw = new ServerSocket(0, 50, LOOPBACK)) {
             route(
                     app("/grpc", "VHOST=localhost;BACKEND_PROTOCOL=h2", inner),
+                    app(
+                            "/tls",
+                            "VHOST=localhost;PATH=/tls;HTTP_BACKEND_PROXYPASS_PATH=/tls;"
+                                    + "BACKEND_PROTOCOL=h2;BACKEND_TLS=unverified",
+                            https),
                     app("/inner", "MODE=http;PORT=" + inner, backend("inner")),
                     app("/raw", "VHOST=raw;BACKEND_PROTOCOL=h2", raw.getLocalPort()));
 
@@ -393,6 +398,7 @@ class EdgeTest {
                             HttpResponse.BodyHandlers.ofString());
             assertThat(response.version()).isEqualTo(HttpClient.Version.HTTP_2);
             assertThat(response.body()).startsWith("inner /");
+            Await.until("HTTP/2 with TLS", () -> get(http, "localhost", "/tls").contains("inner /"));
             try (Socket client = new Socket(LOOPBACK, http)) {
                 write(client, "GET / HTTP/1.1\r\nHost: raw\r\n\r\n");
                 try (Socket task = acceptRequest(raw)) {
@@ -623,6 +629,7 @@ class EdgeTest {
         get(http, "any", "/_haproxy_health_check");
         get(http, "a", "/fail?token=secret", "X-Forwarded-For: 192.0.2.1", "User-Agent: a \"b\", c\\");
         Json request = logged(0);
+        assertThat(accessLog().get(0)).contains("\"/fail\"");
         assertThat(Stream.of("client", "route", "backend", "method", "host", "path", "agent")
                         .map(name -> request.get(name).text("")))
                 .containsExactly("192.0.2.1", "shop_web", "127.0.0.1:" + task, "GET", "a", "/fail", "a \"b\", c\\");
@@ -655,7 +662,7 @@ class EdgeTest {
         String authority = known.substring(known.indexOf("-----BEGIN CERTIFICATE"));
         assertThatThrownBy(() -> haproxy.checkAuthority("text")).isInstanceOf(IOException.class);
         haproxy.checkAuthority(authority);
-        configure(Map.of("EDGE_TASK_CA", authority, "EDGE_KEEP_ALIVE_SECONDS", "3"));
+        configure(Map.of("EDGE_TASK_CA", authority));
         edge.takeCertificates(Map.of("known", known, "other", certificate("other.example")), "", List.of());
         String tls = "VHOST=known.example;PATH=/%1$s;HTTP_BACKEND_PROXYPASS_PATH=/%1$s;BACKEND_TLS=";
         // HAProxy's own port for HTTPS is the task.
@@ -664,10 +671,9 @@ class EdgeTest {
                 app("/misnamed", tls.formatted("misnamed") + "true;BACKEND_TLS_NAME=third.example", https),
                 app("/any", tls.formatted("any") + "unverified;BACKEND_TLS_NAME=other.example", https),
                 app("/h1", tls.formatted("h1") + "true", https),
-                app("/h2", tls.formatted("h2") + "true;BACKEND_PROTOCOL=h2", https),
                 app("/inner", "VHOST=known.example", backend("inner")));
 
-        for (String path : List.of("/any", "/h1", "/h2")) {
+        for (String path : List.of("/any", "/h1")) {
             Await.until(
                     "an answer at " + path,
                     () -> get(http, "known.example", path).endsWith("inner / [https]"));

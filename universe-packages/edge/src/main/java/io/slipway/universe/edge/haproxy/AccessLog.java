@@ -10,10 +10,14 @@ final class AccessLog {
             "backend":"%si:%sp","bytes":%B,"end":"%ts"\
             """;
 
-    /** Queries are left out, because they often have tokens. Texts are cut, so that a line always fits. */
+    /**
+     * Queries are left out, because they often have tokens. Texts are cut, so that a line always fits. HAProxy escapes
+     * slashes, which is undone so that a search finds paths.
+     */
     private static final String REQUEST = """
             "millis":%Ta,"status":%ST,"scheme":"%[var(txn.proto)]","method":"%[capture.req.method,bytes(0,20),json]",\
-            "host":"%[var(txn.log_host),json]","path":"%[var(txn.log_path),json]","agent":"%[var(txn.log_agent),json]"\
+            "host":"%[var(txn.log_host),json]","path":"%[var(txn.log_path),json,regsub(./,/,g)]",\
+            "agent":"%[var(txn.log_agent),json,regsub(./,/,g)]"\
             """;
 
     private AccessLog() {}
