@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * A job that has to succeed before a release moves requests, such as a migration. It is written like an app.
  *
  * @param given its id, and the fields of an app that the request has
- * @param from the app whose new version provides the other fields; null for none
+ * @param from the app, pod or container of a pod whose new version provides the other fields; null for none
  * @param dependencies apps, pods and groups that have to serve first, and jobs that have to succeed first
  * @param before the apps, pods and groups that wait for it; null for all that it does not depend on
  * @param timeoutSeconds 0 for the time limit of the release
@@ -146,12 +146,17 @@ public record ReleaseJob(
     private static ObjectNode inherited(PathId from, Group root) {
         ObjectNode json = Optional.of(from)
                 .filter(id -> !id.isRoot())
-                .flatMap(root::app)
-                .map(AppJson::write)
+                .flatMap(id -> root.app(id).map(AppJson::write).or(() -> ContainerAsApp.find(id, root)))
                 .orElseThrow(() -> ValidationFailure.notValid(
-                        "/from", from + " is not an app; name one, or write the job's own container and env"));
+                        "/from",
+                        from + " is not an app, a pod or a container of one;"
+                                + " name one, or write the job's own container and env"));
         json.withObjectProperty("env")
-                .putIfAbsent("SLIPWAY_GROUP", json.textNode(from.parent().toString()));
+                .putIfAbsent(
+                        "SLIPWAY_GROUP",
+                        json.textNode(PathId.absolute(json.path("id").asText())
+                                .parent()
+                                .toString()));
         if (json.at("/container/volumes") instanceof ArrayNode volumes) {
             Set<JsonNode> persistent = volumes.valueStream()
                     .filter(volume -> volume.has("persistent"))

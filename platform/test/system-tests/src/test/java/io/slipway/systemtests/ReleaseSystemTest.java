@@ -317,7 +317,8 @@ class ReleaseSystemTest {
                     "--steps=25:manual",
                     "--keep-old=0",
                     "--until-hold",
-                    "--check=command: test $VERSION = second");
+                    "--check=command: test $VERSION = second",
+                    "--job=test $VERSION = second");
             assertThat(held.exitCode()).as(held.err()).isEqualTo(5);
             urls.forEach((proxy, url) -> assertThat(IntStream.range(0, 200)
                             .filter(any -> ConstantLoad.get(url + "/").contains("second"))

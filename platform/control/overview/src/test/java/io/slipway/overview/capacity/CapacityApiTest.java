@@ -94,6 +94,12 @@ class CapacityApiTest {
                                 + "'exec':{'command':{'shell':'run'}}}]}")
                         .toString())
                 .contains("/pod fits: 1 instance on big");
+        String pod = "{'id':'p','containers':[{'name':'c','resources':{'cpus':3,'mem':32},"
+                + "'exec':{'command':{'shell':'run'}}}]}";
+        assertThat(cluster.fit("{'id':'/shop','pods':[" + pod + "]}").toString())
+                .contains("/shop/p fits");
+        assertThat(cluster.fit("[" + pod + "," + app("a", "'cpus':3") + "]").toString())
+                .contains("/a fits", "/p does not fit");
         assertThat(cluster.fit("{'id':'a.job','run':{'cmd':'run','preferences':[{'constraint':['rack','IS','b']}]}}")
                         .toString())
                 .contains("a.job fits: 1 instance on small");
