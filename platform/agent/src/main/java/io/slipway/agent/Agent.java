@@ -41,6 +41,7 @@ import io.slipway.agent.task.TaskRegistry;
 import io.slipway.agent.task.TaskServices;
 import io.slipway.agent.task.VolumeDeletion;
 import io.slipway.agent.usage.UsageMonitor;
+import io.slipway.agent.volume.VolumeDataApi;
 import io.slipway.agent.volume.Volumes;
 import io.slipway.http.HttpHandler;
 import io.slipway.mesosapi.AgentId;
@@ -56,6 +57,7 @@ import io.slipway.runtime.loop.EventLoop;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -145,6 +147,15 @@ public final class Agent {
         FolderSizes sizes = new FolderSizes(loop.clock());
         DcosMetrics usage = new DcosMetrics(snapshots, machine, sizes, threads.executor(), loop.clock());
         DiskApi disk = new DiskApi(services.sandboxes().root(), services.volumes(), sizes, threads.executor());
+        VolumeDataApi data = new VolumeDataApi(
+                services.volumes(),
+                execs,
+                id -> CompletableFuture.supplyAsync(() -> tasks.usesVolume(id), loop)
+                        .orTimeout(CLOSE_SECONDS, TimeUnit.SECONDS)
+                        .join(),
+                () -> Objects.requireNonNull(identity.info().id(), "the agent is not registered"),
+                threads.executor(),
+                loop.clock());
         return new AgentApi(
                         snapshots,
                         new FilesApi(services.sandboxes(), config.log(), identity::id),
@@ -156,6 +167,7 @@ public final class Agent {
                         usage::register,
                         logs.search()::register,
                         disk::register,
+                        data::register,
                         new ImagePullApi(tasks, loop)::register,
                         new JavaApi(services.jdks(), services.fetcher().java(), threads.executor())::register,
                         new ImagesApi(services.containerizers().catalog())::register));

@@ -129,14 +129,14 @@ abstract class TlsCluster {
         return ask(door, user, HttpRequest.json("POST", "/acs/api/v1/auth/login", body));
     }
 
-    static AgentNode agent(String name, Path token, String fingerprint) {
-        Map<String, String> flags = flags(name);
+    static AgentNode agent(String name, Path token, String fingerprint, String... more) { Map<String, String> flags = flags(name, more);
         flags.put("masters", doors.stream().map(URI::toString).collect(Collectors.joining(",")));
         flags.put("join-token-file", token.toString());
         flags.put("ca-fingerprint", fingerprint);
         flags.put("resources", "cpus:2;mem:512;disk:500;ports:[31000-31010]");
         flags.put("stop-tasks", "true");
         flags.put("control-groups", "false");
+        flags.put("docker", "none");
         flags.put("task-port", name.equals("a1") ? String.valueOf(taskPort) : "0");
         try {
             Files.createDirectories(tls(name));

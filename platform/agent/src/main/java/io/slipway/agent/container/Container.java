@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -43,6 +44,11 @@ public interface Container {
      */
     default Optional<InetSocketAddress> direct(int port) {
         return Optional.empty();
+    }
+
+    /** The ids of its processes on this machine, as far as the agent sees them. Blocks. */
+    default List<Long> processIds() {
+        return List.of();
     }
 
     /** Raises the limits that it has, for further tasks of its executor. They are never lowered. */

@@ -135,7 +135,7 @@ public record ExecApi(ExecSessions sessions, Function<TaskId, CompletableFuture<
                 : HttpResponse.json(201, Json.bytes(Json.object().put("id", id.get())));
     }
 
-    private static TaskId task(HttpRequest request) {
+    static TaskId task(HttpRequest request) {
         return new TaskId(
                 request.query().first("task").filter(id -> !id.isEmpty()).orElse("none"));
     }
@@ -176,9 +176,17 @@ public record ExecApi(ExecSessions sessions, Function<TaskId, CompletableFuture<
     }
 
     private static CompletionStage<HttpResponse> input(HttpRequest request, ExecSession session) {
+        long offset = request.query()
+                .first("at")
+                .filter(text -> text.matches("[0-9]{1,18}"))
+                .map(Long::valueOf)
+                .orElse(Long.MAX_VALUE);
+        if (session.offer(request.body(), offset)) {
+            return done(HttpResponse.empty(204));
+        }
         return done(
-                session.offer(request.body())
-                        ? HttpResponse.empty(204)
+                session.hasEnded()
+                        ? HttpResponse.message(404, "the command has ended")
                         : HttpResponse.message(429, "the command has not read its earlier input yet; send this again"));
     }
 

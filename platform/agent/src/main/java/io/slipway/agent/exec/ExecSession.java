@@ -1,8 +1,13 @@
 package io.slipway.agent.exec;
 
 import io.slipway.agent.container.Exec;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -12,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * The streams of one command. Its output waits here until the client has confirmed it, so that a request can be
  * repeated; when too much waits, the command blocks. Thread-safe.
  */
-final class ExecSession implements Exec.Input, Exec.Output {
+public final class ExecSession implements Exec.Input, Exec.Output {
     /** For each direction. */
     static final int MAX_WAITING_BYTES = 1 << 20;
 
@@ -21,6 +26,7 @@ final class ExecSession implements Exec.Input, Exec.Output {
     private long firstPiece;
     private int outputBytes;
     private int inputBytes;
+    private long received;
     private boolean inputEnded;
     private @Nullable End end;
     private CompletableFuture<Void> news = new CompletableFuture<>();
@@ -82,6 +88,15 @@ final class ExecSession implements Exec.Input, Exec.Output {
         return new Read(List.copyOf(output), firstPiece + output.size(), end);
     }
 
+    synchronized boolean hasEnded() {
+        return end != null;
+    }
+
+    /** As {@link #offer(byte[])}, but input that starts before the end of what has arrived is a repetition. */
+    synchronized boolean offer(byte[] bytes, long offset) {
+        return offset < received || offer(bytes);
+    }
+
     /** Adds input; none ends it. Returns false if too much waits. */
     synchronized boolean offer(byte[] bytes) {
         if (inputBytes >= MAX_WAITING_BYTES && bytes.length > 0) {
@@ -92,6 +107,7 @@ final class ExecSession implements Exec.Input, Exec.Output {
         } else if (!inputEnded) {
             input.add(new Typed(bytes, null));
             inputBytes += bytes.length;
+            received += bytes.length;
         }
         notifyAll();
         return true;
@@ -115,6 +131,67 @@ final class ExecSession implements Exec.Input, Exec.Output {
                 bytes.accept(typed.bytes());
             } else if (size.isKnown()) {
                 sizes.accept(size);
+            }
+        }
+    }
+
+    /** The input, for work that reads it by itself. */
+    public InputStream input() {
+        return new Reader();
+    }
+
+    /** The standard output. */
+    public OutputStream output() {
+        return new Writer();
+    }
+
+    private final class Reader extends InputStream {
+        private ByteArrayInputStream piece = new ByteArrayInputStream(new byte[0]);
+
+        /** Blocks, because gzip takes 0 for the end. */
+        @Override
+        public int available() throws IOException {
+            try {
+                while (piece.available() == 0) {
+                    Typed typed = next();
+                    if (typed == null) {
+                        break;
+                    }
+                    piece = new ByteArrayInputStream(typed.bytes());
+                }
+                return piece.available();
+            } catch (InterruptedException e) {
+                throw new InterruptedIOException("it was cancelled");
+            }
+        }
+
+        @Override
+        public int read() throws IOException {
+            return available() == 0 ? -1 : piece.read();
+        }
+
+        @Override
+        public int read(byte[] bytes, int offset, int length) throws IOException {
+            return available() == 0 ? -1 : piece.read(bytes, offset, length);
+        }
+    }
+
+    private final class Writer extends OutputStream {
+        @Override
+        public void write(int one) throws IOException {
+            write(new byte[] {(byte) one});
+        }
+
+        @Override
+        public void write(byte[] bytes, int offset, int length) throws IOException {
+            try {
+                if (Thread.currentThread().isInterrupted()) {
+                    throw new InterruptedException();
+                }
+                ExecSession.this.write(false, Arrays.copyOfRange(bytes, offset, offset + length));
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt(); // closing a stream around this one writes again
+                throw new InterruptedIOException("it was cancelled");
             }
         }
     }

@@ -18,6 +18,9 @@ public final class ExecSessions implements AutoCloseable {
     /** How many can exist at a time. */
     static final int MAX = 32;
 
+    /** How many forwarded connections can exist in addition. */
+    static final int MAX_CONNECTIONS = 64;
+
     /** A command whose client has not asked for output for so long is killed. */
     static final Duration ABANDONED = Duration.ofMinutes(1);
 
@@ -28,7 +31,7 @@ public final class ExecSessions implements AutoCloseable {
     private final Map<String, Running> all = new ConcurrentHashMap<>();
 
     /** @param usedNanos when its client last sent a request */
-    private record Running(TaskId task, ExecSession session, Thread thread, AtomicLong usedNanos) {}
+    private record Running(TaskId task, ExecSession session, Thread thread, AtomicLong usedNanos, boolean connection) {}
 
     /** @param loop for timers */
     public ExecSessions(EventLoop loop, Ids ids) {
@@ -37,7 +40,7 @@ public final class ExecSessions implements AutoCloseable {
     }
 
     /** What a session does. */
-    interface Work {
+    public interface Work {
         /** Blocks, and returns the exit code. */
         int run(ExecSession streams) throws IOException, InterruptedException;
     }
@@ -47,8 +50,14 @@ public final class ExecSessions implements AutoCloseable {
      *
      * @param what for messages, such as "run ls"
      */
-    synchronized Optional<String> start(TaskId task, String what, Work work) {
-        if (all.size() >= MAX) {
+    public Optional<String> start(TaskId task, String what, Work work) {
+        return start(task, what, false, work);
+    }
+
+    /** @param connection whether it counts as one, so that a pool of them leaves room for commands */
+    synchronized Optional<String> start(TaskId task, String what, boolean connection, Work work) {
+        if (all.values().stream().filter(one -> one.connection() == connection).count()
+                >= (connection ? MAX_CONNECTIONS : MAX)) {
             return Optional.empty();
         }
         String id = ids.uuid().toString();
@@ -63,7 +72,7 @@ public final class ExecSessions implements AutoCloseable {
         LOG.info("a session in task {}: {}", task, what);
         all.put(
                 id,
-                new Running(task, session, thread, new AtomicLong(loop.clock().nanoTime())));
+                new Running(task, session, thread, new AtomicLong(loop.clock().nanoTime()), connection));
         watch(id);
         return Optional.of(id);
     }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.agent.exec.ExecApi;
 import io.slipway.agent.exec.ExecSessions;
+import io.slipway.agent.exec.ForwardApi;
 import io.slipway.agent.pressure.MachineReader;
 import io.slipway.http.HealthPage;
 import io.slipway.http.HttpHandler;
@@ -74,6 +75,8 @@ public final class AgentApi {
     public HttpHandler handler(List<Consumer<Router>> more) {
         Router router = new Router();
         exec.register(router);
+        new ForwardApi(exec.sessions(), task -> snapshots.get().thenApply(snapshot -> snapshot.portsOf(task)))
+                .register(router);
         files.register(router, blocking);
         more.forEach(part -> part.accept(router));
         AgentCalls calls = new AgentCalls(snapshots, files, blocking, clock);

@@ -2,14 +2,17 @@ package io.slipway.agent.http;
 
 import io.slipway.agent.checkpoint.TaskRecord;
 import io.slipway.agent.container.Container;
+import io.slipway.agent.exec.TaskPorts;
 import io.slipway.agent.jdk.Jdks;
 import io.slipway.mesosapi.TaskId;
+import io.slipway.mesosapi.TaskInfo;
 import io.slipway.mesosapi.TaskStatus;
 import io.slipway.mesosapi.agent.AgentInfo;
 import io.slipway.runtime.health.UnitHealth;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,5 +78,31 @@ public record AgentSnapshot(
                                 .anyMatch(task -> task.record().task().taskId().equals(id)))
                 .findFirst()
                 .map(Task::container);
+    }
+
+    /** The ports of a task that runs, and of the others of its group. */
+    Optional<TaskPorts> portsOf(TaskId id) {
+        List<TaskInfo> group = tasks.stream()
+                .map(Task::record)
+                .filter(record -> record.task().taskId().equals(id))
+                .limit(1)
+                .flatMap(own -> Stream.concat(
+                        Stream.of(own), tasks.stream().map(Task::record).filter(other -> isSameGroup(own, other))))
+                .map(TaskRecord::task)
+                .distinct()
+                .toList();
+        return containerOf(id)
+                .map(running -> new TaskPorts(
+                        group,
+                        group.stream()
+                                .flatMap(task -> containerOf(task.taskId()).stream())
+                                .toList(),
+                        info.hostname()));
+    }
+
+    private static boolean isSameGroup(TaskRecord one, TaskRecord other) {
+        return one.task().group() != null
+                && one.task().group().equals(other.task().group())
+                && one.frameworkId().equals(other.frameworkId());
     }
 }

@@ -49,7 +49,7 @@ public final class PathNames {
     }
 
     /** The text of a name; empty if it was shortened. */
-    static Optional<String> decode(String name) {
+    public static Optional<String> decode(String name) {
         return name.matches(".*%(?![0-9A-F]{2}).*")
                 ? Optional.empty()
                 : Optional.of(URLDecoder.decode(name.replace("+", "%2B"), StandardCharsets.UTF_8));

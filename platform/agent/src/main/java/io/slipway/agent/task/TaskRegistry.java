@@ -8,6 +8,7 @@ import io.slipway.agent.restart.MasterContact;
 import io.slipway.agent.status.Reports;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.ContainerId;
+import io.slipway.mesosapi.ContainerInfo;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.agent.FromAgent;
@@ -299,5 +300,22 @@ public final class TaskRegistry {
                         record.sandbox(),
                         new ImageSource(logins, null, TaskFetch.bundled(labels, record, services))))
                 .orElseGet(() -> CompletableFuture.completedFuture(null));
+    }
+
+    /** Whether a task that may still run has this persistent volume, by itself or through its group. */
+    public boolean usesVolume(String id) {
+        return all().stream()
+                .filter(TaskRun::active)
+                .map(run -> run.record().task())
+                .anyMatch(task -> task.volumes().stream()
+                                .anyMatch(volume -> volume.persistenceId().equals(id))
+                        || sharesVolume(task.container(), id));
+    }
+
+    private static boolean sharesVolume(@Nullable ContainerInfo container, String id) {
+        return container != null
+                && container.mounts().stream()
+                        .anyMatch(mount -> mount.source() instanceof ContainerInfo.Source.GroupFolder folder
+                                && id.equals(folder.volume()));
     }
 }

@@ -146,14 +146,19 @@ public record Volumes(Path work, List<String> disks) {
      * @throws IllegalArgumentException if its disk is missing; the message is for the task's owner
      */
     Path provide(AgentId agent, Place place) throws IOException {
+        checkDisk(place);
+        synchronized (CREATING) { // the tasks of a group start at the same time
+            return make(agent, root(place), folder(place));
+        }
+    }
+
+    /** @throws IllegalArgumentException if the disk is missing; the message is for users */
+    void checkDisk(Place place) {
         if (place.disk != null && !(disks.contains(place.disk) && Files.isDirectory(root(place)))) {
             throw new IllegalArgumentException("volume '" + place.id + "' is on the disk " + place.disk + ", which "
                     + (disks.contains(place.disk)
                             ? "is not a folder on this agent; mount or create it"
                             : "is not in this agent's setting resources; add it again"));
-        }
-        synchronized (CREATING) { // the tasks of a group start at the same time
-            return make(agent, root(place), folder(place));
         }
     }
 
@@ -196,7 +201,7 @@ public record Volumes(Path work, List<String> disks) {
         return Files.exists(owner(folder));
     }
 
-    /** Deletes a volume with all its data, if it exists. */
+    /** Deletes a volume with all its data and what restores have replaced, if it exists. */
     public void destroy(FrameworkId framework, String persistenceId) throws IOException {
         destroy(new Place(framework, persistenceId, null));
         for (String disk : disks) {
@@ -206,10 +211,17 @@ public record Volumes(Path work, List<String> disks) {
 
     private void destroy(Place place) throws IOException {
         Path folder = folder(place);
-        if (Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)) {
-            SandboxCollector.deleteTree(folder);
-            Files.deleteIfExists(owner(folder));
-            LOG.info("deleted volume {} of {}", place.id, place.owner);
+        StagedVolume.finish(folder);
+        for (Path one : StoredVolumes.folders(folder.resolveSibling(""))) {
+            if (one.equals(folder) || StoredVolumes.isReplaced(one, folder)) {
+                delete(one);
+            }
         }
+    }
+
+    static void delete(Path folder) throws IOException {
+        SandboxCollector.deleteTree(folder);
+        Files.deleteIfExists(owner(folder));
+        LOG.info("deleted volume {}", folder);
     }
 }

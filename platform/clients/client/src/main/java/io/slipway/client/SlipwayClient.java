@@ -4,6 +4,7 @@ import io.slipway.client.json.Json;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpTransport;
 import io.slipway.runtime.time.Pause;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -267,5 +268,30 @@ public final class SlipwayClient {
     /** Information about the scheduler, such as its version and the leader. */
     public SchedulerInfo info() {
         return new SchedulerInfo(api.get("/v2/info"));
+    }
+
+    /**
+     * Opens a TCP connection to a task. Its calls can be repeated after a failure; {@link TaskCommand#stop} closes it.
+     *
+     * @param port a number, the name of a port, or a variable such as {@code PORT0}
+     * @throws ClientException with status 410 if the task has ended
+     */
+    public TaskCommand connect(String agentId, String taskId, String port) {
+        return TaskCommand.connect(api, agentId, taskId, port, false);
+    }
+
+    /** @throws IOException if {@link #connect} cannot reach this port of the task */
+    public void checkPort(String agentId, String taskId, String port) throws IOException {
+        TaskCommand check = TaskCommand.connect(api, agentId, taskId, port, true);
+        try {
+            check.await((error, bytes) -> {});
+        } finally {
+            check.stop();
+        }
+    }
+
+    /** The persistent volumes of apps and pods. */
+    public Volumes volumes() {
+        return new Volumes(api);
     }
 }

@@ -6,13 +6,17 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 
-/** A command that runs in a task. One thread may read its output while another sends its input. */
+/**
+ * A command that runs in a task, or a connection to one of its ports. One thread may read its output while another sends
+ * its input.
+ */
 public final class TaskCommand {
     private static final int BUSY = 429;
 
     private final ApiClient api;
     private final String url;
     private long next;
+    private long sent;
 
     /** The size of a pseudo-terminal. */
     public record Terminal(int rows, int columns) {}
@@ -23,7 +27,7 @@ public final class TaskCommand {
         void write(boolean error, byte[] bytes) throws IOException;
     }
 
-    private TaskCommand(ApiClient api, String url) {
+    TaskCommand(ApiClient api, String url) {
         this.api = api;
         this.url = url;
     }
@@ -49,6 +53,14 @@ public final class TaskCommand {
                                 .get("id")
                                 .text(""))
                         + query);
+    }
+
+    static TaskCommand connect(ApiClient api, String agentId, String taskId, String port, boolean check) {
+        String sessions = "/agent/" + Paths.segment(agentId) + "/exec/";
+        String query = "?task=" + Paths.value(taskId);
+        Json started = api.send(
+                "POST", sessions + "port/" + Paths.segment(port) + query + (check ? "&check=true" : ""), Json.MISSING);
+        return new TaskCommand(api, sessions + Paths.segment(started.get("id").text("")) + query);
     }
 
     /**
@@ -77,7 +89,8 @@ public final class TaskCommand {
     /** Sends input; no bytes end it. Returns false if the command is behind: then send the same again later. */
     public boolean offer(byte[] bytes) {
         try {
-            Json unused = api.sendBytes("POST", url, "application/octet-stream", bytes);
+            Json unused = api.sendBytes("POST", url + "&at=" + sent, "application/octet-stream", bytes);
+            sent += bytes.length;
             return true;
         } catch (ClientException e) {
             if (e.status() == BUSY) {
@@ -85,6 +98,12 @@ public final class TaskCommand {
             }
             throw e;
         }
+    }
+
+    /** Whether it still runs. Takes none of its output, but waits some seconds for it. */
+    public boolean isOpen() {
+        Json read = api.get(url + "&from=" + next);
+        return read.get("exitCode").isMissing() && read.get("problem").isMissing();
     }
 
     /** Kills the command if it still runs. An agent that does not get this does so after a minute. */

@@ -30,6 +30,7 @@ import io.slipway.scheduler.decision.Effect;
 import io.slipway.scheduler.everynode.EveryNode;
 import io.slipway.scheduler.inplace.ImagePulls;
 import io.slipway.scheduler.inplace.InPlaceChanges;
+import io.slipway.scheduler.inplace.VolumeHolds;
 import io.slipway.scheduler.instance.Failure;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.instance.InstanceId;
@@ -194,6 +195,10 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
     /** What proxies have reported. Any thread. */
     Proxies proxies() {
         return proxies;
+    }
+
+    VolumeHolds holds() {
+        return inPlace.holds();
     }
 
     ImagePulls imagePulls() {
@@ -380,6 +385,7 @@ final class Engine implements Shell.LeadershipListener<SchedulerCore>, MasterCon
         movedAgents.forget();
         priorities.subscribed(false);
         everyNode.forget();
+        holds().clear();
         offerProcessor.forget();
     }
 

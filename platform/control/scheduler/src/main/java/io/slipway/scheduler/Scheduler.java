@@ -26,10 +26,12 @@ import io.slipway.scheduler.http.SchedulerApi;
 import io.slipway.scheduler.http.SchedulerApi.Steering;
 import io.slipway.scheduler.http.Snapshot;
 import io.slipway.scheduler.inplace.ImagePuller;
+import io.slipway.scheduler.inplace.VolumeHolds;
 import io.slipway.scheduler.journal.Entry;
 import io.slipway.scheduler.operations.Operations;
 import io.slipway.scheduler.operations.Outlook;
 import io.slipway.scheduler.operations.Releases;
+import io.slipway.scheduler.operations.VolumeOperations;
 import io.slipway.scheduler.snapshot.SchedulerSnapshot;
 import io.slipway.scheduler.tasks.Adoption;
 import java.time.Duration;
@@ -130,6 +132,18 @@ public final class Scheduler implements AutoCloseable {
     public CompletableFuture<Outlook> outlook(UnaryOperator<Group> change) {
         return engine.submit(builder ->
                 Decision.reply(Outlook.of(builder.core(), change, config.defaultAcceptedRoles(), config.placement())));
+    }
+
+    /** Makes a decision about persistent volumes. */
+    public <T> CompletableFuture<T> volumes(Function<VolumeOperations, T> operation) {
+        return engine.submit(builder -> builder.decide(
+                operation.apply(new VolumeOperations(builder, config.defaultAcceptedRoles(), config.placement()))));
+    }
+
+    /** Lets the instance of {@link VolumeOperations#stop} start again. */
+    public void release(VolumeHolds.Hold hold) {
+        engine.holds().remove(hold);
+        CompletableFuture<Boolean> unused = engine.resetDelay(hold.app());
     }
 
     /** Where the checks of releases send their queries and commands. */

@@ -58,6 +58,7 @@ import io.slipway.output.search.LogSearchApi;
 import io.slipway.overview.OverviewApi;
 import io.slipway.overview.Sources;
 import io.slipway.overview.capacity.CapacityApi;
+import io.slipway.overview.volumes.VolumesApi;
 import io.slipway.packages.Packages;
 import io.slipway.packages.PackagesConfig;
 import io.slipway.packages.http.CosmosHandler;
@@ -137,6 +138,7 @@ public final class Components {
             Wiring.running(TrafficApi.COMPONENT, Components::traffic),
             Wiring.serving(OverviewApi.COMPONENT, Components::overview),
             Wiring.serving(CapacityApi.COMPONENT, Components::capacity),
+            Wiring.running(VolumesApi.COMPONENT, Components::volumes),
             Wiring.running(ProblemsApi.COMPONENT, Components::problems),
             Wiring.running(HistoryApi.COMPONENT, Components::history),
             Wiring.serving(UiPages.COMPONENT, context -> new UiPages()),
@@ -193,11 +195,7 @@ public final class Components {
                 ? base.home().resolve("").toString()
                 : members.cluster();
         return ScheduledBackups.start(
-                new ComponentContext(
-                        base.shared().loop(),
-                        base.process().ids(),
-                        base.process().metrics(),
-                        base.events()),
+                onSharedLoop(base),
                 base.log(),
                 new ScheduledBackups.Cluster(
                         name, base.config().master().hostname(), base.raft()::backup, base.leadership()::recordBackup));
@@ -446,6 +444,18 @@ public final class Components {
     private static HttpHandler capacity(Wiring.Context context) {
         SharedComponents shared = context.shared();
         return new CapacityApi(shared.scheduler(), shared.master(), shared.jobs()::read);
+    }
+
+    private static Started volumes(Wiring.Context context) {
+        SharedComponents shared = context.shared();
+        VolumesApi api = new VolumesApi(
+                onSharedLoop(context.base()), shared.scheduler(), shared.master(), context.agents()::find);
+        return Started.serving(api).withClose(api::close);
+    }
+
+    private static ComponentContext onSharedLoop(Foundation base) {
+        return new ComponentContext(
+                base.shared().loop(), base.process().ids(), base.process().metrics(), base.events());
     }
 
     private static HttpHandler overview(Wiring.Context context) {

@@ -420,4 +420,12 @@ final class DockerContainer implements Container {
     public CompletableFuture<String> warning() {
         return warning;
     }
+
+    @Override
+    public List<Long> processIds() {
+        return ProcessHandle.allProcesses()
+                .map(ProcessHandle::pid)
+                .filter(pid -> started.process(pid).isPresent())
+                .toList();
+    }
 }

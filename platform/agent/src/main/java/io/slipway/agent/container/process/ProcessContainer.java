@@ -331,4 +331,9 @@ final class ProcessContainer implements Container {
     private boolean supervisorAlive() {
         return sameBoot && runtime.table().alive(recorded.supervisor(), recorded.supervisorStart());
     }
+
+    @Override
+    public List<Long> processIds() {
+        return processes.processes();
+    }
 }

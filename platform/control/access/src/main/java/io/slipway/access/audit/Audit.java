@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -26,6 +27,10 @@ public final class Audit {
     private static final Set<String> READING = Set.of("GET", "HEAD", "OPTIONS");
     private static final Set<Need> NOT_WRITTEN =
             Set.of(Need.OPEN, Need.VIEW, Need.FILES, Need.NODE, Need.BALANCER, Need.SERVICE);
+    /** Pieces of the input of a session or a transfer, whose start has a line. */
+    private static final Pattern STREAMED =
+            Pattern.compile("/agent/[^/]+/exec/[\\w-]+|/slipway/v1/volumes/transfers/[\\w-]+/data");
+
     private static final int TARGETS_MAX = 20;
 
     private final EventLog lines;
@@ -46,7 +51,9 @@ public final class Audit {
         if (need == Need.SECRET) {
             return !Targets.asksForNames(request);
         }
-        boolean protocol = request.path().endsWith("/api/v1/scheduler");
+        boolean protocol = request.path().endsWith("/api/v1/scheduler")
+                || (request.method().equals("POST")
+                        && STREAMED.matcher(request.path()).matches());
         return !READING.contains(request.method()) && !NOT_WRITTEN.contains(need) && !protocol;
     }
 

@@ -8,6 +8,7 @@ import io.slipway.marathonapi.AppRequests;
 import io.slipway.marathonapi.PathId;
 import io.slipway.mesosapi.TaskOwner;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -29,7 +30,7 @@ public final class Targets {
     /** The number of segments in {@code /secrets/v1/secret/default}. */
     private static final int STORE_SEGMENTS = 4;
 
-    /** The first segment of {@code /slipway/v1/releases}, the only path below it that changes apps. */
+    /** The first segment of {@code /slipway/v1/releases} and {@code /slipway/v1/volumes}. */
     private static final String SLIPWAY = "slipway";
 
     /** The first segment of {@code /service/metronome}, an alias for the paths of jobs. */
@@ -54,6 +55,9 @@ public final class Targets {
      */
     public static List<PathId> of(HttpRequest request) {
         List<String> segments = PathSegments.canonical(request.path());
+        if (isAboutVolumes(segments)) {
+            return List.of(PathId.absolute(request.query().first("app").orElse("/")));
+        }
         if (segments.get(0).equals(SLIPWAY)) {
             JsonNode apps = body(request).path("apps");
             return apps.isArray() && !apps.isEmpty() ? ofApps(apps) : List.of(PathId.ROOT);
@@ -111,7 +115,13 @@ public final class Targets {
         if (segments.size() == 3 && segments.get(1).equals("deployments")) {
             return "deployment " + segments.get(2);
         }
-        return segments.size() > RELEASE && segments.get(0).equals(SLIPWAY) ? "release " + segments.get(RELEASE) : "";
+        return segments.size() > RELEASE && segments.get(0).equals(SLIPWAY) && !isAboutVolumes(segments)
+                ? "release " + segments.get(RELEASE)
+                : "";
+    }
+
+    private static boolean isAboutVolumes(List<String> segments) {
+        return Collections.indexOfSubList(segments, List.of(SLIPWAY, "v1", "volumes")) == 0;
     }
 
     /** The app id in a path, without actions such as {@code restart} after it. */

@@ -9,6 +9,7 @@ import io.slipway.marathonapi.PortRequest;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.ValidationFailure;
 import io.slipway.marathonapi.Volume;
+import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Headroom;
 import io.slipway.mesosapi.SchedulerGateway;
 import io.slipway.placement.Growth;
@@ -40,6 +41,7 @@ public final class InPlaceChanges {
     private final SchedulerGateway master;
     private final Set<String> defaultRoles;
     private final ImagePulls images;
+    private final VolumeHolds holds = new VolumeHolds();
 
     /** @param defaultRoles the resource roles accepted by apps that list none */
     public InPlaceChanges(SchedulerCore core, SchedulerGateway master, Set<String> defaultRoles, ImagePulls images) {
@@ -203,11 +205,28 @@ public final class InPlaceChanges {
         return growth;
     }
 
-    /** The {@link #obstacle} of each instance that has one. */
+    /** Any thread. */
+    public VolumeHolds holds() {
+        return holds;
+    }
+
+    /** Whether a planned launch may happen: the instance's data is not being copied, and has not moved since. */
+    public boolean mayStart(Instance instance, AgentId agent) {
+        return holds.reason(instance).isEmpty()
+                && core.volumes(instance.app()).stream()
+                        .filter(volume -> volume.index() == instance.index())
+                        .limit(1)
+                        .allMatch(volume -> volume.agentId().equals(agent));
+    }
+
+    /** The {@link #obstacle} or the hold of each instance that has one. */
     public Map<InstanceId, String> obstacles() {
         Map<InstanceId, String> all = new HashMap<>();
         for (RunSpec app : changing()) {
             core.instances(app.id()).forEach(one -> obstacle(app, one).ifPresent(why -> all.put(one.id(), why)));
+        }
+        for (PathId app : holds.apps()) {
+            core.instances(app).forEach(one -> holds.reason(one).ifPresent(why -> all.put(one.id(), why)));
         }
         return all;
     }

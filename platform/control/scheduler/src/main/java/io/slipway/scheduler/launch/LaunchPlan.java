@@ -293,7 +293,8 @@ public final class LaunchPlan {
                             && core.definition(instance)
                                     .filter(candidate.app()::equals)
                                     .isPresent();
-            if (!unchanged) {
+            if (!unchanged
+                    || (candidate.app().isResident() && !builder.inPlace().mayStart(instance, offer.agentId()))) {
                 continue;
             }
             RunSpec app = candidate.app();

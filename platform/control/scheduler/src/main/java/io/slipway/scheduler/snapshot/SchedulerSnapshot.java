@@ -331,12 +331,7 @@ public record SchedulerSnapshot(
                                 waiting,
                                 failures.getOrDefault(app.id(), List.of()),
                                 WaitReasons.waiting(
-                                        app,
-                                        present,
-                                        app.isOnEveryNode() ? obstaclesOf(waiting, true) : List.of(),
-                                        offerStats,
-                                        withheld,
-                                        now))
+                                        app, present, obstaclesOf(waiting, true), offerStats, withheld, now))
                         : WaitReasons.delayed(left, failures.getOrDefault(app.id(), List.of())));
     }
 

@@ -1,0 +1,80 @@
+package io.slipway.agent.exec;
+
+import java.io.File;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The TCP sockets that listen on this machine's network, from {@code /proc}. Blocks.
+ *
+ * @see <a href="https://docs.kernel.org/networking/proc_net_tcp.html">proc_net_tcp</a>
+ */
+final class Listeners {
+    private static final String LISTEN = "0A";
+    private static final int INODE = 9;
+
+    private Listeners() {}
+
+    /** The addresses at which only these processes are reached; empty if the agent cannot look into any of them. */
+    static Optional<List<InetSocketAddress>> of(List<Long> processes) throws IOException {
+        Set<String> open = new HashSet<>();
+        processes.forEach(process -> addOpenFiles(process, open));
+        if (open.isEmpty()) {
+            return Optional.empty();
+        }
+        List<InetSocketAddress> own = new ArrayList<>();
+        List<InetSocketAddress> others = new ArrayList<>();
+        for (Path table : Stream.of("tcp", "tcp6")
+                .map(name -> Path.of("/proc/net", name))
+                .filter(Files::exists)
+                .toList()) {
+            for (String line : Files.readAllLines(table)) {
+                String[] fields = line.strip().split(" +");
+                if (fields[3].equals(LISTEN)) {
+                    (open.contains("socket:[" + fields[INODE] + "]") ? own : others).add(address(fields[1]));
+                }
+            }
+        }
+        own.removeAll(others);
+        return Optional.of(own);
+    }
+
+    private static void addOpenFiles(long process, Set<String> open) {
+        File[] descriptors = new File("/proc/" + process + "/fd").listFiles();
+        for (File descriptor : descriptors == null ? new File[0] : descriptors) {
+            target(descriptor.toPath()).ifPresent(open::add);
+        }
+    }
+
+    private static Optional<String> target(Path descriptor) {
+        try {
+            return Optional.of(Files.readSymbolicLink(descriptor).toString());
+        } catch (IOException closed) {
+            return Optional.empty();
+        }
+    }
+
+    /** The kernel prints words of 32 bits in the machine's order. For "any address" this returns loopback. */
+    private static InetSocketAddress address(String text) throws IOException {
+        String[] parts = text.split(":", 2);
+        ByteBuffer bytes = ByteBuffer.allocate(parts[0].length() / 2).order(ByteOrder.nativeOrder());
+        for (int at = 0; at < parts[0].length(); at += 8) {
+            bytes.putInt(HexFormat.fromHexDigits(parts[0], at, at + 8));
+        }
+        InetAddress bound = InetAddress.getByAddress(bytes.array());
+        return new InetSocketAddress(
+                bound.isAnyLocalAddress() ? InetAddress.getLoopbackAddress() : bound, Integer.parseInt(parts[1], 16));
+    }
+}

@@ -1,0 +1,5 @@
+/** {@code slipway port-forward}. */
+@NullMarked
+package io.slipway.cli.forward;
+
+import org.jspecify.annotations.NullMarked;

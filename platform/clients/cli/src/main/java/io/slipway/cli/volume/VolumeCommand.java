@@ -1,0 +1,19 @@
+package io.slipway.cli.volume;
+
+import picocli.CommandLine.Command;
+
+/** The noun. */
+@Command(
+        name = "volume",
+        description = "Lists, backs up, restores, moves and removes persistent volumes.",
+        mixinStandardHelpOptions = true,
+        subcommands = {
+            VolumeList.class,
+            VolumeShow.class,
+            VolumeBackup.class,
+            VolumeRestore.class,
+            VolumeMove.class,
+            VolumeRemove.class
+        },
+        footer = {"%nExamples:", "  slipway volume list", "  slipway volume backup /shop/db db.tar.gz"})
+public final class VolumeCommand {}

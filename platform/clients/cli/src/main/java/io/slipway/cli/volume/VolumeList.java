@@ -1,0 +1,72 @@
+package io.slipway.cli.volume;
+
+import io.slipway.cli.app.Apps;
+import io.slipway.cli.connection.ApiCommand;
+import io.slipway.cli.connection.Context;
+import io.slipway.cli.terminal.Format;
+import io.slipway.cli.terminal.Table;
+import io.slipway.client.Volumes;
+import io.slipway.client.Volumes.Volume;
+import io.slipway.client.json.Json;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Lists volumes. */
+@Command(
+        name = "list",
+        description = "Lists persistent volumes with their real usage, and data that no app has any more.",
+        footer = {"%nExamples:", "  slipway volume list /shop", "  slipway volume list --orphans"})
+final class VolumeList extends ApiCommand {
+    @Parameters(arity = "0..1", paramLabel = "ID", description = "Only those of this app, pod or group.")
+    private String path = "/";
+
+    @Option(names = "--orphans", description = "Only those that no app or pod has.")
+    private boolean orphans;
+
+    VolumeList(Context context) {
+        super(context);
+    }
+
+    @Override
+    protected void run() {
+        Volumes.Listing listing = client().volumes().list(Apps.absolute(path), true);
+        listing.warnings().forEach(warning -> terminal().note("slipway: warning: " + warning + "."));
+        List<Volume> shown = listing.volumes().stream()
+                .filter(one -> !orphans || one.state().equals("orphan"))
+                .toList();
+        if (json()) {
+            terminal().json(Json.array(shown.stream().map(Volume::json).toList()));
+        } else if (shown.isEmpty()) {
+            terminal().line(orphans ? "There are no orphans." : "There are no persistent volumes.");
+        } else {
+            table(shown, listing.transfers()).print(terminal());
+        }
+    }
+
+    private static Table table(List<Volume> volumes, List<Volumes.Progress> transfers) {
+        Table table = new Table("APP", "INSTANCE", "NODE", "USED", "SIZE", "STATE", "ID");
+        for (Volume one : volumes) {
+            table.row(
+                    one.app(),
+                    one.instance().map(String::valueOf).orElse("-"),
+                    one.host(),
+                    one.usedBytes().map(VolumeList::bytes).orElse("?"),
+                    one.sizeMb().map(mb -> bytes(mb << 20)).orElse("-"),
+                    one.state(),
+                    one.id());
+            if (!one.note().isEmpty()) {
+                table.detail(one.note());
+            }
+            transfers.stream()
+                    .filter(transfer -> transfer.volume().equals(one.id()))
+                    .forEach(transfer -> table.detail(transfer.kind() + ": " + transfer.message()));
+        }
+        return table;
+    }
+
+    static String bytes(long bytes) {
+        return bytes < 1 << 20 ? (bytes + 1023) / 1024 + " KiB" : Format.mebibytes(bytes / (double) (1 << 20));
+    }
+}

@@ -1,0 +1,5 @@
+/** {@code slipway volume}. */
+@NullMarked
+package io.slipway.cli.volume;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,213 @@
+package io.slipway.overview.volumes;
+
+import io.slipway.http.HttpHandler;
+import io.slipway.marathonapi.ApiError;
+import io.slipway.marathonapi.PathId;
+import io.slipway.master.Master;
+import io.slipway.mesosapi.AgentId;
+import io.slipway.mesosapi.Fleet;
+import io.slipway.mesosapi.agent.VolumeCalls;
+import io.slipway.runtime.loop.Failures;
+import io.slipway.scheduler.Scheduler;
+import io.slipway.scheduler.instance.VolumeLocation;
+import io.slipway.scheduler.instance.VolumeNames;
+import io.slipway.scheduler.operations.VolumeOperations;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Compares the scheduler's volumes with the folders on the agents. Thread-safe. */
+record VolumeCatalog(
+        Scheduler scheduler, Master master, Function<String, CompletionStage<Optional<HttpHandler>>> agents) {
+    private static final long WAIT_SECONDS = 15;
+
+    /**
+     * A volume as the API shows it.
+     *
+     * @param state {@code in-use}; {@code kept} for an app that may use it again; or {@code orphan}
+     * @param instance null, like the path, for a folder that is not on record
+     * @param note why it is in that state, or what is wrong with it
+     */
+    record Row(
+            String id,
+            String app,
+            @Nullable Integer instance,
+            @Nullable String path,
+            String state,
+            String note,
+            String agentId,
+            String host,
+            @Nullable String task,
+            @Nullable Long sizeMb,
+            @Nullable Long usedBytes,
+            @Nullable Long freeBytes,
+            @Nullable String folder) {}
+
+    /** @param known null for a folder that is not on record */
+    record Item(Row row, VolumeOperations.@Nullable Known known) {}
+
+    /** @param warnings about the agents that could not be asked */
+    record Found(String framework, List<Item> items, List<String> warnings) {
+        /** @param agent needed only if several have this id */
+        Item get(String id, @Nullable String agent) {
+            List<Item> named = items.stream()
+                    .filter(item -> item.row().id().equals(id)
+                            && (agent == null || agent.equals(item.row().agentId())))
+                    .toList();
+            if (named.size() > 1) {
+                throw new ApiError(409, "several nodes have a volume " + id + "; name one by its id");
+            }
+            return named.stream()
+                    .findFirst()
+                    .orElseThrow(() ->
+                            new ApiError(404, "this app has no volume '" + id + "'; 'slipway volume list' lists them"));
+        }
+    }
+
+    private record Answer(
+            Fleet.Member agent,
+            List<VolumeCalls.Stored> volumes,
+            @Nullable String problem) {}
+
+    AgentVolumes agent(String id, String host) {
+        return new AgentVolumes(host, agents.apply(id));
+    }
+
+    /** The volumes of an app or pod, or with {@code below} also of those in a group. */
+    CompletableFuture<Found> find(PathId path, boolean below, boolean measure) {
+        Predicate<PathId> wanted = app -> app.equals(path) || (below && app.isWithin(path));
+        return scheduler
+                .volumes(VolumeOperations::inventory)
+                .thenCompose(
+                        before -> master.fleet().thenComposeAsync(fleet -> ask(fleet, before, path.safe(), measure)))
+                // Read again: a volume is on record before it has a folder, so a new one is never taken for an orphan.
+                .thenCompose(answers -> scheduler
+                        .volumes(VolumeOperations::inventory)
+                        .thenApplyAsync(inventory -> compare(inventory, answers, wanted)));
+    }
+
+    private CompletableFuture<List<Answer>> ask(
+            Fleet fleet, VolumeOperations.Inventory inventory, String prefix, boolean measure) {
+        Map<AgentId, List<String>> known = inventory.volumes().stream()
+                .map(VolumeOperations.Known::location)
+                .collect(Collectors.groupingBy(
+                        VolumeLocation::agentId,
+                        Collectors.mapping(VolumeLocation::persistenceId, Collectors.toList())));
+        List<CompletableFuture<Answer>> all = fleet.agents().stream()
+                .filter(any -> !inventory.framework().isEmpty())
+                .map(member -> ask(
+                        member,
+                        new VolumeCalls.Search(
+                                inventory.framework(), prefix, known.getOrDefault(member.id(), List.of()), measure)))
+                .toList();
+        return CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new))
+                .thenApply(done -> all.stream().map(CompletableFuture::join).toList());
+    }
+
+    private CompletableFuture<Answer> ask(Fleet.Member member, VolumeCalls.Search search) {
+        return agent(member.id().value(), member.hostname())
+                .call("list", search, VolumeCalls.Listing.class)
+                .thenApply(listing -> new Answer(member, listing.volumes(), null))
+                .exceptionally(failure -> new Answer(
+                        member,
+                        List.of(),
+                        String.valueOf(Failures.cause(failure).getMessage())))
+                .completeOnTimeout(
+                        new Answer(member, List.of(), "node " + member.hostname() + " does not answer"),
+                        WAIT_SECONDS,
+                        TimeUnit.SECONDS);
+    }
+
+    private static Found compare(VolumeOperations.Inventory inventory, List<Answer> answers, Predicate<PathId> wanted) {
+        Map<AgentId, Answer> byAgent =
+                answers.stream().collect(Collectors.toMap(one -> one.agent().id(), one -> one));
+        Set<String> recorded = new HashSet<>();
+        List<Item> items = new ArrayList<>();
+        for (VolumeOperations.Known known : inventory.volumes()) {
+            recorded.add(known.location().persistenceId());
+            if (!known.location().doomed() && wanted.test(known.location().app())) {
+                items.add(new Item(row(known, byAgent.get(known.location().agentId())), known));
+            }
+        }
+        for (Answer answer : answers) {
+            answer.volumes().stream()
+                    .filter(one -> !recorded.contains(one.id()) && wanted.test(VolumeNames.appOf(one.id())))
+                    .forEach(one -> items.add(new Item(orphan(one, answer.agent()), null)));
+        }
+        items.sort(Comparator.comparing(item -> item.row().id()));
+        return new Found(
+                inventory.framework(),
+                items,
+                answers.stream()
+                        .flatMap(one -> Stream.ofNullable(one.problem()))
+                        .toList());
+    }
+
+    private static Row row(VolumeOperations.Known known, @Nullable Answer answer) {
+        VolumeLocation at = known.location();
+        Optional<VolumeCalls.Stored> stored = Stream.ofNullable(answer)
+                .flatMap(one -> one.volumes().stream())
+                .filter(one -> one.id().equals(at.persistenceId()))
+                .findFirst();
+        String missing = answer == null
+                ? "its node is not connected"
+                : Objects.requireNonNullElse(answer.problem(), "its node has no folder for it");
+        String unused = known.sizeMb() == null ? "orphan" : "kept";
+        return new Row(
+                at.persistenceId(),
+                at.app().toString(),
+                at.index(),
+                at.containerPath(),
+                known.wanted() ? "in-use" : unused,
+                stored.isEmpty() ? missing : whyUnused(known),
+                at.agentId().value(),
+                at.hostname(),
+                known.task(),
+                known.sizeMb(),
+                stored.map(VolumeCalls.Stored::usedBytes).orElse(null),
+                stored.map(VolumeCalls.Stored::freeBytes).orElse(null),
+                stored.map(VolumeCalls.Stored::folder).orElse(null));
+    }
+
+    private static String whyUnused(VolumeOperations.Known known) {
+        if (known.wanted()) {
+            return "";
+        }
+        if (known.app() == null) {
+            return "its app was removed; one with the same id gets it again";
+        }
+        return known.sizeMb() == null ? "its app has no volume at this path any more" : "its app was scaled down";
+    }
+
+    private static Row orphan(VolumeCalls.Stored stored, Fleet.Member agent) {
+        return new Row(
+                stored.id(),
+                VolumeNames.appOf(stored.id()).toString(),
+                null,
+                null,
+                "orphan",
+                stored.id().matches(".*@\\d{8}T[\\d.]+Z")
+                        ? "the content before a restore"
+                        : "the masters have no record of it",
+                agent.id().value(),
+                agent.hostname(),
+                null,
+                null,
+                stored.usedBytes(),
+                stored.freeBytes(),
+                stored.folder());
+    }
+}

@@ -1,0 +1,240 @@
+package io.slipway.overview.volumes;
+
+import io.slipway.http.HttpHandler;
+import io.slipway.http.HttpRequest;
+import io.slipway.http.HttpResponse;
+import io.slipway.http.Router;
+import io.slipway.http.paths.Component;
+import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Shows;
+import io.slipway.http.paths.Sight;
+import io.slipway.json.JsonCodec;
+import io.slipway.json.JsonException;
+import io.slipway.marathonapi.ApiError;
+import io.slipway.marathonapi.ChangeReview;
+import io.slipway.marathonapi.PathId;
+import io.slipway.master.Master;
+import io.slipway.mesosapi.agent.VolumeCalls;
+import io.slipway.overview.OverviewApi;
+import io.slipway.runtime.component.ComponentContext;
+import io.slipway.runtime.loop.Daemons;
+import io.slipway.runtime.metrics.Meter;
+import io.slipway.scheduler.Scheduler;
+import io.slipway.scheduler.operations.VolumeOperations;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+
+/**
+ * {@code /slipway/v1/volumes}; see {@code docs/apps/volumes.md}. Permissions depend on the parameter {@code app}, so
+ * volumes and transfers are only looked for among those of this app. Thread-safe.
+ */
+public final class VolumesApi implements HttpHandler, AutoCloseable {
+    private static final String PATH = "/slipway/v1/volumes";
+
+    /** What it serves. */
+    public static final Component COMPONENT = Component.of("volumes", PATH)
+            .serves("GET", PATH, Need.VIEW, "persistent volumes and their usage")
+            .serves("", PATH + "/**", Need.CHANGE, "copying and removing the data of volumes")
+            .shows(PATH, Shows.OWN);
+
+    public static final List<Meter> METERS = List.of(Meter.counter(
+            "volumes.transfers", "Backups, restores and moves of volumes that have ended.", "kind", "outcome"));
+
+    private static final int RUNNING_MAX = 8;
+    private static final int REMEMBERED_MAX = 200;
+
+    private final ComponentContext context;
+    private final VolumeCatalog catalog;
+    private final Router router = new Router();
+    private final Map<String, Transfer> transfers = new LinkedHashMap<>();
+
+    private record Listing(List<VolumeCatalog.Row> volumes, List<Transfer.Status> transfers, List<String> warnings) {}
+
+    /** @param agents finds the API of an agent by its id */
+    public VolumesApi(
+            ComponentContext context,
+            Scheduler scheduler,
+            Master master,
+            Function<String, CompletionStage<Optional<HttpHandler>>> agents) {
+        this.context = context;
+        this.catalog = new VolumeCatalog(scheduler, master, agents);
+        context.metrics().declare(METERS);
+        String one = PATH + "/transfers/{id}";
+        router.on("GET", PATH, (request, path) -> list(request))
+                .on("DELETE", PATH, (request, path) -> remove(request))
+                .on("PUT", one, (request, path) -> start(request, path.get("id")))
+                .on("GET", one, (request, path) -> status(transfer(request, path.get("id"))))
+                .on("DELETE", one, (request, path) -> cancel(transfer(request, path.get("id"))))
+                .on(
+                        "GET",
+                        one + "/data",
+                        (request, path) -> transfer(request, path.get("id")).download(number(request, "from")))
+                .on(
+                        "POST",
+                        one + "/data",
+                        (request, path) ->
+                                transfer(request, path.get("id")).upload(number(request, "at"), request.body()));
+    }
+
+    @Override
+    public CompletionStage<HttpResponse> handle(HttpRequest request) {
+        return CompletableFuture.completedStage(request)
+                .thenCompose(router::handle)
+                .<HttpResponse>thenApply(response -> response)
+                .exceptionally(OverviewApi::failed);
+    }
+
+    private static PathId app(HttpRequest request) {
+        return PathId.absolute(request.query().first("app").orElse("/"));
+    }
+
+    private static long number(HttpRequest request, String name) {
+        return request.query()
+                .first(name)
+                .filter(text -> text.matches("\\d{1,18}"))
+                .map(Long::valueOf)
+                .orElseThrow(
+                        () -> ApiError.badRequest("expected a number as the parameter '" + name + "', at first 0"));
+    }
+
+    private static HttpResponse json(Object body) {
+        return HttpResponse.json(200, JsonCodec.PLAIN.bytes(body));
+    }
+
+    private CompletionStage<HttpResponse> list(HttpRequest request) {
+        Sight sight = Sight.of(request);
+        PathId path = app(request);
+        return catalog.find(path, true, request.query().flag("usage", true))
+                .thenApply(found -> json(new Listing(
+                        found.items().stream()
+                                .map(VolumeCatalog.Item::row)
+                                .filter(row -> sight.sees(row.app()))
+                                .toList(),
+                        running().stream()
+                                .filter(one -> one.app().isWithin(path)
+                                        && sight.sees(one.app().toString()))
+                                .map(Transfer::status)
+                                .toList(),
+                        found.warnings())));
+    }
+
+    private synchronized List<Transfer> running() {
+        return transfers.values().stream().filter(one -> !one.hasEnded()).toList();
+    }
+
+    private void requireIdle(PathId app) {
+        running().stream().filter(one -> one.app().equals(app)).findFirst().ifPresent(one -> {
+            throw new ApiError(
+                    409,
+                    "a " + one.order().kind() + " of " + one.order().volume()
+                            + " is under way; try again when it has ended");
+        });
+    }
+
+    /** The check comes before the search, which would show the copy of a running move as an orphan. */
+    private CompletionStage<HttpResponse> remove(HttpRequest request) {
+        PathId app = app(request);
+        requireIdle(app);
+        return catalog.find(app, false, false).thenCompose(found -> {
+            requireIdle(app);
+            VolumeCatalog.Item item = found.get(
+                    request.query().first("id").orElse(""),
+                    request.query().first("agentId").orElse(null));
+            VolumeCatalog.Row row = item.row();
+            VolumeOperations.Known known = item.known();
+            CompletableFuture<?> removed = known == null
+                    ? catalog.agent(row.agentId(), row.host())
+                            .call(
+                                    "delete",
+                                    new VolumeCalls.Delete(found.framework(), row.id()),
+                                    VolumeCalls.Delete.class)
+                    : catalog.scheduler().volumes(all -> all.remove(known.location()));
+            return removed.thenApply(done -> {
+                context.events().log("volume-removed", "app", row.app(), "volume", row.id(), "host", row.host());
+                return json(row);
+            });
+        });
+    }
+
+    private CompletionStage<HttpResponse> start(HttpRequest request, String id) {
+        if (!id.matches("[\\w-]{16,64}")) {
+            throw ApiError.badRequest("id '" + id + "': expected 16 to 64 random letters and digits, such as a UUID");
+        }
+        Transfer transfer = new Transfer(id, app(request), order(request), context.clock());
+        return catalog.find(transfer.app(), false, false).thenCompose(found -> {
+            review(request);
+            return status(begin(id, transfer, found));
+        });
+    }
+
+    /** Data can hold the app's secrets and decide what it runs, so it needs the permission for commands in its tasks. */
+    private void review(HttpRequest request) {
+        Optional.of(app(request))
+                .filter(app -> !app.isRoot())
+                .flatMap(catalog.scheduler().snapshot().root()::runSpec)
+                .ifPresent(request.attached(ChangeReview.class).orElse(ChangeReview.NONE)::checkCommandIn);
+    }
+
+    private static Transfer.Order order(HttpRequest request) {
+        try {
+            Transfer.Order order = JsonCodec.PLAIN.read(request.body(), Transfer.Order.class);
+            if (!order.kind().matches("backup|restore|move")) {
+                throw ApiError.badRequest("kind '" + order.kind() + "': expected backup, restore or move");
+            }
+            return order;
+        } catch (JsonException e) {
+            throw ApiError.badRequest(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** A repeated request gets the transfer of the first. */
+    private synchronized Transfer begin(String id, Transfer transfer, VolumeCatalog.Found found) {
+        String key = transfer.app() + " " + id;
+        Transfer first = transfers.get(key);
+        if (first != null) {
+            return first;
+        }
+        requireIdle(transfer.app());
+        if (running().size() >= RUNNING_MAX) {
+            throw new ApiError(429, RUNNING_MAX + " volumes are being copied already; try again later");
+        }
+        TransferRun run = new TransferRun(catalog, found, transfer, context);
+        if (transfers.size() >= REMEMBERED_MAX) {
+            transfers.values().stream().filter(Transfer::hasEnded).findFirst().ifPresent(transfers.values()::remove);
+        }
+        transfers.put(key, transfer);
+        Daemons.start("volume-transfer", run::run);
+        return transfer;
+    }
+
+    private synchronized Transfer transfer(HttpRequest request, String id) {
+        review(request);
+        Transfer transfer = transfers.get(app(request) + " " + id);
+        if (transfer == null) {
+            throw new ApiError(
+                    404,
+                    "this leader does not know the transfer, which has ended with the leader before."
+                            + " No data is lost; 'slipway volume list' shows whether it took effect");
+        }
+        return transfer;
+    }
+
+    private static CompletionStage<HttpResponse> status(Transfer transfer) {
+        return CompletableFuture.completedStage(json(transfer.status()));
+    }
+
+    private static CompletionStage<HttpResponse> cancel(Transfer transfer) {
+        transfer.cancel();
+        return status(transfer);
+    }
+
+    @Override
+    public void close() {
+        running().forEach(Transfer::cancel);
+    }
+}
