@@ -46,7 +46,7 @@ import org.junit.jupiter.api.Test;
 
 /** {@code slipway volume} and {@code port-forward} as a developer, through a follower, with TLS and real tasks. */
 class DataCommandsTest extends TlsCluster {
-    private static final Duration SOON = Duration.ofMinutes(2);
+    private static final Duration SOON = Duration.ofSeconds(40);
     private static final String ECHO = """
             class Echo {
                 public static void main(String[] port) throws Exception {
@@ -123,7 +123,9 @@ class DataCommandsTest extends TlsCluster {
     }
 
     private static void post(String path, String json) {
-        HttpResponse.Full answer = ask(leader(), user, HttpRequest.json("POST", path, json.replace('\'', '"')));
+        HttpResponse.Full answer = door(developer)
+                .send(HttpRequest.json("POST", path, json.replace('\'', '"')))
+                .join();
         assertThat(answer.status()).as(answer.text()).isBetween(200, 202);
     }
 
@@ -288,9 +290,9 @@ class DataCommandsTest extends TlsCluster {
         int local = Ports.free();
         post(
                 "/v1/jobs",
-                "{'id':'shop.echo','run':{'cpus':0.1,'mem':128,'disk':0,'cmd':'"
-                        + Path.of(System.getProperty("java.home"), "bin/java") + " "
-                        + Files.writeString(folder.resolve("Echo.java"), ECHO) + " " + port + "'}}");
+                "{'id':'shop.echo','run':{'cpus':0.1,'mem':128,'disk':0,'env':{'SOURCE':'" + ECHO.replace('\n', ' ')
+                        + "'},'cmd':'echo $SOURCE >Echo.java; exec "
+                        + Path.of(System.getProperty("java.home"), "bin/java") + " Echo.java " + port + "'}}");
         post("/v1/jobs/shop.echo/runs", "");
         eventually(
                 "the listener",

@@ -129,7 +129,8 @@ abstract class TlsCluster {
         return ask(door, user, HttpRequest.json("POST", "/acs/api/v1/auth/login", body));
     }
 
-    static AgentNode agent(String name, Path token, String fingerprint, String... more) { Map<String, String> flags = flags(name, more);
+    static AgentNode agent(String name, Path token, String fingerprint, String... more) {
+        Map<String, String> flags = flags(name, more);
         flags.put("masters", doors.stream().map(URI::toString).collect(Collectors.joining(",")));
         flags.put("join-token-file", token.toString());
         flags.put("ca-fingerprint", fingerprint);

@@ -50,6 +50,11 @@ public interface ChangeReview {
         checkCommand(Set.copyOf(spec.secrets().values()));
     }
 
+    /** As {@link #checkCommandIn}, for reading or replacing the data in the volumes of an app. */
+    default void checkVolumesOf(RunSpec spec) {
+        checkCommandIn(spec);
+    }
+
     /** As {@link #check}, for a change that is not made. */
     default void checkDryRun(Group before, Group after) {
         check(before, after);

@@ -204,9 +204,18 @@ final class PolicyReview implements ChangeReview, CallerRights {
 
     @Override
     public void checkCommandIn(RunSpec spec) {
+        checkEntering(spec, "checks");
+    }
+
+    @Override
+    public void checkVolumesOf(RunSpec spec) {
+        checkEntering(spec, "access to the volumes of " + spec.id());
+    }
+
+    private void checkEntering(RunSpec spec, String what) {
         permissions.checkCommandIn(spec);
         Workload workload = Workload.of(spec);
-        checkEntering(workload, judges.get().isolates(workload), "checks", why -> new ApiError(403, why));
+        checkEntering(workload, judges.get().isolates(workload), what, why -> new ApiError(403, why));
     }
 
     @Override

@@ -177,7 +177,7 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
         Optional.of(app(request))
                 .filter(app -> !app.isRoot())
                 .flatMap(catalog.scheduler().snapshot().root()::runSpec)
-                .ifPresent(request.attached(ChangeReview.class).orElse(ChangeReview.NONE)::checkCommandIn);
+                .ifPresent(request.attached(ChangeReview.class).orElse(ChangeReview.NONE)::checkVolumesOf);
     }
 
     private static Transfer.Order order(HttpRequest request) {
