@@ -4,16 +4,23 @@ import static io.slipway.scheduler.TestCluster.FORCE;
 import static io.slipway.scheduler.TestCluster.PLAIN;
 import static io.slipway.scheduler.TestCluster.id;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slipway.marathonapi.ApiEvent;
 import io.slipway.marathonapi.Task;
+import io.slipway.mesosapi.PersistentVolume;
 import io.slipway.mesosapi.TaskState;
 import io.slipway.scheduler.FakeTasks.Behaviour;
 import io.slipway.scheduler.http.SchedulerApi.KillMode;
+import io.slipway.scheduler.inplace.VolumeHolds;
+import io.slipway.scheduler.instance.VolumeLocation;
+import io.slipway.scheduler.instance.VolumeNames;
+import io.slipway.scheduler.operations.VolumeOperations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -343,5 +350,38 @@ class PersistentDataTest {
         cluster.master.bringBack(task.slaveId());
         cluster.until(() -> cluster.running("/db") == 1);
         assertThat(cluster.snapshot().tasks(id("/db")).get(0).slaveId()).isEqualTo(task.slaveId());
+    }
+
+    @Test
+    void aHeldInstanceWaitsAndThenStartsWhereItsCopyIs() {
+        cluster.put("/db", "{" + SLEEP + VOLUME + "}");
+        cluster.untilDone();
+        VolumeLocation old =
+                decide(VolumeOperations::inventory).volumes().get(0).location();
+        VolumeHolds.Hold hold = decide(all -> all.holdFor(old, "it is copied"));
+        boolean ran = decide(all -> all.stop(hold));
+        assertThat(ran).isTrue();
+        cluster.advance(Duration.ofMinutes(5));
+        assertThat(cluster.running("/db")).isZero();
+        assertThatThrownBy(() -> decide(all -> all.remove(old))).hasMessageContaining("in use");
+        List<VolumeLocation> copy = List.of(new VolumeLocation(
+                "copy", old.app(), 0, "data", old.agentId(), old.hostname(), List.of(), false, null));
+        assertThat(decide(all -> all.exchange(hold, copy).size()).intValue()).isOne();
+        cluster.scheduler().release(hold);
+        cluster.until(() -> cluster.running("/db") == 1);
+        assertThat(volumes()).isEqualTo(Map.of(0, "copy"));
+        assertThatThrownBy(() -> decide(all -> all.exchange(hold, List.of(old))))
+                .hasMessageContaining("meanwhile");
+    }
+
+    private <T> T decide(Function<VolumeOperations, T> operation) {
+        return cluster.await(cluster.scheduler().volumes(operation));
+    }
+
+    @Test
+    void anAbsolutePathIsReadBackFromItsLink() {
+        PersistentVolume volume = new PersistentVolume("id", "/a~b/%7E", 1);
+        assertThat(VolumeNames.linked(volume).containerPath()).doesNotContain("/");
+        assertThat(VolumeNames.defined(VolumeNames.linked(volume))).isEqualTo(volume);
     }
 }

@@ -18,7 +18,7 @@ record RunningTask(String agentId, String id) {
         return client.apps()
                 .find(name)
                 .map(RunningTask::ofApp)
-                .or(() -> client.pods().find(name).map(RunningTask::ofPod))
+                .or(() -> client.pods().find(name).map(pod -> ofPod(client, pod)))
                 .orElseGet(() -> ofJob(client, name))
                 .filter(task -> task.id().startsWith(prefix))
                 .findFirst()
@@ -33,12 +33,18 @@ record RunningTask(String agentId, String id) {
                 .map(task -> new RunningTask(task.agentId(), task.id()));
     }
 
-    private static Stream<RunningTask> ofPod(Pod pod) {
+    /** The id of a task is that of its instance, the name of its container and a number; only agents tell it. */
+    private static Stream<RunningTask> ofPod(SlipwayClient client, Pod pod) {
         return pod.instanceList().stream()
                 .flatMap(instance -> instance.containers().stream()
                         .filter(RunningTask::runs)
-                        .map(container -> new RunningTask(
-                                instance.agentId(), container.get("containerId").text(""))));
+                        .map(container ->
+                                instance.id() + "." + container.get("name").text("") + ".")
+                        .flatMap(start -> client.nodes().taskIds(instance.agentId()).stream()
+                                .filter(task -> task.startsWith(start))
+                                .max(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()))
+                                .stream())
+                        .map(task -> new RunningTask(instance.agentId(), task)));
     }
 
     private static Stream<RunningTask> ofJob(SlipwayClient client, String name) {

@@ -61,7 +61,7 @@ final class VolumeBackup extends ApiCommand {
             consent.require(
                     context(),
                     () -> "Stop an instance of " + volume.app() + " while its volume is copied?",
-                    "a backup without --live stops the instance, and that was not confirmed");
+                    "a backup stops the instance unless it is --live. Nothing was done");
         }
         try {
             long bytes = WholeFile.replace(file.toAbsolutePath(), WholeFile.PRIVATE, out -> download(volume, out));

@@ -13,6 +13,7 @@ import { LastEvents } from '../parts/events.js';
 import { History } from '../parts/history.js';
 import { Log } from '../parts/log.js';
 import { List, Table, useList } from '../parts/table.js';
+import { UnusedVolumes } from '../parts/volumes.js';
 
 const attributes = node => Object.entries(node.attributes).map(pair => pair.join(':')).join(' · ');
 
@@ -166,7 +167,8 @@ function About({ node }) {
         ['Attributes', attributes(node)], ['Version', node.version], ['Commit', node.commit],
         ['Id', html`<code>${node.id}</code>`],
       ]} />
-    <//>`;
+    <//>
+    <${UnusedVolumes} agentId=${node.id} />`;
 }
 
 function Node({ id, tab }) {

@@ -10,6 +10,7 @@ import { Action, Input } from '../parts/actions.js';
 import { Card, Folded, Meter, Status, Time } from '../parts/basics.js';
 import { DiskUse } from '../parts/disk.js';
 import { List, useList } from '../parts/table.js';
+import { UnusedVolumes } from '../parts/volumes.js';
 import { kill } from './operations.js';
 
 export const useInstances = service =>
@@ -109,5 +110,7 @@ export function Volumes({ service }) {
     <${Card}>
       <${List} list=${useInstances(service)} label="Volumes" columns=${columns}
         none="It has no instances. Their volumes are kept until it is deleted with its data." />
-    <//>`;
+      <small>To back up, restore or move one, see <code>slipway volume --help</code>.</small>
+    <//>
+    <${UnusedVolumes} app=${service.id} />`;
 }

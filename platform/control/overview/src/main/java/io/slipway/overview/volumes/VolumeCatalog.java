@@ -61,6 +61,13 @@ record VolumeCatalog(
 
     /** @param warnings about the agents that could not be asked */
     record Found(String framework, List<Item> items, List<String> warnings) {
+        Found only(Predicate<Row> wanted) {
+            return new Found(
+                    framework,
+                    items.stream().filter(item -> wanted.test(item.row())).toList(),
+                    warnings);
+        }
+
         /** @param agent needed only if several have this id */
         Item get(String id, @Nullable String agent) {
             List<Item> named = items.stream()
@@ -86,28 +93,40 @@ record VolumeCatalog(
         return new AgentVolumes(host, agents.apply(id));
     }
 
-    /** The volumes of an app or pod, or with {@code below} also of those in a group. */
-    CompletableFuture<Found> find(PathId path, boolean below, boolean measure) {
-        Predicate<PathId> wanted = app -> app.equals(path) || (below && app.isWithin(path));
+    /** The volumes of exactly this app or pod, without their usage. */
+    CompletableFuture<Found> of(PathId app) {
+        return find(app, false, any -> true)
+                .thenApply(found -> found.only(row -> row.app().equals(app.toString())));
+    }
+
+    /** The volumes of an app, a pod or a group on the agents with these ids. */
+    CompletableFuture<Found> find(PathId path, boolean measure, Predicate<String> on) {
+        Predicate<PathId> wanted = app -> app.isWithin(path);
         return scheduler
                 .volumes(VolumeOperations::inventory)
-                .thenCompose(
-                        before -> master.fleet().thenComposeAsync(fleet -> ask(fleet, before, path.safe(), measure)))
+                .thenCompose(before -> master.fleet()
+                        .thenComposeAsync(fleet -> ask(
+                                fleet.agents().stream()
+                                        .filter(one -> on.test(one.id().value())),
+                                before,
+                                path.safe(),
+                                measure)))
                 // Read again: a volume is on record before it has a folder, so a new one is never taken for an orphan.
                 .thenCompose(answers -> scheduler
                         .volumes(VolumeOperations::inventory)
-                        .thenApplyAsync(inventory -> compare(inventory, answers, wanted)));
+                        .thenApplyAsync(
+                                inventory -> compare(inventory, answers, wanted).only(row -> on.test(row.agentId()))));
     }
 
     private CompletableFuture<List<Answer>> ask(
-            Fleet fleet, VolumeOperations.Inventory inventory, String prefix, boolean measure) {
+            Stream<Fleet.Member> members, VolumeOperations.Inventory inventory, String prefix, boolean measure) {
         Map<AgentId, List<String>> known = inventory.volumes().stream()
                 .map(VolumeOperations.Known::location)
                 .collect(Collectors.groupingBy(
                         VolumeLocation::agentId,
                         Collectors.mapping(VolumeLocation::persistenceId, Collectors.toList())));
-        List<CompletableFuture<Answer>> all = fleet.agents().stream()
-                .filter(any -> !inventory.framework().isEmpty())
+        List<CompletableFuture<Answer>> all = members.filter(
+                        any -> !inventory.framework().isEmpty())
                 .map(member -> ask(
                         member,
                         new VolumeCalls.Search(

@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * {@code /slipway/v1/volumes}; see {@code docs/apps/volumes.md}. Permissions depend on the parameter {@code app}, so
@@ -109,7 +110,9 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
     private CompletionStage<HttpResponse> list(HttpRequest request) {
         Sight sight = Sight.of(request);
         PathId path = app(request);
-        return catalog.find(path, true, request.query().flag("usage", true))
+        Predicate<String> on =
+                agent -> request.query().first("agentId").orElse(agent).equals(agent);
+        return catalog.find(path, request.query().flag("usage", true), on)
                 .thenApply(found -> json(new Listing(
                         found.items().stream()
                                 .map(VolumeCatalog.Item::row)
@@ -140,7 +143,7 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
     private CompletionStage<HttpResponse> remove(HttpRequest request) {
         PathId app = app(request);
         requireIdle(app);
-        return catalog.find(app, false, false).thenCompose(found -> {
+        return catalog.of(app).thenCompose(found -> {
             requireIdle(app);
             VolumeCatalog.Item item = found.get(
                     request.query().first("id").orElse(""),
@@ -166,7 +169,7 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
             throw ApiError.badRequest("id '" + id + "': expected 16 to 64 random letters and digits, such as a UUID");
         }
         Transfer transfer = new Transfer(id, app(request), order(request), context.clock());
-        return catalog.find(transfer.app(), false, false).thenCompose(found -> {
+        return catalog.of(transfer.app()).thenCompose(found -> {
             review(request);
             return status(begin(id, transfer, found));
         });

@@ -428,4 +428,40 @@ class MarathonApiTest extends MarathonApiCalls {
         assertThat(post("/v2/apps", named.formatted("b")).headers().first("X-Slipway-Warning"))
                 .hasValueSatisfying(warning -> assertThat(warning).contains("belongs to /a/shop"));
     }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "'/data/','persistent':{'size':1} | 201 |",
+                "'/','persistent':{'size':1} | 422 | expected a folder below /",
+                "'/a/../b','persistent':{'size':1} | 422 | expected a folder below /",
+                "'/a/','persistent':{'size':1}},{'containerPath':'/a','persistent':{'size':1} | 422 | different",
+                "'d','persistent':{'size':1}},{'containerPath':'/a','hostPath':'d' | 201 |",
+                "'/a','hostPath':'/srv' | 201 |",
+                "'/a','hostPath':'db-data' | 201 | new, empty folder",
+                "'/a','hostPath':'./proxy/nginx.conf' | 201 | 'files' for a file",
+                "'/a','external':{'provider':'dvdi','name':'v'} | 201 | no option dvdi/driver",
+                "'/a','external':{'provider':'dvdi','name':'v','size':1} | 201 | size, which is ignored",
+                "'/a','external':{'provider':'dvdi','name':'v','options':{'dvdi/driver':'ebs'}} | 201 | two writers",
+                "'/a','external':{'provider':'dvdi','name':'v','options':{'dvdi/driver':'local'}} | 201 |"
+            })
+    void refusesOrWarnsAboutVolumesThatWouldSurprise(String volume, int status, String words) {
+        HttpResponse.Full response = post(
+                "/v2/apps",
+                "{'id':'/a','container':{'docker':{'image':'x'},'volumes':[{'containerPath':" + volume + "}]}}");
+        assertThat(response.status()).as(response.text()).isEqualTo(status);
+        List<String> warnings = response.headers().all("X-Slipway-Warning");
+        assertThat(status == 201 ? warnings.toString() : response.text()).contains(words == null ? "[]" : words);
+    }
+
+    @Test
+    void refusesADockerParameterThatNoAgentKnows() {
+        assertThat(post(
+                                "/v2/apps",
+                                "{'id':'/a','container':{'docker':{'image':'x','parameters':[{'key':'restart','value':'no'}]}}}")
+                        .text())
+                .contains("parameters(0)/key", "'restart' is not supported");
+    }
 }

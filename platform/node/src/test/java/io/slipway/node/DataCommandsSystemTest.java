@@ -19,7 +19,9 @@ import io.slipway.runtime.time.Clock;
 import io.slipway.runtime.time.Pause;
 import io.slipway.testing.Await;
 import io.slipway.testing.Commands;
+import io.slipway.testing.LongTest;
 import io.slipway.testing.Ports;
+import io.slipway.testing.SystemTest;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -45,8 +47,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** {@code slipway volume} and {@code port-forward} as a developer, through a follower, with TLS and real tasks. */
-class DataCommandsTest extends TlsCluster {
-    private static final Duration SOON = Duration.ofSeconds(40);
+@LongTest(seconds = 60)
+@SystemTest
+class DataCommandsSystemTest extends TlsCluster {
+    private static final Duration SOON = Duration.ofMinutes(2);
     private static final String ECHO = """
             class Echo {
                 public static void main(String[] port) throws Exception {
@@ -118,7 +122,7 @@ class DataCommandsTest extends TlsCluster {
     private static String run(String token, int exitCode, String command) {
         StringWriter text = new StringWriter();
         assertThat(execute(token, command, text)).as("%s: %s", command, text).isEqualTo(exitCode);
-        System.out.println("$ " + command + "\n" + text);
+
         return text.toString();
     }
 
