@@ -23,7 +23,8 @@ final class TopicRecords {
     private static final int NO_CONSOLE = 99;
 
     private static final String CONSOLE = "test -S console/socket && test -d kafka || exit " + NO_CONSOLE
-            + "; exec java -Xmx8m -Xint -XX:+UseSerialGC -cp 'node/*' io.slipway.universe.discovery.console.ConsoleClient ";
+            + "; unset JAVA_TOOL_OPTIONS; exec java -Xmx8m -Xint -XX:+UseSerialGC -cp 'node/*'"
+            + " io.slipway.universe.discovery.console.ConsoleClient ";
 
     private TopicRecords() {}
 

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 /** Runs the statements of one user at this node, with the driver that is a part of Cassandra. Not thread-safe. */
 public final class CqlShell {
     private static final int TIMEOUT_MS = 120_000;
-    private static final int PAGE_ROWS = 100;
+    private static final int PAGE_ROWS = 25;
 
     private final Session session;
     private final PrintStream out;

@@ -30,6 +30,8 @@ public final class TopicConsole implements ConsoleCommand {
             "earliest",
             "isolation.level",
             "read_committed",
+            "max.poll.records",
+            16,
             "fetch.max.bytes",
             1 << 20);
     private static final Map<String, Object> WRITING =
