@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
-/** Asks this worker's REST API. A failed connector is a warning: restarting the worker would only disturb the others. */
+/** Asks this worker's REST API. A failed connector is a warning: a restart would only disturb the others. */
 record WorkerProbe(HttpTransport rest, String proof, String service) {
     /** Why the worker cannot serve. */
     Optional<String> problem() {

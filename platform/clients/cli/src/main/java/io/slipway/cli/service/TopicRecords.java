@@ -17,7 +17,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands that write and read records. A broker does that for them, since it may be out of this machine's reach. */
+/** The commands that write and read records. They run in a broker, whose port may be out of reach from here. */
 final class TopicRecords {
     /** The exit code of {@link #CONSOLE} in a task without one. */
     private static final int NO_CONSOLE = 99;

@@ -118,8 +118,8 @@ public final class CqlShell {
             }
             case "COPY", "SOURCE", "CAPTURE", "TRACING", "PAGING", "EXPAND", "SHOW", "LOGIN" ->
                 throw new IllegalArgumentException(
-                        words[0]
-                                + " is a command of cqlsh, not CQL. Run cqlsh with an address from 'slipway service SERVICE endpoints cql'.");
+                        words[0] + " is a command of cqlsh, not CQL. Run cqlsh with an address from"
+                                + " 'slipway service SERVICE endpoints cql'.");
             default -> {
                 ResultSet result = session.execute(new SimpleStatement(statement).setConsistencyLevel(consistency));
                 ResultText.print(result, out);

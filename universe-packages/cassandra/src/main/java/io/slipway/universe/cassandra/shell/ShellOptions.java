@@ -13,7 +13,8 @@ import java.util.Optional;
 record ShellOptions(Optional<String> keyspace, Optional<String> statements, boolean typed) {
     static final String HELP = """
             Statements of CQL end with a semicolon. DESCRIBE KEYSPACES; and DESCRIBE TABLE name; show the schema.
-            Commands: CONSISTENCY [level], HELP, EXIT. Options: -k KEYSPACE, -e STATEMENTS; give a file as the input.""";
+            Commands: CONSISTENCY [level], HELP, EXIT.
+            Options: -k KEYSPACE, -e STATEMENTS; give a file as the input.""";
 
     /** @throws IllegalArgumentException for an unknown or incomplete option */
     static ShellOptions parse(List<String> arguments) {
