@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { differences, merge, withValue } from '../../main/resources/io/slipway/ui/core/json.js';
-import { changedLines } from '../../main/resources/io/slipway/ui/core/lines.js';
+import { changedLines } from '../../main/resources/io/slipway/ui/core/linediff.js';
 
 test('config files are compared by their paths, and their texts by lines', () => {
   const rows = differences({ files: [{ path: 'b', content: '1' }] }, { files: [{ path: 'a', secret: 's' }, { path: 'b', content: '2' }] });

@@ -95,6 +95,6 @@ export const Page = () => html`
       <//>`}
   <//>
   <${Card}>
-    <${List} list=${useList('secrets', { sort: 'id', watch: { secrets: '*', deployments: '*', jobs: '*' } })} label="Secrets" columns=${COLUMNS}
-      none="There are no secrets." />
+    <${List} list=${useList('secrets', { sort: 'id', watch: { secrets: '*', deployments: '*', jobs: '*' } })} label="Secrets"
+      columns=${COLUMNS} none="There are no secrets." />
   <//>`;

@@ -3,7 +3,7 @@ import { html } from 'htm/preact';
 import { useMemo, useState } from 'preact/hooks';
 import { number } from '../core/format.js';
 import { differences, pretty } from '../core/json.js';
-import { changedLines } from '../core/lines.js';
+import { changedLines } from '../core/linediff.js';
 import { Folded } from './basics.js';
 import { Table } from './table.js';
 
