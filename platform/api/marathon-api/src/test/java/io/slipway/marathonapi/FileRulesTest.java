@@ -35,24 +35,24 @@ class FileRulesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-        {'path':'a'} | exactly one
-        {'path':'a','content':'','secret':'db'} | exactly one
-        {'path':'a','from':'a.conf'} | local file
-        {'path':'a/../../b','content':''} | not the path of a file
-        {'path':'a/','content':''} | not the path of a file
-        {'path':'/etc/a','content':''} | needs an image
-        {'path':'stdout','content':''} | written by the agent
-        {'path':'keys','content':''} | collides with the volume
-        {'path':'a','content':''},{'path':'a/b','content':''} | collides with the file
-        {'path':'a','content':'','mode':644} | in quotes
-        {'path':'a','content':'','mode':'4755'} | to 0777
-        {'path':'a','content':'','owner':'root'} | belong to the task's user
-        {'path':'a','base64':'!'} | not base64
-        {'path':'a','secret':'bank/key'} | undefined secret
-        {'path':'a','template':'{{secret.bank/key}}'} | undefined secret
-        {'path':'a','template':'{{env.DB}}'} | write {{secret.db}}
-        {'path':'a','content':'HALF'},{'path':'b','content':'HALF.'} | 1048577 bytes
-        """)
+            {'path':'a'} | exactly one
+            {'path':'a','content':'','secret':'db'} | exactly one
+            {'path':'a','from':'a.conf'} | local file
+            {'path':'a/../../b','content':''} | not the path of a file
+            {'path':'a/','content':''} | not the path of a file
+            {'path':'/etc/a','content':''} | needs an image
+            {'path':'stdout','content':''} | written by the agent
+            {'path':'keys','content':''} | collides with the volume
+            {'path':'a','content':''},{'path':'a/b','content':''} | collides with the file
+            {'path':'a','content':'','mode':644} | in quotes
+            {'path':'a','content':'','mode':'4755'} | to 0777
+            {'path':'a','content':'','owner':'root'} | belong to the task's user
+            {'path':'a','base64':'!'} | not base64
+            {'path':'a','secret':'bank/key'} | undefined secret
+            {'path':'a','template':'{{secret.bank/key}}'} | undefined secret
+            {'path':'a','template':'{{env.DB}}'} | write {{secret.db}}
+            {'path':'a','content':'HALF'},{'path':'b','content':'HALF.'} | 1048577 bytes
+            """)
     void refuses(String files, String message) {
         assertThatThrownBy(() -> app(files.replace("HALF", "x".repeat(ConfigFile.MAX_BYTES / 2))))
                 .isInstanceOfSatisfying(

@@ -74,8 +74,8 @@ class SecretTest {
     @Test
     void aRefusedRestartDoesNotStopTheOthers() {
         door.on("GET " + ONE, 200, """
-        {"secrets":[{"path":"shop/db","users":[{"kind":"app","id":"/a","instances":1},
-        {"kind":"job","id":"sum"},{"kind":"pod","id":"/b","instances":2}]}]}""")
+                {"secrets":[{"path":"shop/db","users":[{"kind":"app","id":"/a","instances":1},
+                {"kind":"job","id":"sum"},{"kind":"pod","id":"/b","instances":2}]}]}""")
                 .on("POST /v2/apps/a/restart", 403, "{\"message\":\"not yours\"}")
                 .on("POST /v2/apps/b/restart", 200, "{}");
         CommandRun run = CommandRun.of(door, "secret", "restart", "shop/db");

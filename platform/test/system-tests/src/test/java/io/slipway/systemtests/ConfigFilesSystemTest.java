@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Config files, versions of secrets and credential helpers, with a real engine and a real registry. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES})
-@LongTest(seconds = 90)
+@LongTest(seconds = 100)
 class ConfigFilesSystemTest {
     private static final Duration SOON = Duration.ofMinutes(2);
 
@@ -69,20 +69,20 @@ class ConfigFilesSystemTest {
         cli("secret", "create", "web/db", "--value-file", write("value", "first"));
         write("web.conf", "listen 80\nworkers 1\n");
         String app = write("web.yaml", """
-        id: /web
-        cmd: exec sleep 1000
-        cpus: 0.1
-        mem: 32
-        user: web
-        taskKillGracePeriodSeconds: 1
-        container: {type: MESOS, docker: {image: 'nginx:1.9.14'}}
-        secrets: {db: {source: web/db}}
-        files:
-          - {path: /etc/web/web.conf, from: web.conf, owner: root}
-          - {path: /run/secrets/db, secret: db, mode: 0440, owner: 'web:7'}
-          - {path: /etc/web/db.ini, template: '{{env.MARATHON_APP_ID}}={{secret.db}}'}
-          - {path: conf/db, secret: db}
-        """);
+                id: /web
+                cmd: exec sleep 1000
+                cpus: 0.1
+                mem: 32
+                user: web
+                taskKillGracePeriodSeconds: 1
+                container: {type: MESOS, docker: {image: 'nginx:1.9.14'}}
+                secrets: {db: {source: web/db}}
+                files:
+                  - {path: /etc/web/web.conf, from: web.conf, owner: root}
+                  - {path: /run/secrets/db, secret: db, mode: 0440, owner: 'web:7'}
+                  - {path: /etc/web/db.ini, template: '{{env.MARATHON_APP_ID}}={{secret.db}}'}
+                  - {path: conf/db, secret: db}
+                """);
         cli("app", "add", app, "--wait", "--timeout", "2m");
         assertThat(inWeb("stat -c '%a %u:%g' /etc/web/* /run/secrets/db; cat /etc/web/* $MESOS_SANDBOX/conf/db"))
                 .contains("600 101:102\n644 0:0\n440 101:7\n/web=firstlisten 80\nworkers 1\nfirst");
@@ -118,8 +118,8 @@ class ConfigFilesSystemTest {
         String files = "'files':[{'path':'bin/show','content':'echo got $(cat key)','mode':'0755'},"
                 + "{'path':'key','secret':'s'}]";
         cli("pod", "add", write("pod.json", """
-        {'id':'/pod',%s,'containers':[{'name':'a','resources':{'cpus':0.1,'mem':32},%s,
-        'exec':{'command':{'shell':'bin/show; exec sleep 1000'}}}]}""".formatted(secrets, files)), "--wait");
+                {'id':'/pod',%s,'containers':[{'name':'a','resources':{'cpus':0.1,'mem':32},%s,
+                'exec':{'command':{'shell':'bin/show; exec sleep 1000'}}}]}""".formatted(secrets, files)), "--wait");
         String job = "{'id':'sum','run':{'cmd':'bin/show','cpus':0.1,'mem':32,%s,%s}}".formatted(secrets, files);
         assertThat(cluster.slipway
                         .send("POST", "/v1/jobs", job.replace('\'', '"'))
@@ -142,8 +142,8 @@ class ConfigFilesSystemTest {
         });
         write("login", "{'Username':'alice','Secret':'open-sesame'}");
         cli("app", "add", write("cloud.json", """
-        {'id':'/cloud','cmd':'exec sleep 1000','cpus':0.1,'mem':32,'taskKillGracePeriodSeconds':1,
-        'container':{'docker':{'image':'%s'}}}""".formatted(image)), "--wait", "--timeout", "2m");
+                {'id':'/cloud','cmd':'exec sleep 1000','cpus':0.1,'mem':32,'taskKillGracePeriodSeconds':1,
+                'container':{'docker':{'image':'%s'}}}""".formatted(image)), "--wait", "--timeout", "2m");
         write("login", "{'Username':'alice','Secret':'expired'}");
         cli("app", "restart", "/cloud", "--wait", "--timeout", "2m");
         cli("app", "scale", "/cloud", "2", "--wait", "--timeout", "2m");

@@ -151,9 +151,9 @@ class ServicesSystemTest {
         String secret = "/secrets/v1/secret/default/ini/key";
         slipway.send("PUT", secret, "{\"value\":\"k\"}");
         slipway.send("POST", "/v2/apps", """
-        {"id":"/ini","cmd":"cat conf/a.ini; exec sleep 1000","cpus":0.1,"mem":32,
-         "secrets":{"s":{"source":"ini/key"}},
-         "files":[{"path":"conf/a.ini","template":"{{env.MARATHON_APP_ID}}={{secret.s}}\\n"}]}""");
+                {"id":"/ini","cmd":"cat conf/a.ini; exec sleep 1000","cpus":0.1,"mem":32,
+                 "secrets":{"s":{"source":"ini/key"}},
+                 "files":[{"path":"conf/a.ini","template":"{{env.MARATHON_APP_ID}}={{secret.s}}\\n"}]}""");
         slipway.awaitRunning("ini", 1, SOON);
         Slipway.await(
                 "its output",
@@ -162,5 +162,17 @@ class ServicesSystemTest {
         assertThat(slipway.send("DELETE", secret, "").statusCode()).isEqualTo(409);
         slipway.send("DELETE", "/v2/apps/ini?force=true", "");
         assertThat(slipway.send("DELETE", secret, "").statusCode()).isEqualTo(204);
+    }
+
+    @Test
+    void aServiceNamesTheSecretsThatItReadsWhileItRuns() {
+        String store = "/secrets/v1/secret/default/db/";
+        List.of("users/ann", "users-old").forEach(name -> slipway.send("PUT", store + name, "{\"value\":\"k\"}"));
+        slipway.send("POST", "/v2/apps", """
+                {"id":"/db","cmd":"true","instances":0,"labels":{"SLIPWAY_NEEDS_SECRETS":"tls, users"}}""");
+        assertThat(slipway.send("DELETE", store + "users-old", "").statusCode()).isEqualTo(204);
+        assertThat(slipway.send("DELETE", store + "users/ann", "").body()).contains("needed by app /db");
+        assertThat(slipway.send("DELETE", store + "users/ann?force=true", "").statusCode())
+                .isEqualTo(204);
     }
 }

@@ -255,4 +255,15 @@ class TeamBatchSystemTest {
                     .containsExactly(201, 201, 403);
         }
     }
+
+    @Test
+    void aConfinedTaskOwnsItsConfigFiles() {
+        put(ann, "/v2/apps/shop/ini", """
+                {'cmd':'test -O conf/a && cmp conf/b conf/c && touch conf/d && cat conf/a; exec sleep 900',
+                 'cpus':0.1,'mem':32,'secrets':{'s':{'source':'shop/account'}},
+                 'files':[{'path':'conf/a','content':'all read\\n','mode':'0400'},
+                          {'path':'conf/b','secret':'s'},{'path':'conf/c','template':'{{secret.s}}'}]}""");
+        ann.awaitRunning("shop/ini", 1, LIMIT);
+        Slipway.await("its output", LIMIT, () -> cli("app log /shop/ini").out().contains("all read") ? true : null);
+    }
 }

@@ -335,7 +335,7 @@ abstract class UiJourneys extends UiPart {
     }
 
     @Test
-    @Order(99)
+    @Order(9)
     void aFileShowsItsChangedLinesAndASecretIsRolledBack() {
         String secret = "/secrets/v1/secret/default/ini/key";
         send("PUT", secret, "{'value':'good'}");

@@ -7,12 +7,12 @@ import org.junit.jupiter.api.Test;
 
 class DefinitionDiffTest {
     private static final Json RUNS = Json.parse("""
-        {"id":"/a","cmd":"serve","cpus":0.5,"mem":128,"disk":0,"instances":2,"backoffSeconds":1,
-         "env":{"A":"1","PASSWORD":"old"},"labels":{"SLIPWAY_GIT_COMMIT":"1"},
-         "fetch":[{"uri":"http://x/a.jar","extract":true,"cache":false}],
-         "portDefinitions":[{"port":10003,"name":"web","protocol":"tcp"}],
-         "healthChecks":[{"path":"/","gracePeriodSeconds":300}]}
-        """);
+            {"id":"/a","cmd":"serve","cpus":0.5,"mem":128,"disk":0,"instances":2,"backoffSeconds":1,
+             "env":{"A":"1","PASSWORD":"old"},"labels":{"SLIPWAY_GIT_COMMIT":"1"},
+             "fetch":[{"uri":"http://x/a.jar","extract":true,"cache":false}],
+             "portDefinitions":[{"port":10003,"name":"web","protocol":"tcp"}],
+             "healthChecks":[{"path":"/","gracePeriodSeconds":300}]}
+            """);
 
     @Test
     void equalDefinitionsHaveNoDifferences() {
@@ -94,7 +94,7 @@ class DefinitionDiffTest {
         Json one = RUNS.with("files", Json.parse("""
         [{"path":"a","content":"1\\n2\\n"},{"path":"b","secret":"s","mode":"0444"},{"path":"c","content":""}]"""));
         Json two = RUNS.with("files", Json.parse("""
-        [{"path":"b","secret":"s"},{"path":"a","content":"1\\n\\t3\\n"}]"""));
+                [{"path":"b","secret":"s"},{"path":"a","content":"1\\n\\t3\\n"}]"""));
         assertThat(DefinitionDiff.to(one, two)).containsExactly("files ~a ~b -c");
         assertThat(FileDiff.between(one, two).lines("/web"))
                 .containsExactly(

@@ -5,6 +5,7 @@ import io.slipway.mesosapi.CommandInfo;
 import io.slipway.mesosapi.ContainerInfo;
 import io.slipway.mesosapi.ExecutorInfo;
 import io.slipway.mesosapi.PersistentVolume;
+import io.slipway.mesosapi.TaskFile;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.mesosapi.TaskPriority;
 import io.slipway.resources.Resources;
@@ -66,6 +67,9 @@ public final class TaskCheck {
         }
         if (task.executor() != null) {
             return executorProblem(task, task.executor());
+        }
+        if (!hasImage(task.container()) && task.options().files().stream().anyMatch(TaskFile::isMounted)) {
+            return "A file with an absolute path needs an image; use a path in the sandbox";
         }
         String command = hasImage(task.container()) ? null : commandProblem(task.command());
         return command != null ? command : volumesProblem(task, present);
