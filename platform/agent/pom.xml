@@ -56,6 +56,12 @@
             <artifactId>docker-java-transport-zerodep</artifactId>
         </dependency>
         <dependency>
+            <!-- The version that docker-java brings. -->
+            <groupId>net.java.dev.jna</groupId>
+            <artifactId>jna</artifactId>
+            <version>5.18.1</version>
+        </dependency>
+        <dependency>
             <!-- The compiler reads the annotations of docker-java's classes. -->
             <groupId>org.immutables</groupId>
             <artifactId>value-annotations</artifactId>

@@ -236,7 +236,7 @@ public final class Agent {
                     context.metrics(),
                     context.events(),
                     config.hostname(),
-                    environment,
+                    containers.withSearchDomains(environment),
                     new ExecutorPort(checkpoints, context.ids()));
             Agent agent = new Agent(config, gateway, work, threads, services, logs, info);
             LOG.info(

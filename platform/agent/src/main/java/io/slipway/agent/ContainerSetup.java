@@ -2,6 +2,8 @@ package io.slipway.agent;
 
 import io.slipway.agent.container.ContainerKind;
 import io.slipway.agent.container.Containerizers;
+import io.slipway.agent.container.GroupNames;
+import io.slipway.agent.container.ResolverFile;
 import io.slipway.agent.container.docker.DockerContainerizer;
 import io.slipway.agent.container.docker.DockerSettings;
 import io.slipway.agent.container.docker.EngineSockets;
@@ -21,6 +23,7 @@ import io.slipway.resources.Value;
 import io.slipway.runtime.loop.EventLoop;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -59,10 +62,22 @@ record ContainerSetup(
                         : EngineSockets.find(environment, state).orElse(null));
     }
 
+    /** The agent's variables; where it resolves the cluster's names, with the domains that it searches. Blocks. */
+    Map<String, String> withSearchDomains(Map<String, String> environment) throws IOException {
+        Map<String, String> all = new HashMap<>(environment);
+        if (!config.docker().nameServers().isEmpty()) {
+            all.putIfAbsent(GroupNames.SEARCH_VARIABLE, String.join(" ", ResolverFile.values("search|domain")));
+        }
+        return all;
+    }
+
     /** These attributes, that of the isolation, and {@link TaskInfo#ENGINE_ATTRIBUTE}. */
     Attributes describe(Attributes attributes) {
         return isolation
-                .describe(AgentFeature.CONFIG_FILES.describe(attributes, true))
+                .describe(AgentFeature.CONFIG_FILES.describe(
+                        AgentFeature.PROCESS_NETWORKS.describe(
+                                attributes, socket != null && isolation.canEnterNetworks()),
+                        true))
                 .with(TaskInfo.ENGINE_ATTRIBUTE, new Value.Text(socket == null ? "none" : "docker"));
     }
 

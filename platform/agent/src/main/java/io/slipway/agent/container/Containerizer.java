@@ -69,6 +69,11 @@ public interface Containerizer extends AutoCloseable {
         return Optional.empty();
     }
 
+    /** Its networks, if processes can join them. */
+    default Optional<ProcessNetworks> networks() {
+        return Optional.empty();
+    }
+
     /** What limits and isolates these containers, for people. */
     String isolation();
 

@@ -1,5 +1,6 @@
 package io.slipway.agent.container;
 
+import io.slipway.mesosapi.AgentFeature;
 import io.slipway.mesosapi.ContainerId;
 import java.nio.file.Path;
 import java.util.EnumMap;
@@ -45,6 +46,14 @@ public final class Containerizers implements AutoCloseable {
     /** The images of the agent's engine; empty without one. */
     public Optional<ImageCatalog> catalog() {
         return byKind.values().stream().flatMap(one -> one.catalog().stream()).findFirst();
+    }
+
+    /** @throws LaunchException when this agent has no engine */
+    public ProcessNetworks networks() {
+        return byKind.values().stream()
+                .flatMap(one -> one.networks().stream())
+                .findFirst()
+                .orElseThrow(() -> new LaunchException("this agent " + AgentFeature.PROCESS_NETWORKS.lack()));
     }
 
     /** What limits and isolates the containers here, for people. */

@@ -15,6 +15,9 @@ import java.util.stream.Stream;
  * @param own the names of its own app or pod
  */
 public record GroupNames(String domain, List<String> own) {
+    /** Has the domains that the C library searches, in place of those in its file. */
+    public static final String SEARCH_VARIABLE = "LOCALDOMAIN";
+
     /** From the variables of a task; empty if it is in no group. */
     public static Optional<GroupNames> of(Map<String, String> variables) {
         String id = variables.getOrDefault("MARATHON_APP_ID", "");

@@ -14,6 +14,7 @@ import io.slipway.agent.jdk.Jdk;
 import io.slipway.agent.volume.Volumes;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.ContainerInfo;
+import io.slipway.mesosapi.TaskGroup;
 import io.slipway.mesosapi.TaskInfo;
 import io.slipway.resources.Resources;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -83,6 +85,7 @@ final class TaskContainer {
      */
     void check() {
         containerizer();
+        holder().ifPresent(any -> services.containerizers().networks());
         if (ContainerKind.of(record.task()) != ContainerKind.PROCESS
                 || !javaToFetch().isEmpty()) {
             return;
@@ -147,7 +150,8 @@ final class TaskContainer {
 
     private void start(Function<ContainerSpec, CompletableFuture<Container>> launcher, Consumer<String> failed) {
         long from = services.loop().clock().nanoTime();
-        launcher.apply(spec())
+        holder().map(holder -> services.containerizers().networks().launch(spec(), holder, launcher))
+                .orElseGet(() -> launcher.apply(spec()))
                 .whenComplete((started, failure) -> threads.onLoop(() -> {
                     if (started == null) {
                         @Nullable Throwable cause = Failures.cause(failure);
@@ -167,7 +171,11 @@ final class TaskContainer {
     /** Finds the container that an earlier agent process launched; see {@link Containerizer#recover}. */
     CompletableFuture<Optional<Container>> recover() {
         try {
-            return containerizer().recover(spec());
+            return containerizer().recover(spec()).thenApply(found -> {
+                found.ifPresent(process -> holder().ifPresent(
+                                holder -> services.containerizers().networks().keep(process, holder)));
+                return found;
+            });
         } catch (LaunchException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -192,6 +200,27 @@ final class TaskContainer {
         return container;
     }
 
+    private @Nullable String group() {
+        TaskGroup group = record.task().group();
+        return group == null ? null : record.frameworkId().value() + "/" + group.id();
+    }
+
+    /** What holds the network of a task without an image; empty if it needs none. */
+    private Optional<ImageSpec> holder() {
+        TaskInfo task = record.task();
+        return Optional.ofNullable(task.container())
+                .filter(info -> info.image() == null && info.hasOwnNetwork())
+                .map(info -> new ImageSpec(
+                        "",
+                        info,
+                        null,
+                        task.taskId(),
+                        Objects.requireNonNullElse(group(), record.containerId().value()),
+                        task.options(),
+                        Map.of(),
+                        0));
+    }
+
     private ContainerSpec spec() {
         TaskInfo task = record.task();
         List<Path> folders = new ArrayList<>();
@@ -204,9 +233,7 @@ final class TaskContainer {
         }
         TaskCommand command = TaskCommand.of(task);
         ContainerInfo info = task.container();
-        String group = task.group() == null
-                ? null
-                : record.frameworkId().value() + "/" + task.group().id();
+        String group = group();
         ImageSpec image = info == null || info.image() == null
                 ? null
                 : new ImageSpec(

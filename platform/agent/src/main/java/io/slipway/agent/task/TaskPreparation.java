@@ -7,7 +7,6 @@ import io.slipway.agent.container.LaunchException;
 import io.slipway.agent.volume.Volumes;
 import io.slipway.mesosapi.ContainerInfo;
 import io.slipway.mesosapi.ContainerInfo.Mount;
-import io.slipway.mesosapi.ContainerInfo.Network;
 import io.slipway.mesosapi.ContainerInfo.Source;
 import io.slipway.mesosapi.PersistentVolume;
 import io.slipway.mesosapi.TaskInfo;
@@ -64,17 +63,11 @@ final class TaskPreparation {
         }
     }
 
-    /** A task without an image is a process of the machine, with the machine's network and files. */
+    /** A task without an image is a process of the machine, with the machine's name and files. */
     private static void checkContainer(TaskInfo task) {
         ContainerInfo container = task.container();
         if (container == null || ContainerKind.of(task) != ContainerKind.PROCESS) {
             return;
-        }
-        Network network = container.network();
-        if (network != null && network.mode() != Network.Mode.HOST) {
-            throw new IllegalArgumentException("container network '"
-                    + (network.name() == null ? network.mode() : network.name())
-                    + "' needs a container image; without one a task uses its agent's network");
         }
         if (container.hostname() != null) {
             throw new IllegalArgumentException("container hostname '" + container.hostname()

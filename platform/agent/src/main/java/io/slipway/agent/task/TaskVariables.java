@@ -1,12 +1,14 @@
 package io.slipway.agent.task;
 
 import io.slipway.agent.checkpoint.TaskRecord;
+import io.slipway.agent.container.GroupNames;
 import io.slipway.agent.container.ImageSpec;
 import io.slipway.agent.jdk.Jdk;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.ContainerInfo;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,7 +54,10 @@ final class TaskVariables {
             variables.put("USER", user);
             variables.put("LOGNAME", user);
         }
-        variables.putAll(ProxyVariables.of(agentEnvironment, given, false));
+        variables.putAll(ProxyVariables.of(agentEnvironment, given, hasOwnNetwork(record)));
+        Optional.ofNullable(agentEnvironment.get(GroupNames.SEARCH_VARIABLE))
+                .flatMap(machine -> GroupNames.of(given).map(group -> group.domain() + " " + machine))
+                .ifPresent(domains -> variables.put(GroupNames.SEARCH_VARIABLE, domains.strip()));
         variables.putAll(given);
         if (jdk != null && !given.containsKey("JAVA_HOME")) {
             variables.put("JAVA_HOME", jdk.home().toString());
@@ -68,11 +73,13 @@ final class TaskVariables {
                 new LinkedHashMap<>(record.task().command().environment());
         variables.putAll(secrets);
         variables.remove(ContainerInfo.PULL_CONFIG_VARIABLE);
-        ContainerInfo container = record.task().container();
-        ContainerInfo.Network network = container == null ? null : container.network();
-        boolean ownNetwork = network != null && network.mode() != ContainerInfo.Network.Mode.HOST;
-        variables.putAll(ProxyVariables.of(agentEnvironment, variables, ownNetwork));
+        variables.putAll(ProxyVariables.of(agentEnvironment, variables, hasOwnNetwork(record)));
         return withIdentity(variables, record, agent, ImageSpec.SANDBOX);
+    }
+
+    private static boolean hasOwnNetwork(TaskRecord record) {
+        ContainerInfo container = record.task().container();
+        return container != null && container.hasOwnNetwork();
     }
 
     private static Map<String, String> withIdentity(

@@ -234,7 +234,11 @@ final class AppReader {
 
     static Network network(JsonFields fields) {
         Network.Mode mode = fields.choice("mode", Network.Mode.class, Network.Mode.CONTAINER, Network.Mode::text);
-        return new Network(mode, fields.text("name"), fields.textMap("labels"));
+        String name = fields.text("name");
+        return new Network(
+                mode,
+                name == null && mode == Network.Mode.CONTAINER ? Network.DEFAULT_NAME : name,
+                fields.textMap("labels"));
     }
 
     private static PortDefinition portDefinition(JsonFields fields) {

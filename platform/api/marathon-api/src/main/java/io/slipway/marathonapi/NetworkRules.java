@@ -66,9 +66,6 @@ final class NetworkRules {
             problems.accept(
                     "May specify a single host network, single bridge network, or else 1-to-n container networks");
         }
-        if (networks.stream().anyMatch(network -> network.mode() == Mode.CONTAINER && network.name() == null)) {
-            problems.accept("Network name must be specified when container network is selected.");
-        }
     }
 
     private void portDefinitions() {

@@ -79,7 +79,7 @@ public record PodContainer(
      * @param name unique in the pod
      * @param containerPort port in the container, 0 for any; null on the host network
      * @param hostPort port of the host, 0 for any; null for none
-     * @param protocols {@code tcp}, {@code udp} or both
+     * @param protocols any names, as in Marathon
      * @param labels labels, such as {@code VIP_0}
      * @param networkNames the networks on which it is mapped; empty for the only one
      */
@@ -97,6 +97,14 @@ public record PodContainer(
             labels = Copies.of(labels);
         }
 
+        /** {@code tcp}, {@code udp} or both. Other protocols, such as {@code http}, run over TCP. */
+        public List<String> transports() {
+            return protocols.stream()
+                    .map(name -> name.equalsIgnoreCase("udp") ? "udp" : "tcp")
+                    .distinct()
+                    .toList();
+        }
+
         /** On the host's network every endpoint needs a host port. */
         PortRequest request(boolean hostNetwork) {
             Integer host = hostNetwork && hostPort == null ? Integer.valueOf(0) : hostPort;
@@ -106,7 +114,7 @@ public record PodContainer(
                     0,
                     host == null ? 0 : host,
                     name,
-                    String.join(",", protocols),
+                    String.join(",", transports()),
                     labels);
         }
     }

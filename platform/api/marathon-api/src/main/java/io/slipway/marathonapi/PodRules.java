@@ -138,11 +138,6 @@ final class PodRules {
         if (port != null && port != 0 && !others.add(port)) {
             add(path + "/hostPort", "the port " + port + " is used more than once");
         }
-        for (String protocol : endpoint.protocols()) {
-            if (!protocol.equals("tcp") && !protocol.equals("udp")) {
-                add(path + "/protocol", "'" + protocol + "' is not one of tcp, udp");
-            }
-        }
     }
 
     /** The containers have one network, so two of them cannot listen at the same port. */
@@ -155,7 +150,7 @@ final class PodRules {
                 Integer port = endpoints.get(j).containerPort();
                 if (port != null
                         && port != 0
-                        && !endpoints.get(j).protocols().stream().allMatch(one -> taken.add(port + one))) {
+                        && !endpoints.get(j).transports().stream().allMatch(one -> taken.add(port + one))) {
                     add(path, "the port " + port + " is used more than once");
                 }
             }

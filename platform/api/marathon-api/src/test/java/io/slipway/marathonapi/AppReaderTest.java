@@ -97,7 +97,7 @@ class AppReaderTest {
                 "'residency':{} | {'relaunchEscalationTimeoutSeconds':3600,'taskLostBehavior':'WAIT_FOREVER'}",
                 "'fetch':[{'uri':'/x'}] | [{'uri':'/x','extract':true,'executable':false,'cache':false}]",
                 "'executorResources':{} | {'cpus':0.1,'mem':32,'disk':10}",
-                "'networks':[{}] | [{'mode':'container'}]",
+                "'networks':[{}] | [{'name':'dcos','mode':'container'}]",
                 "'portDefinitions':[{}] | [{'port':0,'protocol':'tcp'}]",
                 "'unreachableStrategy':{} | {'inactiveAfterSeconds':0,'expungeAfterSeconds':0}",
                 "'container':{'docker':{}} | {'type':'DOCKER','docker':{'image':'','forcePullImage':false,"

@@ -247,9 +247,9 @@ class AppRulesTest {
                         "/networks",
                         ONE_NETWORK),
                 Arguments.of(
-                        CMD + ",'networks':[{'mode':'container'}]",
+                        CMD + ",'networks':[{'mode':'container'},{'name':'dcos'}]",
                         "/networks",
-                        "Network name must be specified when container network is selected."),
+                        "Duplicate networks are not allowed"),
                 Arguments.of(
                         DOCKER + "}" + OVERLAY,
                         "/",

@@ -147,11 +147,7 @@ class PodRulesTest {
                 Arguments.of(
                         TWO.replace("'e'", "'e','hostPort':80").replace("'f'", "'f','hostPort':80"),
                         "/containers(1)/endpoints(0)/hostPort",
-                        "the port 80 is used more than once"),
-                Arguments.of(
-                        TWO.replace("'f'", "'f','protocol':['tcp','sctp']"),
-                        "/containers(1)/endpoints(0)/protocol",
-                        "'sctp' is not one of tcp, udp"));
+                        "the port 80 is used more than once"));
     }
 
     static Stream<Arguments> containers() {

@@ -56,6 +56,16 @@ public record ContainerInfo(
         return new ContainerInfo(Type.MESOS, null, false, false, List.of(), null, List.of(), mounts, null);
     }
 
+    /** Whether it is not on the network of the host. */
+    public boolean hasOwnNetwork() {
+        return network != null && network.mode() != Network.Mode.HOST;
+    }
+
+    /** The same in a network. */
+    public ContainerInfo in(Network other, List<PortMapping> ports) {
+        return new ContainerInfo(type, image, forcePull, privileged, parameters, other, ports, mounts, hostname);
+    }
+
     /** The same with other mounts. */
     public ContainerInfo withMounts(List<Mount> others) {
         return new ContainerInfo(

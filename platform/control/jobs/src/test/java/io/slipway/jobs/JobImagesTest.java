@@ -57,7 +57,7 @@ class JobImagesTest {
         'ucr':{'image':{'id':'a','kind':'appc'}}                         | /run/ucr/image/kind
         'docker':{'image':'a'},'volumes':[{'containerPath':'a'}]         | /run/volumes(0)
         'cmd':'true','volumes':[{'containerPath':'a','hostPath':'/b'}]   | /run/volumes(0)
-        'cmd':'true','networks':[{'mode':'container/bridge'}]            | /run/networks
+        'cmd':'true','networks':[{'name':'a'}, {'name':'bc'}]            | /run/networks
         """)
     void namesTheFieldThatIsRefused(String run, String path) {
         assertThatThrownBy(() -> job(run))

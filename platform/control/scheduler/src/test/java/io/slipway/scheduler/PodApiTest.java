@@ -100,11 +100,46 @@ class PodApiTest {
     }
 
     @Test
+    void acceptsProcessesInTheDefaultNetworkAndAnyProtocol() {
+        call(
+                "POST",
+                "/v2/pods",
+                POD.replace("{'id'", "{'networks':[{'mode':'container'}],'id'")
+                        .replace("'exec'", "'endpoints':[{'name':'e','containerPort':80,'protocol':['http']}],'exec'"));
+        call(
+                "POST",
+                "/v2/apps",
+                "{'id':'/old','cmd':'serve',"
+                        + "'ipAddress':{'discovery':{'ports':[{'number':80,'name':'http','protocol':'tcp'}]}}}");
+        call("POST", "/v2/apps", "{'id':'/bare','cmd':'serve','networks':[{'mode':'container/bridge'}]}");
+
+        assertThat(get("/v2/pods/cart").toString()).contains("\"name\":\"dcos\"", "\"protocol\":[\"http\"]");
+        assertThat(get("/v2/apps/old").at("/app/networks/0/name").asText()).isEqualTo("dcos");
+        assertThat(get("/v2/apps/bare").at("/app/tasks")).isEmpty();
+    }
+
+    @Test
+    void warnsOfSeccompThatHasNoEffect() {
+        HttpResponse.Full created = call(
+                "POST",
+                "/v2/pods",
+                POD.replace("{'id'", "{'linuxInfo':{'seccomp':{'unconfined':true}},'id'")
+                        .replace(
+                                "'exec'",
+                                "'image':{'kind':'DOCKER','id':'a'},"
+                                        + "'linuxInfo':{'seccomp':{'unconfined':false}},'exec'"));
+
+        assertThat(created.status()).isEqualTo(201);
+        assertThat(created.headers().all("X-Slipway-Warning").toString())
+                .contains("no effect on an executor", "chooses no profile");
+    }
+
+    @Test
     void rejectsUnsupportedFields() {
-        String bridge = POD.replace("{'id'", "{'networks':[{'mode':'container/bridge'}],'id'");
-        HttpResponse.Full refused = call("POST", "/v2/pods", bridge);
+        String two = POD.replace("{'id'", "{'networks':[{'name':'a'},{'name':'b'}],'id'");
+        HttpResponse.Full refused = call("POST", "/v2/pods", two);
         assertThat(refused.status()).isEqualTo(422);
-        assertThat(refused.text()).contains("\"path\":\"/networks\"", "give each container an image");
+        assertThat(refused.text()).contains("\"path\":\"/networks\"", "can join one network");
         HttpResponse.Full host =
                 call("POST", "/v2/pods", POD.replace("{'id'", "{'volumes':[{'name':'a','host':'/b'}],'id'"));
         assertThat(host.text()).contains("use '/b' in the command instead");

@@ -79,8 +79,8 @@ public final class NodeNetwork implements AutoCloseable {
     }
 
     /**
-     * A short name without a virtual IP leads to the agents of its app, which suits one on the host's network. The names
-     * of tasks may be unknown for a while; a failure would then end the client's search for any name without a dot.
+     * A short name without a virtual IP leads to the agents of its app, as suits the host's network. The names
+     * of tasks may be unknown for a while; a failure would end the client's search for any name without a dot.
      */
     private static Names orTasks(Names vips, Names tasks) {
         return name -> vips.find(name)

@@ -55,6 +55,7 @@ class UpNamesSystemTest {
                 reaches("/shop/client", url, PAGE);
             }
             reaches("/shop/client", "db:5432", "a process");
+            reaches("/bank/client", "n-0.shopdb.autoip.dcos.thisdcos.directory:9092", "a process");
             reaches("/shop/client", "leader.mesos:7070/v2/apps", "/shop/db");
             reaches("/shop/web", "client", PAGE); // which declares no port
             reaches("/shop/local", "web", PAGE);
@@ -65,6 +66,53 @@ class UpNamesSystemTest {
             reaches("/shop/client", "leader.mesos:61053", "Connection refused"); // no task's port
             addressesOutliveTheClusterAndTheGateway();
         }
+    }
+
+    @Test
+    void asRootProcessesGetNetworksOfTheirOwnAndPublicAppsRun() throws IOException {
+        try (Laptop started = new Laptop(folder, Laptop.ROOT)) {
+            laptop = started;
+            laptop.up();
+            container("/shop/web", "{'containerPort':80}", BRIDGE + ",'acceptedResourceRoles':['slave_public']");
+            laptop.send(
+                    "POST",
+                    "/v2/apps",
+                    "{'id':'/shop/copy'," + SMALL + "'instances':2,'networks':[{'mode':'container'}],"
+                            + "'container':{'type':'MESOS','portMappings':[{'containerPort':80,'hostPort':0}]},"
+                            + "'cmd':'until curl -fso index.html web; do sleep 1; done; busybox httpd -f -p 80',"
+                            + "'healthChecks':[{'protocol':'HTTP','port':80,'intervalSeconds':2},"
+                            + "{'protocol':'COMMAND','delaySeconds':0,'intervalSeconds':2,"
+                            + "'command':{'value':'curl -f 127.0.0.1'}}]}");
+            laptop.send(
+                    "POST",
+                    "/v2/pods",
+                    "{'id':'/shop/mixed'," + BRIDGE + ",'containers':[{'name':'web','resources':{'cpus':0.05,'mem':32},"
+                            + "'image':{'kind':'DOCKER','id':'test-web'}},"
+                            + "{'name':'copy','resources':{'cpus':0.05,'mem':32},"
+                            + "'endpoints':[{'name':'http','containerPort':81,'hostPort':0,'protocol':['http']}],"
+                            + "'exec':{'command':{'shell':'until curl -fso index.html 127.0.0.1; do sleep 1; done;"
+                            + " busybox httpd -f -p 81'}}}]}");
+            laptop.await("\"tasksHealthy\":2", () -> laptop.get("/v2/apps/shop/copy"));
+            reaches("/shop/web", "copy", PAGE);
+            reaches("/shop/web", "mixed:81", PAGE);
+
+            List<String> holders = holders();
+            laptop.stop();
+            laptop.up();
+            reaches("/shop/web", "copy", PAGE);
+            assertThat(holders()).hasSize(3).isEqualTo(holders);
+
+            laptop.send("DELETE", "/v2/groups/shop?force=true", "");
+            laptop.await("[]", () -> holders().toString());
+        }
+    }
+
+    private List<String> holders() {
+        return laptop.engine
+                .docker("ps", "-aqf", "name=slipway-group")
+                .lines()
+                .sorted()
+                .toList();
     }
 
     private void deploy() {
@@ -81,7 +129,8 @@ class UpNamesSystemTest {
         laptop.send(
                 "POST",
                 "/v2/apps",
-                "{'id':'/shop/db'," + SMALL + "'portDefinitions':[{'labels':{'VIP_0':'group:db:5432'}}],"
+                "{'id':'/shop/db'," + SMALL + "'portDefinitions':[{'labels':{'VIP_0':'group:db:5432',"
+                        + "'SLIPWAY_NAMES':'n-{index}:9092'}}],"
                         + "'cmd':'echo a process >index.html; busybox httpd -f -p $HOST:$PORT0'}");
         laptop.send(
                 "POST",

@@ -112,7 +112,7 @@ final class DockerContainer implements Container {
     void endWithNetwork(String holder) {
         engine.run(() -> {
             try {
-                while (ended.getCount() > 0 && !awaitEndOf("/containers/" + holder)) {
+                while (ended.getCount() > 0 && !engine.awaitEnd(holder)) {
                     pause();
                 }
                 if (ended.getCount() > 0) {
@@ -123,18 +123,6 @@ final class DockerContainer implements Container {
                 LOG.debug("no longer watching the network of {}", spec, e);
             }
         });
-    }
-
-    /** Returns false if the engine does not say that it has ended. */
-    private boolean awaitEndOf(String other) {
-        try {
-            if (engine.get(other + "/json").at("/State/Running").asBoolean()) {
-                JsonNode unused = engine.stream(Engine.Call.of("POST", other + "/wait"), Engine::json);
-            }
-            return !engine.get(other + "/json").at("/State/Running").asBoolean();
-        } catch (EngineException e) {
-            return e.isNotFound();
-        }
     }
 
     private ContainerExit awaitEnd() throws InterruptedException {

@@ -12,6 +12,7 @@ import io.slipway.agent.container.ImageSource;
 import io.slipway.agent.container.ImageSpec;
 import io.slipway.agent.container.LaunchException;
 import io.slipway.agent.container.Owner;
+import io.slipway.agent.container.ProcessNetworks;
 import io.slipway.agent.container.process.CpuWeights;
 import io.slipway.agent.container.process.ProcessContainerizer;
 import io.slipway.agent.logs.TaskOutputs;
@@ -165,6 +166,7 @@ public final class DockerContainerizer implements Containerizer {
         ObjectNode request = requests.json(present.inspected());
         confined.ifPresent(container -> container.restrict(request));
         request.put("Image", present.name());
+        networks.replaceDefault(request);
         ContainerNames names = new ContainerNames(settings, gateway, spec.environment());
         Optional<ContainerId> holder = GroupNetworks.holderOf(image);
         if (holder.isPresent()) {
@@ -346,6 +348,11 @@ public final class DockerContainerizer implements Containerizer {
     @Override
     public Optional<ImageCatalog> catalog() {
         return Optional.of(new EngineImages(engine, settings, cleanup, images));
+    }
+
+    @Override
+    public Optional<ProcessNetworks> networks() {
+        return Optional.of(new HeldNetworks(engine, settings, networks, gateway));
     }
 
     @Override

@@ -125,6 +125,19 @@ final class Engine implements AutoCloseable {
         }
     }
 
+    /** Waits for the end of a container. Returns false if the engine does not say that it has ended. */
+    boolean awaitEnd(String container) {
+        String path = "/containers/" + container;
+        try {
+            if (get(path + "/json").at("/State/Running").asBoolean()) {
+                JsonNode unused = stream(Call.of("POST", path + "/wait"), Engine::json);
+            }
+            return !get(path + "/json").at("/State/Running").asBoolean();
+        } catch (EngineException e) {
+            return e.isNotFound();
+        }
+    }
+
     /** The response as JSON; an empty object if it has no body. */
     JsonNode send(Call call) throws EngineException {
         return within(TIMEOUT, call, Engine::json);

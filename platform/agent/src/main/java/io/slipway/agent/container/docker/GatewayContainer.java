@@ -105,7 +105,8 @@ record GatewayContainer(Engine engine, String name, Path folder, boolean virtual
         request.set("Entrypoint", Json.texts(command));
         request.set("HostConfig", hostConfig());
         post("/containers/create?name=" + name, request);
-        ObjectNode endpoint = Json.object();
+        // With another one after a restart, containers would send to the old one for a while.
+        ObjectNode endpoint = Json.object().put("MacAddress", "02:53:00:00:00:02");
         endpoint.putObject("IPAMConfig").put("IPv4Address", subnet.gateway());
         connect(name, endpoint);
         JsonNode unused = engine.send(Engine.Call.of("POST", "/containers/" + name + "/start"));

@@ -22,6 +22,8 @@ import org.slf4j.LoggerFactory;
 final class GroupNetworks {
     private static final Logger LOG = LoggerFactory.getLogger(GroupNetworks.class);
 
+    private static final String DEFAULT = "dcos";
+
     private final Engine engine;
     /** The holder of each container that has one. */
     private final Map<ContainerId, ContainerId> holders = new ConcurrentHashMap<>();
@@ -43,6 +45,14 @@ final class GroupNetworks {
                 ? Optional.empty()
                 : Optional.of(
                         new ContainerId("group-" + UUID.nameUUIDFromBytes(group.getBytes(StandardCharsets.UTF_8))));
+    }
+
+    /** The network that DC/OS has by default is the engine's bridge, unless the engine has one of that name. Blocks. */
+    void replaceDefault(ObjectNode request) throws EngineException {
+        if (request.at("/HostConfig/NetworkMode").asText().equals(DEFAULT)
+                && engine.find("/networks/" + DEFAULT).isEmpty()) {
+            request.withObject("/HostConfig").put("NetworkMode", "bridge");
+        }
     }
 
     /** Notes that a container uses a holder, until {@link #leave}. */
@@ -71,6 +81,7 @@ final class GroupNetworks {
         }
         if (found.isEmpty()) {
             PauseImage.provide(engine);
+            replaceDefault(request);
             JsonNode unused = names.create(
                     request,
                     () -> engine.send(Engine.Call.post("/containers/create?name=" + Engine.encode(name), request)));

@@ -1,6 +1,5 @@
 package io.slipway.agent.container.docker;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.agent.container.gateway.ClusterAccess;
 import io.slipway.agent.container.gateway.GatewayServer;
 import io.slipway.agent.container.gateway.Subnet;
@@ -133,14 +132,7 @@ public final class SharedGateway {
 
     private void awaitEnd() {
         try {
-            Optional<Running> present = provide();
-            if (present.isPresent()) {
-                JsonNode unused = engine().stream(
-                        Engine.Call.of(
-                                "POST",
-                                "/containers/" + present.get().container().name() + "/wait"),
-                        Engine::json);
-            }
+            provide().ifPresent(present -> engine().awaitEnd(present.container().name()));
         } catch (IOException e) {
             LOG.debug("the gateway does not run; retrying", e);
         }

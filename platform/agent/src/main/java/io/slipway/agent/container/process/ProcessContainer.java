@@ -10,6 +10,7 @@ import io.slipway.agent.container.ContainerUsage;
 import io.slipway.agent.container.Exec;
 import io.slipway.mesosapi.ContainerId;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -56,6 +57,7 @@ final class ProcessContainer implements Container {
     private final boolean sameBoot;
     private final boolean terminal;
     private final Instant started;
+    private final Optional<TaskNetwork.Address> address;
     private final Duration period;
     private final CompletableFuture<ContainerExit> exited = new CompletableFuture<>();
     private final AtomicBoolean checking = new AtomicBoolean();
@@ -85,6 +87,7 @@ final class ProcessContainer implements Container {
         this.spec = spec;
         this.records = new SupervisorFiles(spec.records());
         this.recorded = recorded;
+        this.address = new TaskNetwork(spec.records()).address();
         this.sameBoot = recorded.bootId().equals(runtime.table().bootId());
         // If the task ended while no agent watched, its id may by now be that of a stranger's session.
         boolean ownsId = !recovered || (sameBoot && runtime.table().alive(recorded.task(), recorded.taskStart()));
@@ -99,6 +102,11 @@ final class ProcessContainer implements Container {
     @Override
     public ContainerId id() {
         return spec.id();
+    }
+
+    @Override
+    public Optional<InetSocketAddress> direct(int port) {
+        return address.map(own -> own.of(port));
     }
 
     @Override

@@ -71,6 +71,11 @@ public final class TaskIsolation {
                 Confinement.ATTRIBUTE, new Value.Text(level.name().toLowerCase(Locale.ROOT)));
     }
 
+    /** Whether processes can have a {@link TaskNetwork}. */
+    public boolean canEnterNetworks() {
+        return level == Level.FULL && Programs.find("nsenter").isPresent();
+    }
+
     /** For people. */
     String describe() {
         return (users.canSwitch() ? "tasks run as the user they request" : "all tasks run as the agent's own user")

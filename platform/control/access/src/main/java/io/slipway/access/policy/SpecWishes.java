@@ -121,7 +121,7 @@ public final class SpecWishes {
     }
 
     private void networks(List<Network> networks) {
-        for (Network network : networks.isEmpty() || spec.images().isEmpty() ? List.of(Network.HOST) : networks) {
+        for (Network network : networks.isEmpty() ? List.of(Network.HOST) : networks) {
             wishes.network(
                     "networks",
                     network.mode() == Network.Mode.HOST ? "host" : Objects.requireNonNullElse(network.name(), ""));

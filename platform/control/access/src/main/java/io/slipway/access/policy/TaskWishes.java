@@ -61,9 +61,7 @@ public final class TaskWishes {
     private void program(String at, CommandInfo command, @Nullable ContainerInfo container) {
         String image = container == null ? null : container.image();
         wishes.image(at + "container.docker.image", image);
-        wishes.network(
-                at + "container.network_infos",
-                network(container == null || image == null ? null : container.network()));
+        wishes.network(at + "container.network_infos", network(container == null ? null : container.network()));
         if (image == null) {
             wishes.user(at + "command.user", command.user());
         }

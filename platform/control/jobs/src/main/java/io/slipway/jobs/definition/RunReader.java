@@ -118,13 +118,8 @@ final class RunReader {
             boolean object = name.equals("env") || name.equals("secrets");
             run.set(name, value != null ? value : object ? Json.object() : Json.array());
         }
-        if (hasImage() && run.path("networks").size() > 1) {
-            fields.wrong("networks", "a container with an image can join one network; keep one of them");
-        }
-        for (JsonNode network : run.path("networks")) {
-            if (!hasImage() && !network.path("mode").asText("container").equals("host")) {
-                fields.wrong("networks", "tasks without an image share the network of their agent; use mode host");
-            }
+        if (run.path("networks").size() > 1) {
+            fields.wrong("networks", "a task can join one network; keep one of them");
         }
         run.path("env").properties().forEach(variable -> {
             if (variable.getValue().hasNonNull("secret") && !CommandSecrets.isVariable(variable.getKey())) {

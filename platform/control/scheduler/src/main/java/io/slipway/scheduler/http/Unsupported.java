@@ -64,12 +64,11 @@ final class Unsupported {
     private void app(JsonNode app, String path) {
         JsonNode container = app.path("container");
         boolean hasImage = container.hasNonNull("docker");
-        // A change of the networks alone may be for an app that has an image.
-        if (!hasImage && (app.hasNonNull("container") || app.hasNonNull("cmd") || app.hasNonNull("args"))) {
+        if (!hasImage) {
             withoutImage(app, path);
         }
-        if (hasImage && app.path("networks").size() > 1) {
-            add(path + "/networks", "a container with an image can join one network; keep one of them");
+        if (app.path("networks").size() > 1) {
+            add(path + "/networks", "a task can join one network; keep one of them");
         }
         volumes(container.path("volumes"), hasImage, path + "/container/volumes");
         parameters(container.at("/docker/parameters"), path + "/container/docker/parameters");
@@ -84,15 +83,6 @@ final class Unsupported {
         JsonNode container = app.path("container");
         if (container.isObject() && container.path("type").asText("DOCKER").equalsIgnoreCase("DOCKER")) {
             add(path + "/container/type", "DOCKER needs an image in container.docker; without one use MESOS");
-        }
-        for (JsonNode network : app.path("networks")) {
-            String mode = network.path("mode").asText("container");
-            if (!mode.equals("host")) {
-                add(
-                        path + "/networks",
-                        "tasks without an image share the network of their agent; '" + mode
-                                + "' needs an image, or use [{\"mode\":\"host\"}] with portDefinitions");
-            }
         }
     }
 

@@ -1,5 +1,6 @@
 package io.slipway.scheduler.http;
 
+import io.slipway.marathonapi.Container;
 import io.slipway.marathonapi.EnvValue;
 import io.slipway.marathonapi.PodContainer;
 import io.slipway.marathonapi.PodDefinition;
@@ -28,17 +29,32 @@ final class UnsupportedPods {
         }
     }
 
+    /** Warnings for settings of seccomp that Marathon refuses. */
+    static List<String> withoutEffect(PodDefinition pod) {
+        List<String> warnings = new ArrayList<>();
+        Container.LinuxInfo shared = pod.shared().linuxInfo();
+        if (shared != null && (shared.seccompProfile() != null || shared.unconfined() != null)) {
+            warnings.add("/linuxInfo/seccomp of " + pod.id() + " has no effect on an executor; it only applies to the"
+                    + " containers that have an image and no seccomp of their own");
+        }
+        for (int i = 0; i < pod.containers().size(); i++) {
+            Container.LinuxInfo own = pod.containers().get(i).options().linuxInfo();
+            if (own != null
+                    && own.seccompProfile() == null
+                    && (own.unconfined() == null ? own.ipcMode() == null : !own.unconfined())) {
+                warnings.add("/containers(" + i + ")/linuxInfo/seccomp of " + pod.id()
+                        + " chooses no profile, so the default applies; set profileName, or unconfined to true");
+            }
+        }
+        return warnings;
+    }
+
     private void add(String path, String message) {
         violations.add(new Violation(path, message));
     }
 
     private void pod(PodDefinition pod) {
-        if (!pod.usesHostNetwork() && pod.images().size() < pod.containers().size()) {
-            add(
-                    "/networks",
-                    "containers without an image share the network of their agent; give each container an image, or"
-                            + " use [{\"mode\":\"host\"}]");
-        } else if (pod.networks().size() > 1) {
+        if (pod.networks().size() > 1) {
             add("/networks", "a pod can join one network; keep one of them");
         }
         for (int i = 0; i < pod.volumes().size(); i++) {

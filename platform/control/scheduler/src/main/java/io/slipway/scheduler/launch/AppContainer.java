@@ -24,7 +24,7 @@ final class AppContainer {
     private AppContainer() {}
 
     /**
-     * Null for an app without an image.
+     * Null for a plain process.
      *
      * @param hostPorts in the order of the app's ports; -1 for a port without one
      */
@@ -32,7 +32,7 @@ final class AppContainer {
         Container container = app.container();
         Container.Docker docker = container == null ? null : container.docker();
         if (container == null || docker == null) {
-            return null;
+            return ofProcess(app, app.networks(), hostPorts, List.of());
         }
         return new ContainerInfo(
                 container.type() == Container.Type.DOCKER ? ContainerInfo.Type.DOCKER : ContainerInfo.Type.MESOS,
@@ -46,6 +46,15 @@ final class AppContainer {
                 portMappings(app, hostPorts),
                 mounts(container.volumes()),
                 null);
+    }
+
+    /** For a task without an image; null if it needs nothing. */
+    static @Nullable ContainerInfo ofProcess(
+            RunSpec spec, List<Network> networks, List<Integer> hostPorts, List<Mount> mounts) {
+        if (spec.usesHostNetwork()) {
+            return mounts.isEmpty() ? null : ContainerInfo.of(mounts);
+        }
+        return ContainerInfo.of(mounts).in(network(networks.get(0)), portMappings(spec, hostPorts));
     }
 
     /** The image with the digest that its version first ran, if that is known. */

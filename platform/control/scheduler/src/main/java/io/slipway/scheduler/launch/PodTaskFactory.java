@@ -241,7 +241,7 @@ final class PodTaskFactory {
         }
         PodContainer.Image image = container.image();
         if (image == null) {
-            return mounts.isEmpty() ? null : ContainerInfo.of(mounts);
+            return AppContainer.ofProcess(pod, pod.networks(), spec.ports(), mounts);
         }
         return new ContainerInfo(
                 ContainerInfo.Type.MESOS,
@@ -354,7 +354,7 @@ final class PodTaskFactory {
             int number = host ? ports.get(i) : inside == null ? 0 : inside;
             Map<String, String> labels = new LinkedHashMap<>(endpoint.labels());
             labels.put("network-scope", host ? "host" : "container");
-            endpoint.protocols()
+            endpoint.transports()
                     .forEach(protocol -> found.add(new DiscoveryInfo.Port(number, endpoint.name(), protocol, labels)));
         }
         return new DiscoveryInfo("FRAMEWORK", pod.id().reversed(), found);

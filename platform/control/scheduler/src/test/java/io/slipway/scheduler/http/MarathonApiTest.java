@@ -220,7 +220,7 @@ class MarathonApiTest extends MarathonApiCalls {
                 "'container':{'type':'MESOS','volumes':[{'containerPath':'x','mode':'RW','persistent':{'size':1,'profileName':'fast'}}]}"
                         + " | /container/volumes(0)/persistent/profileName | no storage plugins",
                 "'container':{'volumes':[]} | /container/docker | use MESOS",
-                "'networks':[{'mode':'container/bridge'}] | /networks | share the network of their agent",
+                "'networks':[{'name':'a'},{'name':'b'}] | /networks | can join one network",
                 "'container':{'type':'MESOS','volumes':[{'containerPath':'x','hostPath':'/x','mode':'RW'}]} "
                         + "| /container/volumes(0)/hostPath | without mounts",
                 "'secrets':{'a':{'source':'b'}},'env':{'A.B':{'secret':'a'}} | /env/A.B | letters, digits and _",

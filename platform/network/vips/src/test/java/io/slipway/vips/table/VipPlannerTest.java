@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.json.Json;
 import io.slipway.json.JsonPart;
+import io.slipway.runtime.text.ShortNames;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -124,6 +125,25 @@ class VipPlannerTest {
         assertThat(plan(both, ready("/a", "an:80", 2)).named("an.marathon")).isEqualTo(both.named("an.marathon"));
         assertThat(both.hasNamesBelow("marathon")).isTrue();
         assertThat(both.hasNamesBelow("thon")).isFalse();
+    }
+
+    @Test
+    void noOtherLabelOrGroupTakesAShortName() {
+        String bank = ShortNames.domain("/bank/x").orElseThrow();
+        VipTable table = plan(
+                VipTable.EMPTY,
+                new Claim("/bank/x/db", bank, "group:my_db:5432", "tcp", null),
+                new Claim("/x.bank/db", ShortNames.domain("/x.bank").orElseThrow(), "group:my_db:5432", "tcp", null),
+                new Claim("/bank/x/typo", bank, "group:my db:5432", "tcp", null),
+                new Claim("/top", "", "group:db.x.bank:5432", "tcp", null),
+                new Claim("framework", "slipway-group", "db.x.bank:5432", "tcp", null));
+
+        assertThat(table.vips().values())
+                .extracting(Vip::name)
+                .containsExactly("my_db.x.bank.slipway-group", "my_db.x_bank.slipway-group");
+        assertThat(table.problems())
+                .extracting(VipTable.Problem::owner)
+                .containsExactly("/bank/x/typo", "/top", "framework");
     }
 
     @Test
