@@ -1,5 +1,6 @@
 package io.slipway.client;
 
+import java.nio.file.Files;
 import io.slipway.client.json.Json;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpTransport;
@@ -117,7 +118,10 @@ public final class SlipwayClient {
         return api.get(Paths.below("/service", name) + "/status");
     }
 
-    /** The virtual IPs. */
+    /** Whether the cluster serves its names over DNS. */
+public boolean servesDns() { return api.get("/mesos_dns/v1/config").get("DNSOn").flag(false); }
+
+/** The virtual IPs. */
     public Vips vips() {
         return new Vips(api);
     }

@@ -118,7 +118,10 @@ public final class ComposeDeployment {
         }
     }
 
-    /** The group, with the lines of the Compose files. */
+    /** Whether the cluster has none of its services yet. */
+public boolean isFirst() { return facts.present().isEmpty(); }
+
+/** The group, with the lines of the Compose files. */
     public Definition definition() {
         return new Definition(
                 translation.group(), path -> translation.place(path).toString());

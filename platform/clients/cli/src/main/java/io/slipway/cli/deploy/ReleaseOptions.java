@@ -1,5 +1,7 @@
 package io.slipway.cli.deploy;
 
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.command.DurationConverter;
 import io.slipway.cli.connection.Context;
@@ -25,10 +27,11 @@ final class ReleaseOptions {
     @Option(
             names = "--max-failures",
             paramLabel = "N",
-            defaultValue = "3",
             description = "Give up after this many failed tasks of the new version. 0 waits until the timeout."
-                    + " Default: ${DEFAULT-VALUE}.")
-    private int failuresMax = 3;
+                    + " Default: 3, or 20 when a Compose application is new.")
+private @Nullable Integer failuresMax;
+
+private int usualFailures = 3;
 
     @Option(
             names = "--strategy",
@@ -52,7 +55,10 @@ final class ReleaseOptions {
     @Option(names = "--dry-run", description = "Let the cluster check the change and show it, without applying it.")
     private boolean dryRun;
 
-    boolean dryRun() {
+    /** Many Compose files rely on a service being restarted until its database has initialised. */
+void expectRestarts() { usualFailures = 20; }
+
+boolean dryRun() {
         return dryRun;
     }
 
@@ -68,7 +74,7 @@ final class ReleaseOptions {
                     "--steps, --check, --keep-old and --hold-timeout need --strategy blue-green or canary.");
         }
         ReleasePolicy policy =
-                new ReleasePolicy(strategy, rollBack || staged, timeout, failuresMax, SETTLE_TIME, staging.json());
+                new ReleasePolicy(strategy, rollBack || staged, timeout, Objects.requireNonNullElse(failuresMax, usualFailures), SETTLE_TIME, staging.json());
         return new ReleaseRunner.Request(desired, buildInfo, policy, force, untilHold, json);
     }
 }

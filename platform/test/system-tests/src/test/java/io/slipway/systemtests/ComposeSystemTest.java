@@ -1,0 +1,147 @@
+package io.slipway.systemtests;
+
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.nio.file.Path;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
+import static org.assertj.core.api.Assertions.assertThat;
+import io.slipway.testing.LongTest;
+import io.slipway.testing.SystemTest;
+
+/** The life of a Compose application on a laptop, and its published ports on a cluster. */
+@Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES, Need.CURL, Need.HAPROXY})
+@LongTest(seconds = 200)
+@SystemTest
+class ComposeSystemTest {
+    private static final String SHOP = """
+            name: shop
+            x-quick: &quick {mem_limit: 64m, stop_grace_period: 0s}
+            services:
+              the_db:
+                <<: *quick
+                image: test-web
+                volumes: ["data:/www"]
+                healthcheck: {test: wget -qO- 127.0.0.1, interval: 3s}
+              migrate:
+                <<: *quick
+                build: api
+                entrypoint: wget -qO- http://the_db
+                depends_on: {the_db: {condition: service_healthy}}
+              api:
+                <<: *quick
+                build: api
+                ports: ["8080:80"]
+                deploy: {replicas: 2}
+                secrets: [{source: word, target: /www/word}]
+                volumes: ["./note:/www/note:ro"]
+                healthcheck: {test: [CMD, ash, -c, "[ -z $$HOST$$PORT ] && wget -qO- '127.0.0.1'"], interval: 3s}
+                depends_on: {migrate: {condition: service_completed_successfully}}
+              files:
+                <<: *quick
+                image: test-web
+                profiles: [files]
+                command: httpd -f -h /etc
+                ports: ["81:80"]
+                volumes: ["./api:/etc", /etc/hidden]
+            volumes: {data: }
+            secrets: {word: {environment: WORD}}
+            """;
+
+    @TempDir
+    Path folder;
+
+    private Laptop laptop;
+    private Path project;
+
+    private void write(String name, String text) throws IOException {
+        Files.createDirectories(project.resolve(name).getParent());
+        Files.writeString(project.resolve(name), text);
+    }
+
+    /** Runs a command as the laptop's user. */
+    private String slipway(String arguments) {
+        String command = "--reuid=%1$d --regid=%1$d --clear-groups env JAVA_HOME=/run/jdk HOME=%2$s/home DOCKER_HOST=unix://%3$s /run/slipway/bin/slipway "
+                .formatted(Laptop.NOBODY, laptop.engine.folder(), laptop.engine.socket());
+        return laptop.run((command + arguments).split(" ")).orFail();
+    }
+
+    private String deploy(String options) {
+        return slipway("deploy -f " + project + " --timeout 4m --max-failures 3 " + options);
+    }
+
+    private void answers(String portAndPath, String text) {
+        laptop.await(text, () -> laptop.run("curl", "-s", "--noproxy", "*", "http://127.0.0.1:" + portAndPath).out());
+    }
+
+    private List<String> tasks(String app) {
+        return Pattern.compile("\"id\":\"shop_" + app + "[^\"]+").matcher(laptop.get("/v2/tasks")).results().map(id -> id.group()).sorted().toList();
+    }
+
+    @Test
+    void isBuiltDeployedReleasedAndRemovedWithoutRoot() throws IOException {
+        try (Laptop started = new Laptop(folder, Laptop.NOBODY)) {
+            laptop = started;
+            laptop.up();
+            project = laptop.engine.folder().resolve("project");
+            write("compose.yaml", SHOP);
+            write(".env", "WORD=sesame");
+            write("note", "a mounted file");
+            write("api/Dockerfile", "FROM test-web\nRUN rm /bin/sh\nCOPY index.html /www/");
+            write("api/index.html", "first version");
+
+            assertThat(deploy("--profile files --commit a")).contains("/shop/api is at 127.0.0.1:8080");
+            answers("8080", "first version");
+            answers("8080/word", "sesame");
+            answers("8080/note", "a mounted file");
+            answers("81", "first version");
+            List<String> all = tasks("");
+            deploy("--profile files --commit b --strategy blue-green");
+            assertThat(tasks("")).hasSize(4).isEqualTo(all);
+
+            write("api/index.html", "second version");
+            deploy("--var WORD=barley --commit c --remove-orphans --strategy canary --steps 50:1s --keep-old 0");
+            answers("8080", "second version");
+            answers("8080/word", "barley");
+            assertThat(tasks("the-db")).hasSize(1).isSubsetOf(all);
+            laptop.await("[]", () -> tasks("files").toString());
+
+            slipway("group remove /shop --wipe --yes --force --wait");
+            laptop.await("[]", () -> tasks("").toString());
+        }
+    }
+
+    @Test
+    void onAClusterImagesGoThroughARegistryAndPortsThroughEdge() throws IOException {
+        try (ContainerCluster cluster = new ContainerCluster(folder)) {
+            project = folder.resolve("site");
+            write("compose.yaml", """
+                    services:
+                      web:
+                        build: {dockerfile_inline: "FROM nginx:1.9.14\\nLABEL a=b"}
+                        mem_limit: 64m
+                        scale: 2
+                        ports: ["80:80", "8080:80"]
+                        volumes: ["./pages:/www:ro"]
+                    """);
+            write("pages/index.html", "a copied folder");
+            assertThat(cluster.slipway.cli(Duration.ofMinutes(4), "package", "install", "edge", "--wait").exitCode()).isZero();
+
+            Slipway.Outcome deployed = Slipway.run(Map.of("SLIPWAY_URL", cluster.slipway.url(), "DOCKER_HOST", "unix://" + cluster.engine.socket()),
+                    Duration.ofMinutes(4), "deploy", "-f", project.toString(), "--registry", "127.0.0.1:5000", "--timeout", "3m");
+
+            assertThat(deployed.exitCode()).as(deployed.out() + deployed.err()).isZero();
+            assertThat(cluster.engine.inside("curl", "-s", "--noproxy", "*", "http://127.0.0.1:5000/v2/_catalog")).contains("site/web");
+            for (String port : List.of("", ":8080")) {
+                String url = "http://" + cluster.network.address("node") + port + "/";
+                Slipway.await(url, Duration.ofMinutes(1), () -> ConstantLoad.get(url).contains("a copied folder") ? true : null);
+            }
+        }
+    }
+}
