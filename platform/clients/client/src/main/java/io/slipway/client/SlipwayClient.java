@@ -1,6 +1,5 @@
 package io.slipway.client;
 
-import java.nio.file.Files;
 import io.slipway.client.json.Json;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpTransport;
@@ -119,9 +118,11 @@ public final class SlipwayClient {
     }
 
     /** Whether the cluster serves its names over DNS. */
-public boolean servesDns() { return api.get("/mesos_dns/v1/config").get("DNSOn").flag(false); }
+    public boolean servesDns() {
+        return api.get("/mesos_dns/v1/config").get("DNSOn").flag(false);
+    }
 
-/** The virtual IPs. */
+    /** The virtual IPs. */
     public Vips vips() {
         return new Vips(api);
     }

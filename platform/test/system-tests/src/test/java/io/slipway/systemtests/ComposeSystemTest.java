@@ -1,19 +1,20 @@
 package io.slipway.systemtests;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slipway.testing.LongTest;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
+import io.slipway.testing.SystemTest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import io.slipway.testing.Need;
-import io.slipway.testing.Needs;
-import static org.assertj.core.api.Assertions.assertThat;
-import io.slipway.testing.LongTest;
-import io.slipway.testing.SystemTest;
 
 /** The life of a Compose application on a laptop, and its published ports on a cluster. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES, Need.CURL, Need.HAPROXY})
@@ -67,8 +68,9 @@ class ComposeSystemTest {
 
     /** Runs a command as the laptop's user. */
     private String slipway(String arguments) {
-        String command = "--reuid=%1$d --regid=%1$d --clear-groups env JAVA_HOME=/run/jdk HOME=%2$s/home DOCKER_HOST=unix://%3$s /run/slipway/bin/slipway "
-                .formatted(Laptop.NOBODY, laptop.engine.folder(), laptop.engine.socket());
+        String command =
+                "--reuid=%1$d --regid=%1$d --clear-groups env JAVA_HOME=/run/jdk HOME=%2$s/home DOCKER_HOST=unix://%3$s /run/slipway/bin/slipway "
+                        .formatted(Laptop.NOBODY, laptop.engine.folder(), laptop.engine.socket());
         return laptop.run((command + arguments).split(" ")).orFail();
     }
 
@@ -77,11 +79,19 @@ class ComposeSystemTest {
     }
 
     private void answers(String portAndPath, String text) {
-        laptop.await(text, () -> laptop.run("curl", "-s", "--noproxy", "*", "http://127.0.0.1:" + portAndPath).out());
+        laptop.await(
+                text,
+                () -> laptop.run("curl", "-s", "--noproxy", "*", "http://127.0.0.1:" + portAndPath)
+                        .out());
     }
 
     private List<String> tasks(String app) {
-        return Pattern.compile("\"id\":\"shop_" + app + "[^\"]+").matcher(laptop.get("/v2/tasks")).results().map(id -> id.group()).sorted().toList();
+        return Pattern.compile("\"id\":\"shop_" + app + "[^\"]+")
+                .matcher(laptop.get("/v2/tasks"))
+                .results()
+                .map(id -> id.group())
+                .sorted()
+                .toList();
     }
 
     @Test
@@ -131,16 +141,31 @@ class ComposeSystemTest {
                         volumes: ["./pages:/www:ro"]
                     """);
             write("pages/index.html", "a copied folder");
-            assertThat(cluster.slipway.cli(Duration.ofMinutes(4), "package", "install", "edge", "--wait").exitCode()).isZero();
+            assertThat(cluster.slipway
+                            .cli(Duration.ofMinutes(4), "package", "install", "edge", "--wait")
+                            .exitCode())
+                    .isZero();
 
-            Slipway.Outcome deployed = Slipway.run(Map.of("SLIPWAY_URL", cluster.slipway.url(), "DOCKER_HOST", "unix://" + cluster.engine.socket()),
-                    Duration.ofMinutes(4), "deploy", "-f", project.toString(), "--registry", "127.0.0.1:5000", "--timeout", "3m");
+            Slipway.Outcome deployed = Slipway.run(
+                    Map.of("SLIPWAY_URL", cluster.slipway.url(), "DOCKER_HOST", "unix://" + cluster.engine.socket()),
+                    Duration.ofMinutes(4),
+                    "deploy",
+                    "-f",
+                    project.toString(),
+                    "--registry",
+                    "127.0.0.1:5000",
+                    "--timeout",
+                    "3m");
 
             assertThat(deployed.exitCode()).as(deployed.out() + deployed.err()).isZero();
-            assertThat(cluster.engine.inside("curl", "-s", "--noproxy", "*", "http://127.0.0.1:5000/v2/_catalog")).contains("site/web");
+            assertThat(cluster.engine.inside("curl", "-s", "--noproxy", "*", "http://127.0.0.1:5000/v2/_catalog"))
+                    .contains("site/web");
             for (String port : List.of("", ":8080")) {
                 String url = "http://" + cluster.network.address("node") + port + "/";
-                Slipway.await(url, Duration.ofMinutes(1), () -> ConstantLoad.get(url).contains("a copied folder") ? true : null);
+                Slipway.await(
+                        url,
+                        Duration.ofMinutes(1),
+                        () -> ConstantLoad.get(url).contains("a copied folder") ? true : null);
             }
         }
     }

@@ -71,7 +71,7 @@ record ClusterFacts(
     }
 
     /** A cluster without logins has no users and no policies, and one with them may hide things. */
-    private static <T> T ifOffered(Supplier<T> request, T otherwise) {
+    static <T> T ifOffered(Supplier<T> request, T otherwise) {
         try {
             return request.get();
         } catch (ClientException e) {

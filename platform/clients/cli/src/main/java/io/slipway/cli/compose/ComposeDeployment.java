@@ -58,6 +58,13 @@ public final class ComposeDeployment {
         Notes notes = new Notes();
         Project project = request.options.read(context, request.files, request.variables, notes);
         facts = patience.retry(() -> ClusterFacts.of(client, project, request.options));
+        if (!facts.local()
+                && project.services().size() > 1
+                && !patience.retry(() -> ClusterFacts.ifOffered(client::servesDns, true))) {
+            notes.add(
+                    project.model().get("services"),
+                    "they cannot reach each other by name until the cluster has 'dns: true' in its cluster.yaml");
+        }
         Optional<String> registry = request.registry.or(facts::registry);
         Function<Build, ImageFacts> unbuilt = build -> unbuilt(build, registry);
         // Errors should not have to wait for the builds.
@@ -119,9 +126,11 @@ public final class ComposeDeployment {
     }
 
     /** Whether the cluster has none of its services yet. */
-public boolean isFirst() { return facts.present().isEmpty(); }
+    public boolean isFirst() {
+        return facts.present().isEmpty();
+    }
 
-/** The group, with the lines of the Compose files. */
+    /** The group, with the lines of the Compose files. */
     public Definition definition() {
         return new Definition(
                 translation.group(), path -> translation.place(path).toString());

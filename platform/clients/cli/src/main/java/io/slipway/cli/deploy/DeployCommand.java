@@ -150,7 +150,9 @@ public final class DeployCommand extends ApiCommand {
                 client(),
                 new ComposeDeployment.Request(texts, values, compose, Optional.ofNullable(registry), options.dryRun()),
                 options.outageRetry(context(), isClusterConfigured())::retry);
-if (deployment.isFirst()) { options.expectRestarts(); }
+        if (deployment.isFirst()) {
+            options.expectRestarts();
+        }
         try {
             release(deployment.definition(), buildInfo);
         } catch (ClientException e) {

@@ -1,12 +1,12 @@
 package io.slipway.cli.deploy;
 
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.command.DurationConverter;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.ReleasePolicy;
 import java.time.Duration;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -29,9 +29,9 @@ final class ReleaseOptions {
             paramLabel = "N",
             description = "Give up after this many failed tasks of the new version. 0 waits until the timeout."
                     + " Default: 3, or 20 when a Compose application is new.")
-private @Nullable Integer failuresMax;
+    private @Nullable Integer failuresMax;
 
-private int usualFailures = 3;
+    private int usualFailures = 3;
 
     @Option(
             names = "--strategy",
@@ -56,9 +56,11 @@ private int usualFailures = 3;
     private boolean dryRun;
 
     /** Many Compose files rely on a service being restarted until its database has initialised. */
-void expectRestarts() { usualFailures = 20; }
+    void expectRestarts() {
+        usualFailures = 20;
+    }
 
-boolean dryRun() {
+    boolean dryRun() {
         return dryRun;
     }
 
@@ -73,8 +75,13 @@ boolean dryRun() {
             throw CommandException.usage(
                     "--steps, --check, --keep-old and --hold-timeout need --strategy blue-green or canary.");
         }
-        ReleasePolicy policy =
-                new ReleasePolicy(strategy, rollBack || staged, timeout, Objects.requireNonNullElse(failuresMax, usualFailures), SETTLE_TIME, staging.json());
+        ReleasePolicy policy = new ReleasePolicy(
+                strategy,
+                rollBack || staged,
+                timeout,
+                Objects.requireNonNullElse(failuresMax, usualFailures),
+                SETTLE_TIME,
+                staging.json());
         return new ReleaseRunner.Request(desired, buildInfo, policy, force, untilHold, json);
     }
 }
