@@ -1,5 +1,6 @@
 package io.slipway.systemtests;
 
+import io.slipway.testing.Commands;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.testing.LongTest;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The life of a Compose application on a laptop, and its published ports on a cluster. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES, Need.CURL, Need.HAPROXY})
-@LongTest(seconds = 200)
+@LongTest(seconds = 120)
 @SystemTest
 class ComposeSystemTest {
     private static final String SHOP = """
@@ -74,8 +75,16 @@ class ComposeSystemTest {
         return laptop.run((command + arguments).split(" ")).orFail();
     }
 
+    private static void run(ContainerCluster cluster, String arguments) {
+        Slipway.Outcome outcome = Slipway.run(
+                Map.of("SLIPWAY_URL", cluster.slipway.url(), "DOCKER_HOST", "unix://" + cluster.engine.socket()),
+                Duration.ofMinutes(4),
+                arguments.split(" "));
+        assertThat(outcome.exitCode()).as(outcome.out() + outcome.err()).isZero();
+    }
+
     private String deploy(String options) {
-        return slipway("deploy -f " + project + " --timeout 4m --max-failures 3 " + options);
+        return slipway("deploy -f " + project + " --timeout 2m --max-failures 3 " + options);
     }
 
     private void answers(String portAndPath, String text) {
@@ -141,31 +150,22 @@ class ComposeSystemTest {
                         volumes: ["./pages:/www:ro"]
                     """);
             write("pages/index.html", "a copied folder");
-            assertThat(cluster.slipway
-                            .cli(Duration.ofMinutes(4), "package", "install", "edge", "--wait")
-                            .exitCode())
-                    .isZero();
+            TestImages.buildRegistry(cluster.engine, "registry:2.8.3");
+            run(cluster, "bundle create --packages=edge --cache=%1$s/cache --output=%1$s/edge".formatted(folder));
+            run(cluster, "bundle import " + folder.resolve("edge"));
+            run(cluster, "package install registry --set service.port=30010 --set node.disk=50 --wait --timeout 2m");
+            run(cluster, "package install edge --wait --timeout 2m");
 
-            Slipway.Outcome deployed = Slipway.run(
-                    Map.of("SLIPWAY_URL", cluster.slipway.url(), "DOCKER_HOST", "unix://" + cluster.engine.socket()),
-                    Duration.ofMinutes(4),
-                    "deploy",
-                    "-f",
-                    project.toString(),
-                    "--registry",
-                    "127.0.0.1:5000",
-                    "--timeout",
-                    "3m");
+            run(cluster, "deploy -f " + project + " --timeout 2m --max-failures 3");
 
-            assertThat(deployed.exitCode()).as(deployed.out() + deployed.err()).isZero();
-            assertThat(cluster.engine.inside("curl", "-s", "--noproxy", "*", "http://127.0.0.1:5000/v2/_catalog"))
+            assertThat(cluster.engine.inside("curl", "-s", "--noproxy", "*", "http://127.0.0.1:30010/v2/_catalog"))
                     .contains("site/web");
             for (String port : List.of("", ":8080")) {
                 String url = "http://" + cluster.network.address("node") + port + "/";
                 Slipway.await(
                         url,
                         Duration.ofMinutes(1),
-                        () -> ConstantLoad.get(url).contains("a copied folder") ? true : null);
+                        () -> Commands.attempt(List.of("curl", "-s", "-m", "20", "--noproxy", "*", url), "", Map.of()).out().contains("a copied folder") ? true : null);
             }
         }
     }

@@ -33,7 +33,12 @@ final class ContainerCluster implements AutoCloseable {
         // The engine gives up a silent registry after 10 s, before PULL_STALL; one that may use HTTP gets 15 s more.
         String silent = "--insecure-registry=" + network.ownAddress() + "/32";
         engine = DockerEngine.inNetworkOf(
-                host.pid(), "--live-restore", "--registry-mirror", "http://127.0.0.1:5000", silent);
+                host.pid(),
+                "--live-restore",
+                "--registry-mirror",
+                "http://127.0.0.1:5000",
+                silent,
+                "--insecure-registry=" + network.address("node") + ":30010");
         engine.start();
         TestImages.build(engine);
         TestImages.push(engine, "127.0.0.1:5000/library/nginx:1.9.14");
