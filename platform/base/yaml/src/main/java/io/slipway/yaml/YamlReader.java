@@ -77,7 +77,7 @@ public final class YamlReader {
         String context =
                 begun.getLine() == at.getLine() ? "" : " " + e.getContext() + " from line " + (begun.getLine() + 1);
         return text.unusualSpace()
-                .filter(space -> space.line() > begun.getLine() && space.line() <= at.getLine() + 1)
+                .filter(space -> space.line() >= begun.getLine() && space.line() <= at.getLine() + 1)
                 .orElseGet(() -> new TextException(
                         text.name(),
                         at.getLine() + 1,

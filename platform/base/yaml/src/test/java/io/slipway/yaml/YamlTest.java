@@ -49,6 +49,7 @@ class YamlTest {
                 "a:\\n\u00a0\u00a0b: 1 | unusual or invisible space",
                 "a: “1” | a.yaml:1: “1” has typographic quotes",
                 "a: 1\\nb: echo x: y | a.yaml:2:10: invalid YAML",
+                "a:\u00a0x\\nb: 1 | write ordinary spaces",
                 "a: !secret | a.yaml:1: the tag '!secret'",
                 "a: &secret | a.yaml:1: this is an anchor without a value",
                 "a: {{b}} | a.yaml:1: expected a name",

@@ -57,8 +57,8 @@ class ComposeTest {
     @Test
     void aDevelopersGroupIsBelowTheirPathAndARefusalOfThePolicyHasItsLine() {
         door.on("GET /acs/api/v1/auth/whoami", 200, "{\"grants\":[{\"role\":\"developer\",\"path\":\"/shop\"}]}");
-        String refusal =
-                "{'message':'the policy of /shop/store/web refuses container.docker.parameters[0], which wants NET_ADMIN. An admin allows that'}";
+        String refusal = "{'message':'the policy of /shop/store/web refuses container.docker.parameters[0],"
+                + " which wants NET_ADMIN. An admin allows that'}";
         refuse("PUT /v2/apps", 403, refusal);
         refuse("PUT /v2/apps/shop/store/web", 403, refusal);
 

@@ -1,8 +1,8 @@
 package io.slipway.systemtests;
 
-import io.slipway.testing.Commands;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.testing.Commands;
 import io.slipway.testing.LongTest;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
@@ -69,8 +69,8 @@ class ComposeSystemTest {
 
     /** Runs a command as the laptop's user. */
     private String slipway(String arguments) {
-        String command =
-                "--reuid=%1$d --regid=%1$d --clear-groups env JAVA_HOME=/run/jdk HOME=%2$s/home DOCKER_HOST=unix://%3$s /run/slipway/bin/slipway "
+        String command = "--reuid=%1$d --regid=%1$d --clear-groups env JAVA_HOME=/run/jdk HOME=%2$s/home"
+                + " DOCKER_HOST=unix://%3$s /run/slipway/bin/slipway "
                         .formatted(Laptop.NOBODY, laptop.engine.folder(), laptop.engine.socket());
         return laptop.run((command + arguments).split(" ")).orFail();
     }
@@ -165,7 +165,11 @@ class ComposeSystemTest {
                 Slipway.await(
                         url,
                         Duration.ofMinutes(1),
-                        () -> Commands.attempt(List.of("curl", "-s", "-m", "20", "--noproxy", "*", url), "", Map.of()).out().contains("a copied folder") ? true : null);
+                        () -> Commands.attempt(List.of("curl", "-s", "-m", "20", "--noproxy", "*", url), "", Map.of())
+                                        .out()
+                                        .contains("a copied folder")
+                                ? true
+                                : null);
             }
         }
     }

@@ -92,8 +92,8 @@ public final class ComposeDeployment {
     private ImageFacts unbuilt(Build build, Optional<String> registry) {
         if (registry.isEmpty() && !facts.local()) {
             throw build.place()
-                    .wrong(
-                            "the agents need a registry for built images; run 'slipway package install registry', or name one with --registry");
+                    .wrong("the agents need a registry for built images; run 'slipway package"
+                            + " install registry', or name one with --registry");
         }
         return new ImageFacts(
                 facts.present().stream()
@@ -168,7 +168,8 @@ public final class ComposeDeployment {
                             remove
                                     ? "removing " + id + ", which is no longer in the file"
                                     : "slipway: warning: " + id
-                                            + " is not among the services; a deployment with --remove-orphans removes it.");
+                                            + " is not among the services; a deployment with"
+                                            + " --remove-orphans removes it.");
         });
     }
 

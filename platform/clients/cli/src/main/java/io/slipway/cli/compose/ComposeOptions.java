@@ -98,6 +98,9 @@ public final class ComposeOptions {
     /** @param ownPaths the paths that the user is limited to */
     String group(Project project, List<String> ownPaths) {
         String id = "/" + (group == null ? Ids.of(project.name()) : group.replaceAll("^/|/$", ""));
+        if (group == null && id.equals("/")) {
+            throw CommandException.usage("the project's name has no ASCII letter or digit; give a --group.");
+        }
         if (!id.matches("(/[a-z0-9]([a-z0-9.-]*[a-z0-9])?)+")) {
             throw CommandException.usage(
                     "'" + id + "' is not a path for the group; give one such as --group /shop/store.");

@@ -42,11 +42,11 @@ import picocli.CommandLine.Option;
                     + " $${PORT0}, are not replaced. Write $$$${name} for a literal $${name}.",
             "%nExamples:",
             "  slipway deploy -f app.json",
-            "  slipway deploy -f compose.yaml --group /shop/store",
             "  slipway deploy -f app.json --var version=1.4.2 --artifact target/cart.jar --auto-rollback",
             "  slipway deploy -f app.json --strategy canary --steps 5:2m,50:manual --check error-rate --check latency",
             "  slipway deploy -f app.json --strategy blue-green --check 'command: ./smoke-test.sh'",
             "  slipway deploy -f app.json --job './migrate.sh' --strategy canary",
+            "  slipway deploy -f compose.yaml --group /shop/store",
             "  slipway deploy -f shop.json --var-file staging.properties --dry-run"
         })
 public final class DeployCommand extends ApiCommand {
@@ -54,10 +54,10 @@ public final class DeployCommand extends ApiCommand {
             names = {"-f", "--file"},
             required = true,
             paramLabel = "FILE",
-            description =
-                    "Complete definition as JSON or YAML, as for 'app add'. Use - for standard input. Without"
-                            + " 'instances', the number of instances does not change. Apps of a group that are not in"
-                            + " the file are kept. Or a Compose file, or its folder; repeat it for files that override the first.")
+            description = "Complete definition as JSON or YAML, as for 'app add'. Use - for standard input. Without"
+                    + " 'instances', the number of instances does not change. Apps of a group that are not in"
+                    + " the file are kept. Or a Compose file, or its folder; repeat it for"
+                    + " files that override the first.")
     private List<String> files = List.of();
 
     @Option(
@@ -157,6 +157,13 @@ public final class DeployCommand extends ApiCommand {
             release(deployment.definition(), buildInfo);
         } catch (ClientException e) {
             throw deployment.explained(e);
+        } catch (CommandException e) {
+            if (deployment.isFirst()
+                    && List.of(ReleaseRunner.FAILED, ReleaseRunner.TIMED_OUT, ReleaseRunner.ROLLED_BACK)
+                            .contains(e.exitCode())) {
+                terminal().note("If a service is meant to run once and end, give it 'x-slipway: {job: true}'.");
+            }
+            throw e;
         }
         deployment.handleOrphans(removeOrphans && !options.dryRun());
         if (!options.dryRun()) {

@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Compose's notations for numbers, sizes, times and booleans. Each method throws a {@code TextException} for others. */
+/** Compose's notations for numbers, sizes, times and booleans. Others give a {@code TextException}. */
 public final class Quantities {
     private static final String DECIMAL = "([0-9]{1,15}(?:\\.[0-9]*)?|\\.[0-9]+)";
     private static final Pattern SIZE = Pattern.compile(DECIMAL + " ?([kmgt]?)i?b?");

@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 record ContainerSettings(Service service, Draft draft, Notes notes) {
     private static final String TEXTS =
             "user working_dir hostname domainname stop_signal shm_size mac_address runtime uts pid ipc"
-                    + " userns_mode cgroup cgroup_parent cpuset cpu_shares cpu_quota cpu_period pids_limit oom_score_adj"
+                    + " userns_mode cgroup cgroup_parent cpuset cpu_shares cpu_quota cpu_period"
+                    + " pids_limit oom_score_adj"
                     + " memswap_limit mem_swappiness";
     private static final String LISTS = "cap_add cap_drop dns dns_search dns_opt group_add security_opt tmpfs";
     private static final String FLAGS = "init read_only stdin_open oom_kill_disable";
@@ -29,7 +30,8 @@ record ContainerSettings(Service service, Draft draft, Notes notes) {
             LISTS,
             FLAGS,
             PAIRS,
-            "command entrypoint environment privileged tty stop_grace_period ulimits devices extra_hosts logging healthcheck");
+            "command entrypoint environment privileged tty stop_grace_period ulimits devices"
+                    + " extra_hosts logging healthcheck");
 
     /** The options of {@code docker run} that have another name than their field. */
     private static final Map<String, String> OPTIONS = Map.of(
@@ -76,6 +78,8 @@ record ContainerSettings(Service service, Draft draft, Notes notes) {
         structuredOptions();
         if (!service.isJob()) {
             health(service.get("healthcheck"), image, awaited);
+        } else if (service.has("healthcheck")) {
+            notes.add(service.get("healthcheck"), "'healthcheck' has no effect for a service that runs to its end");
         }
     }
 
@@ -96,7 +100,8 @@ record ContainerSettings(Service service, Draft draft, Notes notes) {
                 notes.add(
                         value,
                         "'" + option
-                                + "' of another container has no effect; only the containers of a pod share namespaces");
+                                + "' of another container has no effect; only the containers of a"
+                                + " pod share namespaces");
             } else if (!value.text().isEmpty()) {
                 draft.parameter(option, value.text(), value);
             }

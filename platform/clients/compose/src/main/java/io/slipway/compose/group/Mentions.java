@@ -22,8 +22,9 @@ import java.util.stream.Stream;
  */
 final class Mentions {
     private static final int FILES_MAX = 300;
-    private static final Pattern SKIPPED = Pattern.compile(
-            "\\.(?!env).*|node_modules|vendor|venv|target|build|dist|tests?|logs?|data|.*\\.(md|log|lock)|.*compose.*\\.ya?ml");
+    private static final Pattern SKIPPED =
+            Pattern.compile("\\.(?!env).*|node_modules|vendor|venv|target|build|dist|tests?|logs?|data|.*\\.(md|log"
+                    + "|lock)|.*compose.*\\.ya?ml");
     private static final Pattern HOST_VARIABLE = Pattern.compile("(?i)(host(name)?|server|addr(ess)?)$");
 
     private final Map<String, Set<Integer>> ports = new HashMap<>();

@@ -67,7 +67,7 @@ record Mounts(Service service, Draft draft, Copies copies, Project project, Targ
                 mount);
     }
 
-    /** Below a bind mount, as for node_modules, its purpose is to show the image's files. Copies leave those visible. */
+    /** Below a bind mount, as for node_modules, it is to show the image's files. Copies leave those visible. */
     private void anonymous(Yaml mount) {
         String path = mount.get("target").text();
         boolean uncovers = service.get("volumes").items().stream()
@@ -159,6 +159,10 @@ record Mounts(Service service, Draft draft, Copies copies, Project project, Targ
     private void bind(Yaml mount) {
         Path source = Path.of(mount.get("source").text());
         boolean own = Quantities.flag(mount.get(Project.OWN_PATH));
+        Yaml create = mount.get("bind", "create_host_path");
+        if (!create.isNull() && !Quantities.flag(create) && (own || target.isLocal()) && !Files.exists(source)) {
+            throw mount.wrong(source + " does not exist, and create_host_path is false");
+        }
         if (!own) {
             hostPath(mount);
             if (!target.isLocal()) {
@@ -189,7 +193,8 @@ record Mounts(Service service, Draft draft, Copies copies, Project project, Targ
             notes.add(
                     mount,
                     cause
-                            + ". It is not mounted: the service has the files of its build, and what it writes there is not kept");
+                            + ". It is not mounted: the service has the files of its build, and"
+                            + " what it writes there is not kept");
         }
     }
 
@@ -223,7 +228,8 @@ record Mounts(Service service, Draft draft, Copies copies, Project project, Targ
             notes.add(
                     mount,
                     mount.get("target").text()
-                            + " gets a read-only copy, and nothing written there is kept; add :ro, or use a named volume for data");
+                            + " gets a read-only copy, and nothing written there is kept; add :ro,"
+                            + " or use a named volume for data");
         }
         return copied;
     }

@@ -35,7 +35,8 @@ record Scheduling(Service service, Draft draft, Target target, Notes notes) {
                         restart,
                         service.isJob()
                                 ? "it is not restarted: if it fails, the release fails"
-                                : "it is restarted whenever it ends; to run it once in each release, add 'x-slipway: {job: true}'");
+                                : "it is restarted whenever it ends; to run it once in each release"
+                                        + ", add 'x-slipway: {job: true}'");
             }
         }
         if (!service.isJob()) {

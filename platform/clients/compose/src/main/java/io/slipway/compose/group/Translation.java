@@ -146,6 +146,9 @@ public final class Translation {
                     "no port of '" + service.name()
                             + "' is known, so others cannot reach it; if they do, add 'expose'");
         }
+        if (services.size() > 1 && service.has("dns")) {
+            notes.add(service.get("dns"), "with name servers of its own it does not find the other services by name");
+        }
         order(service, draft);
         draft.overlay(service.get(Service.EXTENSION).without("job"));
         return draft;

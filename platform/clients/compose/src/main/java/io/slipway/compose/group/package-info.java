@@ -1,4 +1,4 @@
-/** Translates the services of a project into the apps and release jobs of a group. It reads files and changes nothing. */
+/** Translates the services of a project into the apps and release jobs of a group. It only reads files. */
 @NullMarked
 package io.slipway.compose.group;
 

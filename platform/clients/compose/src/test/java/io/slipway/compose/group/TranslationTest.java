@@ -217,11 +217,16 @@ class TranslationTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "depends_on: [a] | form a circle", "depends_on: [b] | no service 'b'", "extends: a | extend each other",
-                "volumes: ['b:/b'] | not in the file's 'volumes'", "ports: [70000] | from 1 to 65535",
-                        "ports: 80 | expected a list",
-                "mem_limit: much | not a size", "user: '${U:?who}' | U needs a value (who)",
-                        "env_file: none | does not exist",
+                "depends_on: [a] | form a circle",
+                "depends_on: [b] | no service 'b'",
+                "extends: a | extend each other",
+                "volumes: ['b:/b'] | not in the file's 'volumes'",
+                "ports: [70000] | from 1 to 65535",
+                "volumes: [{type: bind, source: a, target: /a, bind: {create_host_path: false}}] | does not exist",
+                "ports: 80 | expected a list",
+                "mem_limit: much | not a size",
+                "user: '${U:?who}' | U needs a value (who)",
+                "env_file: none | does not exist",
                 "network_mode: 'service:b' | are a pod"
             })
     void refusesWithTheLine(String fields, String cause) {
