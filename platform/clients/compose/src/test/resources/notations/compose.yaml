@@ -9,7 +9,7 @@ services:
   web:
     <<: *common
     image: "nginx:${TAG}"
-    command: sh -c 'echo "$$HOME" $TAG' a\ b "" "c\"d" "e\.f"
+    command: sh -c 'echo "$$HOME" $TAG' a\ b "" "c\"d" "e\.f" "g\n\th" `i j` $$(k l)
     ports:
       - 22:22
       - 3000
@@ -34,7 +34,11 @@ services:
       NORWAY: no
       MODE: 0755
       VERSION: 1.10
-      FLAG: True
+      FLAG:	True
+      NOT_OCTAL: 089
+      GROUPED: +1_000
+      HEX: 0x1F
+      QUOTED: "0755"	# after a tab
       FORMS: ${EMPTY:-a} ${EMPTY-b} ${TAG:+c} ${UNSET+d} ${UNSET:-${TAG}} ${TAG:?e} $$f 5$
       PROJECT: $COMPOSE_PROJECT_NAME $OUTER
     extra_hosts: ["old:192.0.2.1"]

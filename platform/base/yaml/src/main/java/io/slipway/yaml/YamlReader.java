@@ -31,6 +31,7 @@ import org.yaml.snakeyaml.resolver.Resolver;
 /** Parses one YAML document, and expands its aliases and merge keys. It refuses what would be misread silently. */
 public final class YamlReader {
     private static final int DEPTH_MAX = 100;
+    private static final int TABS_MAX = 200;
     /** What a value counts for besides its text. With aliases a few lines can stand for billions of values. */
     private static final int VALUE_BYTES = 64;
 
@@ -58,9 +59,26 @@ public final class YamlReader {
      * @throws TextException with the line
      */
     public static Yaml read(SourceText text, String... tags) {
+        return read(text, Set.of(tags), TABS_MAX);
+    }
+
+    private static Yaml read(SourceText text, Set<String> tags, int tabsLeft) {
         try {
-            return new YamlReader(text, Set.of(tags)).document();
+            return new YamlReader(text, tags).document();
         } catch (MarkedYAMLException e) {
+            // YAML allows tabs between the parts of a line, but the parser does not.
+            String all = text.text();
+            int at = all.offsetByCodePoints(0, e.getProblemMark().getIndex());
+            if (tabsLeft > 0
+                    && all.startsWith("\t", at)
+                    && !all.substring(all.lastIndexOf('\n', at) + 1, at).isBlank()) {
+                return read(
+                        new SourceText(
+                                text.name(),
+                                all.substring(0, at) + all.substring(at).replaceFirst("\t+", " ")),
+                        tags,
+                        tabsLeft - 1);
+            }
             throw syntax(text, e);
         } catch (ReaderException e) {
             throw text.wrongAt(
@@ -83,7 +101,7 @@ public final class YamlReader {
                         at.getLine() + 1,
                         at.getColumn() + 1,
                         "invalid YAML: " + EscapedText.line(e.getProblem()) + context
-                                + "; check the indentation, and put text with signs such as : * { in quotes"));
+                                + "; check the indentation, and put text with signs such as : * ? { in quotes"));
     }
 
     private Yaml document() {

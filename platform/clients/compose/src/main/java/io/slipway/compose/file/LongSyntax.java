@@ -144,8 +144,10 @@ record LongSyntax(Path folder, Map<String, String> variables, Notes notes) {
         }
         if (OCTAL.matcher(text).matches()) {
             text = new BigInteger(text.replace("o", ""), 8).toString();
-        } else if (text.matches("-?[0-9]+\\.[0-9]+")) {
-            text = new BigDecimal(text).stripTrailingZeros().toPlainString();
+        } else if (text.matches("0x\\p{XDigit}{1,15}")) {
+            text = Long.decode(text).toString();
+        } else if (text.matches("[-+]?[0-9][0-9_]{0,17}(\\.[0-9]+)?")) {
+            text = new BigDecimal(text.replace("_", "")).stripTrailingZeros().toPlainString();
         }
         if (!text.equals(value.text())) {
             notes.add(

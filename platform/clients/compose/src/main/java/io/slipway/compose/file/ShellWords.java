@@ -16,9 +16,15 @@ public final class ShellWords {
         String text = line.text() + " ";
         boolean begun = false;
         char quote = 0;
+        char substitutionEnd = 0; // `...` and $(...) stay in one word
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
-            if (quote == 0 && " \t\r\n;&|<>".indexOf(c) >= 0) {
+            if (quote == 0 && c == substitutionEnd) {
+                substitutionEnd = 0;
+            } else if (quote == 0 && substitutionEnd == 0 && (c == '`' || text.startsWith("$(", i))) {
+                substitutionEnd = c == '`' ? c : ')';
+            }
+            if (quote == 0 && substitutionEnd == 0 && " \t\r\n;&|<>".indexOf(c) >= 0) {
                 if (begun && !(c == '>' && word.toString().matches("[0-9]"))) {
                     words.add(line.withText(word.toString()));
                 }
@@ -33,15 +39,16 @@ public final class ShellWords {
             }
             begun = true;
             if (c == '\\' && quote != '\'' && i + 2 < text.length()) {
-                word.append(text.charAt(++i));
+                char escaped = text.charAt(++i);
+                word.append(escaped == 'n' ? '\n' : escaped == 't' ? '\t' : escaped);
             } else if (c == quote || (quote == 0 && (c == '"' || c == '\''))) {
                 quote = quote == 0 ? c : 0;
             } else {
                 word.append(c);
             }
         }
-        if (quote != 0) {
-            throw line.wrong("the command has no closing " + quote);
+        if (quote != 0 || substitutionEnd != 0) {
+            throw line.wrong("the command has no closing " + (quote != 0 ? quote : substitutionEnd));
         }
         return line.withItems(words);
     }
