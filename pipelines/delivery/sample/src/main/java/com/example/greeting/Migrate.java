@@ -8,6 +8,7 @@ public final class Migrate {
 
     /** Uses the database of the service. */
     public static void main(String[] arguments) {
+        System.setProperty("java.util.logging.SimpleFormatter.format", "%5$s%n");
         int applied = Flyway.configure()
                 .dataSource(
                         System.getenv("DATABASE_URL"),

@@ -82,7 +82,10 @@ public final class ReleaseRuns implements JobRunner {
         return jobs.change(operations -> run(operations.state(), id, app.id())
                 .map(this::report)
                 .or(() -> conflict(operations.state(), job).map(why -> new Report(true, false, why)))
-                .orElseGet(() -> report(operations.putAndStart(job, id))));
+                .orElseGet(() -> {
+                    Run run = operations.putAndStart(job, id);
+                    return run.needsTask() ? new Report(false, false, "") : report(run); // no offer was tried yet
+                }));
     }
 
     @Override
