@@ -32,10 +32,10 @@ class ConnectorTest {
     private void states(String... states) {
         ArrayDeque<String> left = new ArrayDeque<>(List.of(states));
         door.on(
-                "GET " + ALL,
+                "GET /service/connect/slipway/connectors",
                 http -> HttpResponse.json(200, """
-                {"a":{"status":{"name":"a","type":"sink","connector":{"state":"RUNNING"},"tasks":[{"state":"%s",
-                "trace":"x.y.Outer: gave up\\n\\tat x.Y\\nCaused by: x.Inner: wrong password"}]}}}""".formatted(left.size() > 1 ? left.remove() : left.peek())));
+                [{"name":"a","type":"sink","connector":{"state":"RUNNING"},"tasks":[{"state":"%s",
+                "trace":"x.y.Outer: gave up\\n\\tat x.Y\\nCaused by: x.Inner: wrong password"}]}]""".formatted(left.size() > 1 ? left.remove() : left.peek())));
     }
 
     private CommandRun run(String... words) {
@@ -77,7 +77,7 @@ class ConnectorTest {
         door.on(
                 "PUT " + ALL + "/a/config",
                 http -> HttpResponse.json(answers.remove(), "{\"message\":\"a rebalance is expected\"}"));
-        states(("FAILED ".repeat(15) + "RUNNING").split(" "));
+        states(("FAILED ".repeat(15) + "RETRYING ".repeat(60) + "RUNNING").split(" "));
 
         assertThat(run("update", "a", "--config", "drop=").out()).contains("RUNNING", "1/1");
         assertThat(door.bodies("PUT " + ALL + "/a/config")).containsOnly("{\"keep\":\"1\",\"name\":\"a\"}");

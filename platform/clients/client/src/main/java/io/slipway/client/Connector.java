@@ -10,7 +10,6 @@ import java.util.stream.Stream;
  * @param json as its REST API has it
  */
 public record Connector(Json json) {
-    private static final String FAILED = "FAILED";
 
     /** Its name. */
     public String name() {
@@ -22,9 +21,12 @@ public record Connector(Json json) {
         return json.get("type").text("");
     }
 
-    /** Such as {@code RUNNING} or {@code PAUSED}. Also {@code FAILED} if only a task has, unlike in Connect. */
+    /** Such as {@code RUNNING} or {@code PAUSED}. Also {@code FAILED} or {@code RETRYING} if only a task is. */
     public String state() {
-        return hasFailed() ? FAILED : json.at("connector", "state").text("UNASSIGNED");
+        return failed().map(part -> part.get("state").text(""))
+                .sorted()
+                .findFirst()
+                .orElse(json.at("connector", "state").text("UNASSIGNED"));
     }
 
     /** The states of its tasks. */
@@ -34,7 +36,7 @@ public record Connector(Json json) {
                 .toList();
     }
 
-    /** Whether it or one of its tasks has failed. */
+    /** Whether it or one of its tasks has failed, even if that tries again. */
     public boolean hasFailed() {
         return failed().findAny().isPresent();
     }
@@ -50,6 +52,6 @@ public record Connector(Json json) {
 
     private Stream<Json> failed() {
         return Stream.concat(Stream.of(json.get("connector")), json.get("tasks").items().stream())
-                .filter(part -> part.get("state").text("").equals(FAILED));
+                .filter(part -> part.get("state").text("").matches("FAILED|RETRYING"));
     }
 }

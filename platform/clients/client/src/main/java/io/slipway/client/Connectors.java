@@ -1,7 +1,6 @@
 package io.slipway.client;
 
 import io.slipway.client.json.Json;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -18,9 +17,8 @@ public final class Connectors {
 
     /** All, by name. */
     public List<Connector> list() {
-        return api.get(base + "/connectors?expand=status").fields().values().stream()
-                .map(one -> new Connector(one.get("status")))
-                .sorted(Comparator.comparing(Connector::name))
+        return api.get(base + "/slipway/connectors").items().stream()
+                .map(Connector::new)
                 .toList();
     }
 

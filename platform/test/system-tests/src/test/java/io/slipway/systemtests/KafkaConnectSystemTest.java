@@ -85,7 +85,7 @@ class KafkaConnectSystemTest {
                 .allSatisfy(address -> {
                     Slipway worker = Slipway.at("http://" + address);
                     assertThat(worker.get("/connectors").statusCode()).isEqualTo(403);
-                    assertThat(worker.get("/admin/loggers").statusCode()).isEqualTo(403);
+                    assertThat(worker.get("/slipway/retries").statusCode()).isEqualTo(403);
                     assertThat(worker.send("DELETE", "/connectors/hosts", "", "X-Slipway-Proof", "wrong")
                                     .statusCode())
                             .isEqualTo(403);

@@ -1,7 +1,6 @@
 package io.slipway.universe.kafkaconnect;
 
 import io.slipway.http.DoorProof;
-import io.slipway.http.NetworkTransport;
 import io.slipway.runtime.config.ConfigException;
 import io.slipway.universe.discovery.Discovery;
 import io.slipway.universe.discovery.DiscoveryException;
@@ -10,7 +9,6 @@ import io.slipway.universe.discovery.operation.OperationServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationTargetException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -51,17 +49,14 @@ public final class ConnectWorker {
         WorkerSettings worker = WorkerSettings.of(environment);
         String proof = DoorProof.of(ClusterValues.ofTask(environment).restKey());
         String brokers = worker.servers().isEmpty() ? brokers(worker, environment) : worker.servers();
-        WorkerProbe probe = new WorkerProbe(
-                new NetworkTransport(URI.create("http://" + worker.host() + ":" + worker.restPort())),
-                proof,
-                worker.name());
+        WorkerProbe probe = WorkerProbe.of(worker, proof);
         HealthServer health = HealthServer.start(worker.host(), worker.healthPort(), probe::problem);
         OperationServer.serve(
                 health,
                 environment,
                 worker.app(),
                 worker.index(),
-                Map.of("show-warnings", (parameters, progress) -> probe.warnings()));
+                Map.of("show-warnings", (parameters, progress) -> probe.warnings(worker.name())));
         return worker.properties(brokers, proof, PluginFolder.settings(Path.of("plugins")));
     }
 

@@ -2,13 +2,17 @@ package io.slipway.universe.kafkaconnect;
 
 import io.slipway.client.json.Json;
 import io.slipway.http.DoorProof;
+import io.slipway.runtime.time.Clock;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;
 import jakarta.ws.rs.core.Response;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.Map;
 import java.util.Objects;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import java.util.regex.Pattern;
 import org.apache.kafka.connect.rest.ConnectRestExtension;
 import org.apache.kafka.connect.rest.ConnectRestExtensionContext;
@@ -29,6 +33,9 @@ public final class RestGuard implements ConnectRestExtension, ContainerRequestFi
     private static final String AUTHORIZATION = "Authorization";
     private static final String SCHEME = "Slipway ";
 
+    /** Jersey says that it ignores a resource of an extension, and then serves it. */
+    private static final Logger PROVIDERS = Logger.getLogger("org.glassfish.jersey.internal.inject.Providers");
+
     private volatile String proof = "";
 
     /** For Kafka Connect. */
@@ -41,7 +48,10 @@ public final class RestGuard implements ConnectRestExtension, ContainerRequestFi
 
     @Override
     public void register(ConnectRestExtensionContext context) {
+        PROVIDERS.setLevel(Level.SEVERE);
         context.configurable().register(this);
+        WorkerProbe probe = WorkerProbe.of(WorkerSettings.of(System.getenv()), proof);
+        context.configurable().register(new StatusResource(probe, new RetryLog(Path.of(""), Clock.system())));
     }
 
     @Override

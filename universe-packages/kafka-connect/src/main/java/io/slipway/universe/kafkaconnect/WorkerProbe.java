@@ -7,18 +7,40 @@ import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.HttpTransport;
+import io.slipway.http.NetworkTransport;
+import io.slipway.http.RecentTransports;
+import java.net.URI;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
-/** Asks this worker's REST API. A failed connector is a warning: a restart would only disturb the others. */
-record WorkerProbe(HttpTransport rest, String proof, String service) {
-    /** Why the worker cannot serve. */
+/**
+ * Asks the REST API of the workers. A failed connector is a warning: a restart would only disturb the others.
+ *
+ * @param own the address of this worker
+ */
+record WorkerProbe(Function<URI, HttpTransport> network, URI own, String proof) {
+    private static final int CONNECTIONS = 16;
+    private static final int OWN_SECONDS = 12;
+    private static final int OTHER_SECONDS = 5;
+
+    static WorkerProbe of(WorkerSettings worker, String proof) {
+        return new WorkerProbe(
+                new RecentTransports(NetworkTransport::new, CONNECTIONS)::to,
+                URI.create("http://" + worker.host() + ":" + worker.restPort()),
+                proof);
+    }
+
+    /** Why this worker cannot serve. */
     Optional<String> problem() {
         try {
-            get("/health");
+            get(own, "/health", OWN_SECONDS);
             return Optional.empty();
         } catch (IllegalStateException e) {
             return Optional.of(String.valueOf(e.getMessage()));
@@ -26,21 +48,49 @@ record WorkerProbe(HttpTransport rest, String proof, String service) {
     }
 
     /** Without the causes, which can quote records: everybody can ask for this report. */
-    String warnings() {
-        List<String> warnings = new ArrayList<>();
-        get("/connectors?expand=status").fields().forEach((name, connector) -> {
-            if (new Connector(connector.get("status")).hasFailed()) {
-                warnings.add("the connector " + name + " has failed; 'slipway service " + service
-                        + " connector list' says why");
-            }
-        });
+    String warnings(String service) {
+        List<String> warnings = connectors().stream()
+                .filter(Connector::hasFailed)
+                .map(one -> "the connector " + one.name() + " has failed; 'slipway service " + service
+                        + " connector list' says why")
+                .toList();
         return Json.object().with("warnings", Json.texts(warnings)).toString();
     }
 
-    private Json get(String path) {
+    /** All, by name. A task in the {@link RetryLog} of its worker has the state {@code RETRYING}. */
+    List<Connector> connectors() {
+        Map<String, Json> retries = new HashMap<>();
+        List<Connector> all = new ArrayList<>();
+        new TreeMap<>(get(own, "/connectors?expand=status", OWN_SECONDS).fields()).forEach((name, connector) -> {
+            List<Json> tasks = new ArrayList<>();
+            for (Json task : connector.at("status", "tasks").items()) {
+                Json trace = task.get("state").text("").equals("RUNNING")
+                        ? retries.computeIfAbsent(task.get("worker_id").text(""), this::retries)
+                                .get(RetryLog.task(name, task.get("id").number(0)))
+                        : Json.MISSING;
+                tasks.add(
+                        trace.isMissing()
+                                ? task
+                                : task.with("state", "RETRYING").with("trace", trace));
+            }
+            all.add(new Connector(connector.get("status").with("tasks", Json.array(tasks))));
+        });
+        return all;
+    }
+
+    private Json retries(String worker) {
         try {
-            HttpResponse.Full answer = rest.send(HttpRequest.get(path).withHeaders(Headers.of(DoorProof.FIELD, proof)))
-                    .orTimeout(12, TimeUnit.SECONDS)
+            return get(URI.create("http://" + worker), "/slipway/retries", OTHER_SECONDS);
+        } catch (IllegalStateException e) {
+            return Json.MISSING; // the worker is gone, and its tasks are about to move
+        }
+    }
+
+    private Json get(URI worker, String path, int seconds) {
+        try {
+            HttpResponse.Full answer = network.apply(worker)
+                    .send(HttpRequest.get(path).withHeaders(Headers.of(DoorProof.FIELD, proof)))
+                    .orTimeout(seconds, TimeUnit.SECONDS)
                     .join();
             if (answer.status() != 200) {
                 throw new IllegalStateException("the worker answers " + answer.status() + ": " + answer.text());

@@ -28,6 +28,9 @@ final class ConnectorChanges {
         /** The same for a connector that has no tasks, or still shows its earlier failure. */
         private static final Duration DOUBTFUL = Duration.ofSeconds(20);
 
+        /** The same for one that retried before: its old task can log a last error, which counts for 30 s. */
+        private static final Duration STILL_RETRYING = Duration.ofSeconds(40);
+
         private final String wanted;
 
         @Parameters(index = "0", paramLabel = "CONNECTOR", description = "Name of the connector.")
@@ -35,7 +38,7 @@ final class ConnectorChanges {
 
         private Connector seen = new Connector(Json.MISSING);
         private long sinceNanos;
-        private boolean changed;
+        private boolean failedBefore;
 
         Change(Context context, String wanted) {
             super(context);
@@ -47,6 +50,7 @@ final class ConnectorChanges {
         @Override
         final void call(Connectors connectors) {
             seen = status(connectors, connector);
+            failedBefore = seen.hasFailed();
             apply(connectors, connector);
             sinceNanos = context().clock().nanoTime();
             new Poller(context())
@@ -67,14 +71,16 @@ final class ConnectorChanges {
 
         private Poller.Status poll(Connectors connectors) {
             Connector now = status(connectors, connector);
-            if (!now.equals(seen)) {
-                seen = now;
-                changed = true;
+            if (!now.state().equals(seen.state()) || !now.tasks().equals(seen.tasks())) {
                 sinceNanos = context().clock().nanoTime();
             }
+            seen = now;
             boolean reached =
                     now.state().matches(wanted) && now.tasks().stream().allMatch(now.state()::equals);
-            Duration needed = (now.hasFailed() ? !changed : now.tasks().isEmpty()) ? DOUBTFUL : SETTLED;
+            Duration needed = (now.hasFailed() ? failedBefore : now.tasks().isEmpty()) ? DOUBTFUL : SETTLED;
+            if (failedBefore && now.state().equals("RETRYING")) {
+                needed = STILL_RETRYING;
+            }
             return new Poller.Status(
                     (reached || now.hasFailed()) && context().clock().nanoTime() - sinceNanos >= needed.toNanos(),
                     "waiting for the connector " + connector);
