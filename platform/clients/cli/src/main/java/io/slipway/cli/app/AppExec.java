@@ -3,12 +3,10 @@ package io.slipway.cli.app;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.terminal.RawInput;
 import io.slipway.cli.terminal.Terminal;
 import io.slipway.client.App;
 import io.slipway.client.Task;
 import io.slipway.client.TaskCommand;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -83,21 +81,9 @@ final class AppExec extends ApiCommand {
             throw CommandException.usage("-t needs a terminal, and standard input is none; use -i.");
         }
         Task chosen = choose(Apps.get(client(), id));
-        try {
-            if (tty || (command.isEmpty() && Terminal.inputIsTyped())) {
-                List<Integer> size = RawInput.size();
-                TaskCommand running = start(chosen, Optional.of(new TaskCommand.Terminal(size.get(0), size.get(1))));
-                RawInput raw = RawInput.begin();
-                try (raw) {
-                    exitCode = new CommandStreams(context()).follow(running, true);
-                }
-            } else {
-                exitCode = new CommandStreams(context())
-                        .follow(start(chosen, Optional.empty()), interactive || command.isEmpty());
-            }
-        } catch (IOException e) {
-            throw new CommandException(e.getMessage() + ".");
-        }
+        boolean terminal = tty || (command.isEmpty() && Terminal.inputIsTyped());
+        exitCode = new CommandStreams(context())
+                .run(size -> start(chosen, size), terminal, interactive || command.isEmpty());
     }
 
     @Override

@@ -21,6 +21,7 @@ import picocli.CommandLine.Parameters;
             ServiceDebug.class,
             ServiceControllers.class,
             ServiceTasks.class,
+            ServiceShell.class,
             TopicCommand.class,
             ConnectorCommand.class,
             UserCommand.class

@@ -7,11 +7,9 @@ import io.slipway.cli.terminal.Terminal;
 import io.slipway.client.StatefulService;
 import io.slipway.client.Task;
 import io.slipway.client.json.Json;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -55,18 +53,14 @@ final class TopicRecords {
                     .with("separator", separator)
                     .with("json", json());
             Task broker = client().apps().get(name()).tasks().stream()
-                    .filter(task -> task.running() && task.healthy().orElse(true))
+                    .filter(task -> task.running() && task.healthy().orElse(false))
                     .findFirst()
                     .orElseThrow(() -> new CommandException(
                             "no node of " + name() + " is healthy; see 'slipway service " + name() + " pods'."));
             String script = CONSOLE
                     + Base64.getEncoder().encodeToString(request.toString().getBytes(StandardCharsets.UTF_8));
-            try {
-                exitCode = new CommandStreams(context())
-                        .follow(client().exec(broker, List.of("/bin/sh", "-c", script), Optional.empty()), produces);
-            } catch (IOException e) {
-                throw new CommandException(e.getMessage() + ".");
-            }
+            exitCode = new CommandStreams(context())
+                    .run(size -> client().exec(broker, List.of("/bin/sh", "-c", script), size), false, produces);
             if (exitCode == NO_CONSOLE) {
                 throw new CommandException(notKafka("records to write or read") + ".");
             }
