@@ -146,7 +146,8 @@ class DependencyRulesTest {
             "io.slipway.installer.inventory..");
 
     /** Classes in a pure package through which threads of several components meet. */
-    private static final String SHARED = "io\\.slipway\\.endpoints\\.(Proxies|Prometheus|SchedulerView)";
+    private static final String SHARED =
+            "io\\.slipway\\.endpoints\\.(Proxies|Prometheus|SchedulerView)|io\\.slipway\\.marathonapi\\.JobRunner";
 
     private static JavaClasses classes;
 
