@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.testing.Checkout;
+import io.slipway.testing.LongTest;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
 import io.slipway.testing.SystemTest;
@@ -225,5 +226,57 @@ class DeploySystemTest {
         assertThat(failed.output()).containsSubsequence("migrated.release | to 2", "job migrated.release failed");
         assertThat(slipway.json("/v2/apps/migrated").at("/app/tasks").findValuesAsText("id"))
                 .containsExactly(task);
+    }
+
+    @Test
+    @LongTest(seconds = 45)
+    @Needs({Need.GIT, Need.CURL, Need.POSTGRESQL})
+    void theSampleMigratesItsDatabaseWithFlyway(@TempDir Path own) throws IOException {
+        try (Slipway cluster =
+                Slipway.up(own.resolve("home"), "--stop-tasks", "--resources", "cpus:4;mem:4096;disk:20000")) {
+            String address = startDatabase(cluster, own);
+            done(own, "cp -R '" + SAMPLE + "' greeting && rm -rf greeting/target");
+            Path sample = own.resolve("greeting");
+            String release = "SLIPWAY_URL=" + cluster.url() + " POSTGRESQL=" + address
+                    + " MAVEN_OPTIONS=-Dmaven.test.skip ./release.sh";
+            assertThat(done(sample, "GIT_COMMIT=aaaa " + release))
+                    .containsSubsequence(
+                            "staging.greeting.release | migrations applied: 1",
+                            "production.greeting.release | migrations applied: 1");
+            assertThat(cluster.get("/service/greeting-staging/visit").body()).isEqualTo("visit 1\n");
+
+            Files.writeString(
+                    sample.resolve("src/main/resources/db/migration/V2__page.sql"), "alter table vists add page text;");
+            Ended broken = sh(sample, "GIT_COMMIT=bbbb " + release);
+            assertThat(broken.exitCode()).as(broken.output()).isEqualTo(4);
+            assertThat(broken.output()).contains("V2__page.sql", "vists").doesNotContain("/production");
+            assertThat(cluster.get("/service/greeting-staging/").body()).endsWith("from aaaa\n");
+            assertThat(cluster.get("/service/greeting-staging/visit").body()).isEqualTo("visit 2\n");
+        }
+    }
+
+    /** Debian's server as an app, with the sample's databases and secrets. Returns its address. */
+    private static String startDatabase(Slipway cluster, Path in) throws IOException {
+        Files.writeString(in.resolve("db.yaml"), """
+                id: /db
+                cpus: 0.1
+                mem: 512
+                healthChecks: [{protocol: MESOS_TCP, delaySeconds: 1, intervalSeconds: 1}]
+                cmd: |
+                  PATH=$(ls -d /usr/lib/postgresql/*/bin | tail -n 1):$PATH
+                  initdb -N -U admin --no-locale -E UTF8 --auth-host=scram-sha-256 -D data
+                  for name in staging production; do
+                    echo "create user $name password 'of-$name'"
+                    echo "create database $name owner $name"
+                  done | postgres --single -F -D data postgres
+                  exec postgres -F -D data -h $HOST -p $PORT0 -k ''
+                """);
+        done(in, "export SLIPWAY_URL=" + cluster.url() + "\n" + """
+                if [ "$(id -u)" = 0 ]; then chmod 755 .; echo 'user: nobody' >> db.yaml; fi
+                slipway deploy -f db.yaml
+                for name in staging production; do echo of-$name | slipway secret create postgresql/users/$name; done
+                """);
+        JsonNode task = cluster.running("db").get(0);
+        return task.path("host").asText() + ":" + task.at("/ports/0");
     }
 }

@@ -45,6 +45,7 @@ public enum Need {
     OPENSSL("OpenSSL (apt-get install openssl)", programs("openssl")),
     PEBBLE("Pebble (apt-get install pebble)", programs("pebble")),
     PODMAN("Podman (apt-get install podman catatonit)", programs("podman", "catatonit")),
+    POSTGRESQL("PostgreSQL (apt-get install postgresql)", "ls /usr/lib/postgresql/*/bin/initdb"),
     PROMETHEUS("Prometheus (apt-get install prometheus)", programs("/usr/bin/prometheus", "promtool")),
     PYSPARK(
             "PySpark (micromamba create -p ~/.cache/pyspark-4.1.2 --override-channels -c conda-forge pyspark=4.1.2)",
