@@ -32,6 +32,11 @@ public record VipLabel(String target, int port) {
                 .toList();
     }
 
+    /** Whether a value has a short name. {@code group:80} is an ordinary name with its port. */
+    public static boolean isInGroup(String value) {
+        return value.startsWith(IN_GROUP) && value.indexOf(':', IN_GROUP.length()) >= 0;
+    }
+
     /** All that a port of a definition asks for: by its labels, and as a mapped port of a container. */
     public static List<String> of(RunSpec spec, PortRequest port) {
         Integer inside = port.containerPort();

@@ -9,6 +9,7 @@ import io.slipway.json.Json;
 import io.slipway.runtime.files.Sha256;
 import io.slipway.runtime.time.Retry;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.nio.file.Files;
@@ -185,8 +186,9 @@ record GatewayContainer(Engine engine, String name, Path folder, boolean virtual
                 Json.object().put("Container", container).set("EndpointConfig", endpoint));
     }
 
+    /** Podman answers some requests with plain text. */
     private void post(String path, JsonNode request) throws EngineException {
-        JsonNode unused = engine.send(Engine.Call.post(path, request));
+        byte[] unused = engine.within(Engine.TIMEOUT, Engine.Call.post(path, request), InputStream::readAllBytes);
     }
 
     boolean runs() throws EngineException {

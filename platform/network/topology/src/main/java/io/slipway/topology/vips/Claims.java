@@ -90,7 +90,7 @@ final class Claims {
 
     /** The group of a short name comes from the id alone, so no label can claim a name in another group. */
     private static String domain(String label, String app, String framework) {
-        return label.startsWith(VipLabel.IN_GROUP)
+        return VipLabel.isInGroup(label)
                 ? ShortNames.domain(ShortNames.groupOf(app)).orElse("")
                 : framework;
     }

@@ -104,7 +104,7 @@ public record VipPlanner(List<String> networks, UnaryOperator<String> dnsName) {
 
         private Optional<Bid> read(Claim claim) {
             try {
-                boolean inGroup = claim.label().startsWith(VipLabel.IN_GROUP);
+                boolean inGroup = VipLabel.isInGroup(claim.label());
                 VipLabel label = VipLabel.parse(claim.label().substring(inGroup ? VipLabel.IN_GROUP.length() : 0));
                 String protocol =
                         claim.protocol().isEmpty() ? "tcp" : claim.protocol().toLowerCase(Locale.ROOT);

@@ -135,12 +135,13 @@ class VipPlannerTest {
                 new Claim("/bank/x/db", bank, "group:my_db:5432", "tcp", null),
                 new Claim("/x.bank/db", ShortNames.domain("/x.bank").orElseThrow(), "group:my_db:5432", "tcp", null),
                 new Claim("/bank/x/typo", bank, "group:my db:5432", "tcp", null),
+                new Claim("/group", "marathon", "group:80", "tcp", null),
                 new Claim("/top", "", "group:db.x.bank:5432", "tcp", null),
                 new Claim("framework", "slipway-group", "db.x.bank:5432", "tcp", null));
 
         assertThat(table.vips().values())
                 .extracting(Vip::name)
-                .containsExactly("my_db.x.bank.slipway-group", "my_db.x_bank.slipway-group");
+                .containsExactly("group.marathon", "my_db.x.bank.slipway-group", "my_db.x_bank.slipway-group");
         assertThat(table.problems())
                 .extracting(VipTable.Problem::owner)
                 .containsExactly("/bank/x/typo", "/top", "framework");
