@@ -72,7 +72,9 @@ record ContainerSetup(
     }
 
     /** These attributes, that of the isolation, and {@link TaskInfo#ENGINE_ATTRIBUTE}. */
-    Attributes describe(Attributes attributes) {
+    Attributes describe(Attributes given) {
+        Attributes attributes = AgentFeature.PROCESS_VOLUMES.describe(given, isolation.canMount() && socket != null);
+        attributes = AgentFeature.PROCESS_MOUNTS.describe(attributes, isolation.canMount());
         return isolation
                 .describe(AgentFeature.CONFIG_FILES.describe(
                         AgentFeature.PROCESS_NETWORKS.describe(

@@ -111,10 +111,9 @@ class AgentGroupsTest {
     @Test
     void killsATaskThatWaitsForAnotherWhichCannotStart() throws Exception {
         run(FIRST, "sleep 1000", "data");
-        run(TestTasks.shell("second", "exit 0").of(GROUP).in(folder("etc", new Source.HostPath("/etc"))));
+        run(TestTasks.shell("second", "exit 0").of(GROUP).in(folder("etc", new Source.HostPath("etc"))));
         assertThat(master.report(SECOND, TaskState.TASK_ERROR).message())
-                .isEqualTo("container volume 'etc' needs a container image; without one a task uses its agent's files"
-                        + " as they are");
+                .isEqualTo("container volume 'etc' needs an absolute host path, or a container image");
         assertThat(master.report(FIRST, TaskState.TASK_KILLED).message()).isEqualTo("killed before it started");
         run(TestTasks.shell("alone", "exit 0").in(shared("data")));
         assertThat(master.report(new TaskId("alone"), TaskState.TASK_ERROR).message())

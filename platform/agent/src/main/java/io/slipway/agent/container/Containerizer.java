@@ -74,6 +74,11 @@ public interface Containerizer extends AutoCloseable {
         return Optional.empty();
     }
 
+    /** Its volumes, if processes can use them. */
+    default Optional<EngineVolumes> volumes() {
+        return Optional.empty();
+    }
+
     /** What limits and isolates these containers, for people. */
     String isolation();
 

@@ -56,6 +56,11 @@ public final class Containerizers implements AutoCloseable {
                 .orElseThrow(() -> new LaunchException("this agent " + AgentFeature.PROCESS_NETWORKS.lack()));
     }
 
+    /** The volumes of the agent's engine; empty without one. */
+    public Optional<EngineVolumes> volumes() {
+        return byKind.values().stream().flatMap(one -> one.volumes().stream()).findFirst();
+    }
+
     /** What limits and isolates the containers here, for people. */
     public String isolation() {
         return byKind.values().stream().map(Containerizer::isolation).collect(Collectors.joining("; "));

@@ -112,6 +112,10 @@ final class TaskContainer {
         jdk = fetched;
     }
 
+    private TaskMounts mounts() {
+        return new TaskMounts(record, services);
+    }
+
     private Containerizer containerizer() {
         return services.containerizers().of(ContainerKind.of(record.task()));
     }
@@ -140,12 +144,14 @@ final class TaskContainer {
 
     /** Starts the container; the listener gets the result. */
     void launch() {
-        start(containerizer()::launch, listener::failed);
+        start(spec -> mounts().launch(spec, containerizer()::launch), listener::failed);
     }
 
     /** Starts the container again after its end. A failure counts as another end. */
     void relaunch() {
-        start(containerizer()::relaunch, message -> listener.exited(new ContainerExit(null, null, message)));
+        start(
+                spec -> mounts().launch(spec, containerizer()::relaunch),
+                message -> listener.exited(new ContainerExit(null, null, message)));
     }
 
     private void start(Function<ContainerSpec, CompletableFuture<Container>> launcher, Consumer<String> failed) {
@@ -174,6 +180,7 @@ final class TaskContainer {
             return containerizer().recover(spec()).thenApply(found -> {
                 found.ifPresent(process -> holder().ifPresent(
                                 holder -> services.containerizers().networks().keep(process, holder)));
+                found.ifPresent(process -> mounts().keepUntil(process.exited()));
                 return found;
             });
         } catch (LaunchException e) {

@@ -41,6 +41,7 @@ final class TaskPreparation {
                 services.volumes().link(record.task().agentId(), place, volume, record.sandbox());
             }
             services.groupFolders().link(record);
+            new TaskMounts(record, services).link();
         } catch (IllegalArgumentException e) {
             throw e;
         } catch (IOException | RuntimeException e) {
@@ -74,11 +75,7 @@ final class TaskPreparation {
                     + "' needs a container image; without one a task has its agent's hostname");
         }
         for (Mount mount : container.mounts()) {
-            if (!(mount.source() instanceof Source.GroupFolder)) {
-                throw new IllegalArgumentException("container volume '" + mount.containerPath()
-                        + "' needs a container image; without one a task uses its agent's files as they are");
-            }
-            if (task.group() == null) {
+            if (mount.source() instanceof Source.GroupFolder && task.group() == null) {
                 throw new IllegalArgumentException("container volume '" + mount.containerPath()
                         + "' is shared by a group of tasks, and this task is not one of a group");
             }

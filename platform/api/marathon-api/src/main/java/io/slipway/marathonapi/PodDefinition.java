@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -257,5 +258,15 @@ public record PodDefinition(
     @Override
     public long size() {
         return AppSize.of(PodJson.write(this));
+    }
+
+    /** The path on the host, if this is the mount of a host volume. */
+    public Optional<String> hostPath(PodContainer.Mount mount) {
+        return volumes.stream()
+                .flatMap(volume ->
+                        volume instanceof PodVolume.Host host && host.name().equals(mount.name())
+                                ? Stream.of(host.path())
+                                : Stream.empty())
+                .findFirst();
     }
 }

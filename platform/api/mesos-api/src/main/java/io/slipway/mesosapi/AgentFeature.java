@@ -8,6 +8,18 @@ import io.slipway.resources.Value;
  * tasks that need it wait for one. Agents of earlier releases have none.
  */
 public enum AgentFeature {
+    /** Host volumes for a task without an image. */
+    PROCESS_MOUNTS(
+            "process-mounts",
+            "cannot mount a host path for a task without an image; that needs Slipway 0.2 as root on Linux."
+                    + " Or use the path in the command"),
+
+    /** External volumes for a task without an image. */
+    PROCESS_VOLUMES(
+            "process-volumes",
+            "cannot give an external volume to a task without an image; that needs Slipway 0.2 as root on Linux,"
+                    + " with a container engine. Or use a persistent volume"),
+
     /** The field {@code files}. */
     CONFIG_FILES("config-files", "cannot give config files to a task; upgrade it to Slipway 0.2"),
 

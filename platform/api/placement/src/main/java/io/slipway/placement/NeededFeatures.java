@@ -1,8 +1,10 @@
 package io.slipway.placement;
 
+import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.Constraint;
 import io.slipway.marathonapi.PodDefinition;
 import io.slipway.marathonapi.RunSpec;
+import io.slipway.marathonapi.Volume;
 import io.slipway.mesosapi.AgentFeature;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,9 +17,26 @@ final class NeededFeatures {
 
     private static boolean needs(RunSpec spec, AgentFeature feature) {
         return switch (feature) {
+            case PROCESS_MOUNTS ->
+                spec instanceof PodDefinition pod ? processMountsHost(pod) : processHas(spec, Volume.Host.class);
+            case PROCESS_VOLUMES -> processHas(spec, Volume.External.class);
             case CONFIG_FILES -> !spec.files().isEmpty();
             case PROCESS_NETWORKS -> !spec.usesHostNetwork() && hasProcess(spec);
         };
+    }
+
+    private static boolean processHas(RunSpec spec, Class<? extends Volume> kind) {
+        return spec instanceof AppDefinition app
+                && app.images().isEmpty()
+                && app.container() != null
+                && app.container().volumes().stream().anyMatch(kind::isInstance);
+    }
+
+    private static boolean processMountsHost(PodDefinition pod) {
+        return pod.containers().stream()
+                .filter(container -> container.image() == null)
+                .flatMap(container -> container.mounts().stream())
+                .anyMatch(mount -> pod.hostPath(mount).isPresent());
     }
 
     private static boolean hasProcess(RunSpec spec) {

@@ -384,4 +384,16 @@ class PersistentDataTest {
         assertThat(VolumeNames.linked(volume).containerPath()).doesNotContain("/");
         assertThat(VolumeNames.defined(VolumeNames.linked(volume))).isEqualTo(volume);
     }
+
+    @Test
+    void aProcessWithAnExternalVolumeWaitsForAnAgentThatCanAttachIt() {
+        cluster.put(
+                "/db",
+                "{" + SLEEP + VOLUME.replace("'persistent':{'size':100}", "'external':{'provider':'dvdi','name':'v'}")
+                        + "}");
+        cluster.advance(Duration.ofSeconds(10));
+        assertThat(cluster.running("/db")).isZero();
+        assertThat(cluster.snapshot().queue().toString())
+                .contains("cannot give an external volume to a task without an image");
+    }
 }

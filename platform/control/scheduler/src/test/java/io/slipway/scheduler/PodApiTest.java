@@ -141,8 +141,8 @@ class PodApiTest {
         assertThat(refused.status()).isEqualTo(422);
         assertThat(refused.text()).contains("\"path\":\"/networks\"", "can join one network");
         HttpResponse.Full host =
-                call("POST", "/v2/pods", POD.replace("{'id'", "{'volumes':[{'name':'a','host':'/b'}],'id'"));
-        assertThat(host.text()).contains("use '/b' in the command instead");
+                call("POST", "/v2/pods", POD.replace("{'id'", "{'volumes':[{'name':'a','host':'b'}],'id'"));
+        assertThat(host.text()).contains("use this path in the command");
         HttpResponse.Full users = call(
                 "POST",
                 "/v2/pods",

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -71,9 +72,13 @@ class PodmanSystemTest {
         Slipway.await("Podman's socket", SOON, () -> Files.exists(folder.resolve("podman.sock")) ? true : null);
     }
 
-    private void add(String id, String fields) {
+    private void add(String id, String fields, String... volumes) {
+        String mounts = Stream.of(volumes)
+                .map(path -> "{'containerPath':'" + path + "','persistent':{'size':1}}")
+                .toList()
+                .toString();
         String app = "{'id':'" + id + "','cpus':0.1,'mem':32,'backoffSeconds':600,'container':{'docker':{'image':'"
-                + IMAGE + "'}}," + fields + "}";
+                + IMAGE + "'},'volumes':" + mounts + "}," + fields + "}";
         assertThat(slipway.send("POST", "/v2/apps", app.replace('\'', '"')).statusCode())
                 .isEqualTo(201);
     }
@@ -106,7 +111,10 @@ class PodmanSystemTest {
         add(
                 "web",
                 "'cmd':'echo serving; exec httpd -f -p $PORT0 -h /www',"
-                        + "'healthChecks':[{'protocol':'COMMAND','delaySeconds':0,'intervalSeconds':6,'timeoutSeconds':5,'command':{'value':'wget -qO- 127.0.0.1:$PORT0'}}]");
+                        + "'healthChecks':[{'protocol':'COMMAND','delaySeconds':0,'intervalSeconds':6,'timeoutSeconds':5,'command':{'value':'wget -qO- 127.0.0.1:$PORT0'}}]",
+                "/www",
+                "/tmp",
+                "/new");
         add("fails", "'args':['sh','-c','exit 3']");
         Slipway.await("a healthy task", SOON, () -> {
             JsonNode app = slipway.json("/v2/apps/web?embed=app.lastTaskFailure&embed=app.counts")

@@ -89,15 +89,22 @@ record ContainerRequest(
 
     /** The request for the container that holds the network of the task's group, see {@link GroupNetworks}. */
     ObjectNode holder(ContainerId id) {
-        ObjectNode request = Json.object().put("Image", PauseImage.NAME);
-        request.set("Entrypoint", Json.texts(List.of("/" + PauseImage.PROGRAM)));
-        request.put("User", NOBODY).put("StopSignal", "SIGKILL");
+        ObjectNode request = idle(settings, id);
         if (image.container().hostname() != null) {
             request.put("Hostname", image.container().hostname());
         }
         addNetwork(request);
         addNameServers(request.withObject("/HostConfig"));
         KernelSettings.addToHolder(image, request.withObject("/HostConfig"));
+
+        return request;
+    }
+
+    /** The request for a container that does nothing. */
+    static ObjectNode idle(DockerSettings settings, ContainerId id) {
+        ObjectNode request = Json.object().put("Image", PauseImage.NAME);
+        request.set("Entrypoint", Json.texts(List.of("/" + PauseImage.PROGRAM)));
+        request.put("User", NOBODY).put("StopSignal", "SIGKILL");
         request.withObject("/Labels").put(AGENT_LABEL, settings.agent()).put(CONTAINER_LABEL, id.value());
         return request;
     }
@@ -196,13 +203,16 @@ record ContainerRequest(
             if (mount.source() instanceof Source.HostPath source) {
                 addHostPath(host, source.path(), target, mount.readOnly());
             } else if (mount.source() instanceof Source.EngineVolume volume) {
-                ObjectNode json = mount(host, "volume", volume.name(), target, mount.readOnly());
-                if (!volume.driver().isEmpty()) {
-                    ObjectNode driver =
-                            json.withObject("/VolumeOptions/DriverConfig").put("Name", volume.driver());
-                    volume.options().forEach(driver.putObject("Options")::put);
-                }
+                addVolume(host, volume, target, mount.readOnly());
             }
+        }
+    }
+
+    static void addVolume(ObjectNode host, Source.EngineVolume volume, String target, boolean readOnly) {
+        ObjectNode json = mount(host, "volume", volume.name(), target, readOnly);
+        if (!volume.driver().isEmpty()) {
+            ObjectNode driver = json.withObject("/VolumeOptions/DriverConfig").put("Name", volume.driver());
+            volume.options().forEach(driver.putObject("Options")::put);
         }
     }
 

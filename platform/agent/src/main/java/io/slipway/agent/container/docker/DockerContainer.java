@@ -411,9 +411,6 @@ final class DockerContainer implements Container {
 
     @Override
     public List<Long> processIds() {
-        return ProcessHandle.allProcesses()
-                .map(ProcessHandle::pid)
-                .filter(pid -> started.process(pid).isPresent())
-                .toList();
+        return started.processIds();
     }
 }

@@ -7,6 +7,7 @@ import io.slipway.agent.container.ContainerExit;
 import io.slipway.agent.container.ContainerSpec;
 import io.slipway.agent.container.Containerizer;
 import io.slipway.agent.container.EndedContainer;
+import io.slipway.agent.container.EngineVolumes;
 import io.slipway.agent.container.ImageCatalog;
 import io.slipway.agent.container.ImageSource;
 import io.slipway.agent.container.ImageSpec;
@@ -36,6 +37,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -59,6 +61,7 @@ public final class DockerContainerizer implements Containerizer {
     private final GroupNetworks networks;
     private final Optional<SharedGateway> gateway;
     private final Gpus gpus;
+    private final EngineVolumes heldVolumes;
     private final Optional<ContainerWeights> weights;
     private final boolean canIdle;
     private final Semaphore launches = new Semaphore(LAUNCHES_AT_ONCE, true);
@@ -93,6 +96,7 @@ public final class DockerContainerizer implements Containerizer {
         this.networks = new GroupNetworks(engine);
         this.gateway = gateway;
         gateway.ifPresent(shared -> shared.register(settings));
+        this.heldVolumes = new HeldVolumes(engine, settings, networks, new AtomicLong());
         this.gpus = new Gpus(engine);
         this.canIdle = processes.cpuWeights().filter(CpuWeights::reachesEngine).isPresent();
         this.weights = processes.cpuWeights().map(machine -> new ContainerWeights(machine, engine, loop));
@@ -353,6 +357,11 @@ public final class DockerContainerizer implements Containerizer {
     @Override
     public Optional<ProcessNetworks> networks() {
         return Optional.of(new HeldNetworks(engine, settings, networks, gateway));
+    }
+
+    @Override
+    public Optional<EngineVolumes> volumes() {
+        return Optional.of(heldVolumes);
     }
 
     @Override

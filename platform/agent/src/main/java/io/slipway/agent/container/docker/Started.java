@@ -9,6 +9,7 @@ import java.net.NetworkInterface;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -63,6 +64,14 @@ record Started(String id, long pid, Instant at, String address, boolean terminal
         } catch (IOException e) {
             return Optional.empty();
         }
+    }
+
+    /** All its processes that this machine shows. Blocks. */
+    List<Long> processIds() {
+        return ProcessHandle.allProcesses()
+                .map(ProcessHandle::pid)
+                .filter(one -> process(one).isPresent())
+                .toList();
     }
 
     ObjectNode toJson() {

@@ -76,6 +76,7 @@ record Supervisor(Path program, @Nullable Path setsid, List<String> prefix) {
             line.add(setsid.toString());
         }
         line.addAll(new TaskNetwork(records).command());
+        line.addAll(new ProcessMounts(records).command());
         line.addAll(new TaskView(records).command());
         line.addAll(List.of("/bin/sh", program.toString(), mode, records.toString()));
         line.addAll(command);

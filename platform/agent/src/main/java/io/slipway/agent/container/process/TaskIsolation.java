@@ -54,8 +54,9 @@ public final class TaskIsolation {
         TaskUsers users = new TaskUsers();
         Path programs = Files.createDirectories(work.resolve("bin"));
         // Parts of the work folder may be links to other disks.
-        NodeFolders folders =
-                node.plus(List.of(work, work.resolve("slaves"), work.resolve("volumes"), NSCD), List.of(programs));
+        NodeFolders folders = node.plus(
+                List.of(work, work.resolve("slaves"), work.resolve("volumes"), NSCD),
+                List.of(programs, ProcessMounts.points(work)));
         if (!users.canSwitch()) {
             return new TaskIsolation(users, folders, Level.NONE);
         }
@@ -74,6 +75,11 @@ public final class TaskIsolation {
     /** Whether processes can have a {@link TaskNetwork}. */
     public boolean canEnterNetworks() {
         return level == Level.FULL && Programs.find("nsenter").isPresent();
+    }
+
+    /** Whether processes can have {@link ProcessMounts}. */
+    public boolean canMount() {
+        return level == Level.FULL;
     }
 
     /** For people. */

@@ -31,7 +31,7 @@ record TaskView(Path records) {
         return shell("-c", text(plan.script()), "view");
     }
 
-    private static List<String> shell(String... arguments) {
+    static List<String> shell(String... arguments) {
         String unshare = Programs.find("unshare").map(Path::toString).orElse("unshare");
         return Stream.concat(Stream.of(unshare, "--mount", "--propagation", "slave", "/bin/sh"), Stream.of(arguments))
                 .toList();

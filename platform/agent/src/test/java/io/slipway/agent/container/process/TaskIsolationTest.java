@@ -195,4 +195,19 @@ class TaskIsolationTest {
         assertThat(file).isEmptyFile();
         assertThat(Files.getAttribute(file, "unix:uid")).isEqualTo(0);
     }
+
+    @Test
+    void mountsAVolumeFromAClosedFolderForTheTaskAndItsChecks() throws Exception {
+        Path storage =
+                Files.createDirectory(fixture.work.resolveSibling("storage")).toRealPath();
+        Path point = Files.createDirectory(ProcessMounts.points(fixture.work)).resolve("0");
+        ContainerSpec spec = spec(SHOP, "echo kept >../../mounts/0/file; echo ready; sleep 600");
+        new ProcessMounts(spec.records())
+                .write(List.of(new ProcessMounts.Bind(storage, point, false, true)), spec.sandbox());
+        Container container = fixture.launch(spec);
+        fixture.printed(spec, "ready");
+        assertThat(check(container, "cat ../../mounts/0/file")).isEqualTo("kept");
+        assertThat(storage.resolve("file")).hasContent("kept");
+        assertThat(output(spec(BANK, "ls ../../mounts/0"))).isEmpty();
+    }
 }

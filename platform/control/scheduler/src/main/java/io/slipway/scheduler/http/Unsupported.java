@@ -15,6 +15,8 @@ import java.util.List;
  * that would change what runs are rejected; fields that would only be ignored cause a warning.
  */
 final class Unsupported {
+    static final String RELATIVE_HOST_PATH =
+            "a task without an image works in its sandbox; use this path in the command, or give an absolute one";
     static final String NO_PROFILES =
             "there are no storage plugins; use the type mount with a constraint on its path, or an external volume";
 
@@ -91,8 +93,11 @@ final class Unsupported {
             JsonNode volume = volumes.get(i);
             String at = path + "(" + i + ")";
             String inside = volume.path("containerPath").asText();
-            if (volume.hasNonNull("external")) {
-                external(volume.path("external"), hasImage, at + "/external");
+            boolean mounted = volume.hasNonNull("external") || volume.hasNonNull("hostPath");
+            if (mounted && !hasImage && !CommandSecrets.isFile(inside.replaceAll("^/(.*?)/?$", "$1"))) {
+                add(at + "/containerPath", "expected a path such as data or /mnt/data, got '" + inside + "'");
+            } else if (volume.hasNonNull("external")) {
+                external(volume.path("external"), at + "/external");
             } else if (volume.hasNonNull("secret")
                     && !CommandSecrets.isFile(hasImage ? inside.replaceFirst("^/", "") : inside)) {
                 add(
@@ -101,21 +106,16 @@ final class Unsupported {
                                 ? "expected the path of a file, such as /etc/keys/token"
                                 : "the file of a secret must be in the sandbox; expected a relative path such as"
                                         + " keys/token");
-            } else if (volume.hasNonNull("hostPath") && !hasImage) {
-                add(
-                        at + "/hostPath",
-                        "tasks without an image see their agent's file system, without mounts; use '"
-                                + volume.path("hostPath").asText() + "' in the command instead");
+            } else if (mounted && !hasImage && !volume.path("hostPath").asText().startsWith("/")) {
+                add(at + "/hostPath", RELATIVE_HOST_PATH);
             } else if (volume.path("persistent").hasNonNull("profileName")) {
                 add(at + "/persistent/profileName", NO_PROFILES);
             }
         }
     }
 
-    private void external(JsonNode external, boolean hasImage, String path) {
-        if (!hasImage) {
-            add(path, "external volumes need a container image; without one use a persistent volume");
-        } else if (!external.path("provider").asText().equals("dvdi")
+    private void external(JsonNode external, String path) {
+        if (!external.path("provider").asText().equals("dvdi")
                 || external.path("name").asText("").isEmpty()) {
             add(path, "expected the provider dvdi and a name: only volumes of the container engine are available");
         }

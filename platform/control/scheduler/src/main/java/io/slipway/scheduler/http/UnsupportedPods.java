@@ -62,17 +62,16 @@ final class UnsupportedPods {
                     && kept.volume().profileName() != null) {
                 add("/volumes(" + i + ")/persistent/profileName", Unsupported.NO_PROFILES);
             }
-            if (pod.volumes().get(i) instanceof PodVolume.Host host && !isForImages(pod, host)) {
-                add(
-                        "/volumes(" + i + ")/host",
-                        "containers without an image see their agent's file system, without mounts; use '" + host.path()
-                                + "' in the command instead");
+            if (pod.volumes().get(i) instanceof PodVolume.Host host
+                    && !host.path().startsWith("/")
+                    && !isForImages(pod, host)) {
+                add("/volumes(" + i + ")/host", Unsupported.RELATIVE_HOST_PATH);
             }
         }
         owners(pod);
         environment("", pod.environment());
         for (int i = 0; i < pod.containers().size(); i++) {
-            container("/containers(" + i + ")", pod.containers().get(i));
+            container("/containers(" + i + ")", pod, pod.containers().get(i));
             if (!pod.usesHostNetwork()) {
                 containerPorts("/containers(" + i + ")", pod.containers().get(i).endpoints());
             }
@@ -124,17 +123,20 @@ final class UnsupportedPods {
         return user.isEmpty() ? "none" : "'" + user + "'";
     }
 
-    private void container(String path, PodContainer container) {
+    private void container(String path, PodDefinition pod, PodContainer container) {
         boolean hasImage = container.image() != null;
         if (!hasImage && container.options().linuxInfo() != null) {
             add(path, "linuxInfo needs a container image; give it one, or leave linuxInfo out");
         }
         for (int i = 0; i < container.mounts().size(); i++) {
             String given = container.mounts().get(i).path();
-            if (!CommandSecrets.isFile(hasImage ? given.replaceAll("^/|/$", "") : given)) {
+            boolean mounted = hasImage
+                    || (given.startsWith("/")
+                            && pod.hostPath(container.mounts().get(i)).isPresent());
+            if (!CommandSecrets.isFile(mounted ? given.replaceAll("^/|/$", "") : given)) {
                 add(
                         path + "/volumeMounts(" + i + ")/mountPath",
-                        (hasImage
+                        (mounted
                                         ? "expected a path such as /var/data"
                                         : "volumes of containers without an image must be in the sandbox; expected a"
                                                 + " relative path such as data")

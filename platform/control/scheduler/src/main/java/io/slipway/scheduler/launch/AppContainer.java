@@ -32,7 +32,8 @@ final class AppContainer {
         Container container = app.container();
         Container.Docker docker = container == null ? null : container.docker();
         if (container == null || docker == null) {
-            return ofProcess(app, app.networks(), hostPorts, List.of());
+            return ofProcess(
+                    app, app.networks(), hostPorts, container == null ? List.of() : mounts(container.volumes()));
         }
         return new ContainerInfo(
                 container.type() == Container.Type.DOCKER ? ContainerInfo.Type.DOCKER : ContainerInfo.Type.MESOS,

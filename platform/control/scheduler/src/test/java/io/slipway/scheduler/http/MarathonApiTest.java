@@ -221,8 +221,8 @@ class MarathonApiTest extends MarathonApiCalls {
                         + " | /container/volumes(0)/persistent/profileName | no storage plugins",
                 "'container':{'volumes':[]} | /container/docker | use MESOS",
                 "'networks':[{'name':'a'},{'name':'b'}] | /networks | can join one network",
-                "'container':{'type':'MESOS','volumes':[{'containerPath':'x','hostPath':'/x','mode':'RW'}]} "
-                        + "| /container/volumes(0)/hostPath | without mounts",
+                "'container':{'type':'MESOS','volumes':[{'containerPath':'x','hostPath':'y','mode':'RW'}]} "
+                        + "| /container/volumes(0)/hostPath | works in its sandbox",
                 "'secrets':{'a':{'source':'b'}},'env':{'A.B':{'secret':'a'}} | /env/A.B | letters, digits and _",
                 "'secrets':{'a':{'source':'b'}},'container':{'type':'MESOS','volumes':[{'containerPath':'/x','secret':'a'}]}"
                         + " | /container/volumes(0)/containerPath | must be in the sandbox",
