@@ -11,7 +11,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /**
- * {@code POST /exec/port/PORT?task=}: starts a session of {@link ExecApi} whose streams are a TCP connection to the task. It is
+ * {@code POST /exec/port/PORT?task=}: starts a session of {@link ExecApi} whose streams are a TCP connection
+ * to the task. It is
  * below {@code /exec} to need the same permissions. Thread-safe.
  */
 public record ForwardApi(ExecSessions sessions, Function<TaskId, CompletableFuture<Optional<TaskPorts>>> ports) {

@@ -1,6 +1,7 @@
 package io.slipway.agent.volume;
 
 import io.slipway.agent.sandbox.PathNames;
+import io.slipway.agent.staging.StagedVolume;
 import io.slipway.runtime.files.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,6 +2,8 @@ package io.slipway.agent.volume;
 
 import io.slipway.agent.exec.ExecSessions;
 import io.slipway.agent.sandbox.SandboxCollector;
+import io.slipway.agent.staging.StagedVolume;
+import io.slipway.agent.staging.Tar;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.Router;
@@ -202,7 +204,7 @@ public final class VolumeDataApi {
 
     private void replace(Volumes.Place place, StagedVolume staged, String keepAs) throws IOException {
         Path aside = StoredVolumes.replaced(volumes.folder(place), keepAs);
-        synchronized (Volumes.CREATING) {
+        synchronized (StagedVolume.CREATING) {
             requireUnused(place.id());
             volumes.provide(agent.get(), place);
             staged.replace(aside);

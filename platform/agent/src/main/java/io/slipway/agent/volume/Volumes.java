@@ -3,6 +3,7 @@ package io.slipway.agent.volume;
 import io.slipway.agent.sandbox.PathNames;
 import io.slipway.agent.sandbox.SandboxCollector;
 import io.slipway.agent.sandbox.Sandboxes;
+import io.slipway.agent.staging.StagedVolume;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.PersistentVolume;
@@ -35,8 +36,6 @@ import org.slf4j.LoggerFactory;
  * @param disks the roots of its further disks
  */
 public record Volumes(Path work, List<String> disks) {
-    /** Held while the folder of a volume is created or exchanged. */
-    static final Object CREATING = new Object();
 
     private static final Logger LOG = LoggerFactory.getLogger(Volumes.class);
 
@@ -147,7 +146,7 @@ public record Volumes(Path work, List<String> disks) {
      */
     Path provide(AgentId agent, Place place) throws IOException {
         checkDisk(place);
-        synchronized (CREATING) { // the tasks of a group start at the same time
+        synchronized (StagedVolume.CREATING) { // the tasks of a group start at the same time
             return make(agent, root(place), folder(place));
         }
     }
@@ -188,17 +187,7 @@ public record Volumes(Path work, List<String> disks) {
 
     /** The file with the id of the volume's agent; volumes of earlier versions have none. */
     private static Path owner(Path folder) {
-        return beside(folder, "agent");
-    }
-
-    /** A hidden file or folder that belongs to a volume. */
-    static Path beside(Path folder, String kind) {
-        return folder.resolveSibling(PathNames.shortened("." + folder.getFileName() + "." + kind));
-    }
-
-    /** Whether a folder that the agent has provided for a task is a persistent volume. */
-    public static boolean isPersistent(Path folder) {
-        return Files.exists(owner(folder));
+        return StagedVolume.beside(folder, "agent");
     }
 
     /** Deletes a volume with all its data and what restores have replaced, if it exists. */

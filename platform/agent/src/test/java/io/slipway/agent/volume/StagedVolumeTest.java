@@ -3,6 +3,8 @@ package io.slipway.agent.volume;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slipway.agent.staging.StagedVolume;
+import io.slipway.agent.staging.Tar;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.testing.Commands;
@@ -103,10 +105,12 @@ class StagedVolumeTest {
 
     @Test
     void theNextTaskCompletesWhatACrashHasInterrupted() throws IOException {
-        Files.writeString(Files.createDirectory(Volumes.beside(volume, "next")).resolve("restored"), "");
+        Files.writeString(
+                Files.createDirectory(StagedVolume.beside(volume, "next")).resolve("restored"), "");
         Files.delete(volume);
         provide();
-        Files.writeString(Files.createDirectory(Volumes.beside(volume, "seed")).resolve("seeded"), "");
+        Files.writeString(
+                Files.createDirectory(StagedVolume.beside(volume, "seed")).resolve("seeded"), "");
         provide();
         assertThat(volume.toFile().list()).containsExactlyInAnyOrder("restored", "seeded");
     }

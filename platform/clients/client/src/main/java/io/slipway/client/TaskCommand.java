@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A command that runs in a task, or a connection to one of its ports. One thread may read its output while another sends
+ * A command that runs in a task, or a connection to one of its ports. One thread may read its output while
+ * another sends
  * its input.
  */
 public final class TaskCommand {

@@ -3,8 +3,7 @@ package io.slipway.agent.container.docker;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.agent.container.ContainerSpec;
-import io.slipway.agent.volume.StagedVolume;
-import io.slipway.agent.volume.Volumes;
+import io.slipway.agent.staging.StagedVolume;
 import io.slipway.json.Json;
 import io.slipway.mesosapi.ContainerInfo;
 import java.io.BufferedInputStream;
@@ -54,7 +53,7 @@ record VolumeSeeds(Engine engine, String agent, ContainerSpec spec) {
                     && mount.containerPath().startsWith("/")) {
                 Path source = spec.sandbox().resolve(host.path());
                 for (Path folder : spec.folders()) {
-                    if (Volumes.isPersistent(folder)
+                    if (StagedVolume.isPersistent(folder)
                             && Files.exists(source)
                             && Files.isSameFile(source, folder)
                             && StagedVolume.isEmpty(folder)) {

@@ -14,7 +14,8 @@ public record ProcessMounts(Path records) {
     public record Bind(Path source, Path target, boolean readOnly, boolean handOver) {}
 
     /**
-     * Has the mount points to which sandboxes link. All tasks use the same, each in its own namespace. They are not in the
+     * Has the mount points to which sandboxes link. All tasks use the same, each in its own namespace. They
+     * are not in the
      * sandbox, where a task could redirect them.
      */
     public static Path points(Path work) {

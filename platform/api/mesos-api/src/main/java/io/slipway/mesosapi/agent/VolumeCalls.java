@@ -32,7 +32,8 @@ public final class VolumeCalls {
     public record Read(String framework, String id, boolean live) {}
 
     /**
-     * {@code /volumes/write}: a session whose input is a tar.gz. It has output when that is unpacked, and then waits for
+     * {@code /volumes/write}: a session whose input is a tar.gz. It has output when that is unpacked, and
+     * then waits for
      * {@code /volumes/install} with its {@link Session}.
      *
      * @param disk the root of a further disk; null for the agent's own

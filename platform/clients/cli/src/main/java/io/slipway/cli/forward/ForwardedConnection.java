@@ -12,7 +12,10 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.function.BooleanSupplier;
 
-/** Joins a local connection to one with a task. It outlasts a change of the leader, because the agent holds the latter. */
+/**
+ * Joins a local connection to one with a task. It outlasts a change of the leader, because the agent holds
+ * the latter.
+ */
 record ForwardedConnection(Context context, Socket local, TaskCommand remote) {
     private static final int PIECE_BYTES = 1 << 18;
     private static final Duration PAUSE = Duration.ofMillis(20);

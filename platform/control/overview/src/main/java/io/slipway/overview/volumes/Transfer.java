@@ -47,7 +47,10 @@ final class Transfer {
             @Nullable String from,
             @Nullable String to) {}
 
-    /** @param state {@code running}, {@code open} while the client has to send or read, {@code done} or {@code failed} */
+    /**
+     * @param state {@code running}, {@code open} while the client has to send or read, {@code done} or {@code
+     * failed}
+     */
     record Status(String id, String kind, String volume, String state, String message, long bytes) {}
 
     private record Stage(String state, String message) {}

@@ -16,7 +16,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out one {@link Transfer}, on a thread of its own. Data changes in one step at the end: a restore exchanges two
+ * Carries out one {@link Transfer}, on a thread of its own. Data changes in one step at the end: a restore
+ * exchanges two
  * folders, and a move writes one decision to the log. So it can end anywhere, and nothing has to be undone.
  */
 final class TransferRun {
@@ -177,8 +178,8 @@ final class TransferRun {
         if (known == null) {
             throw new ApiError(
                     409,
-                    item.row().id()
-                            + " belongs to no instance; to use its data, name it after 'slipway volume restore VOLUME --from'");
+                    item.row().id() + " belongs to no instance; to use its data, name it"
+                            + " after 'slipway volume restore VOLUME --from'");
         }
         return known.location();
     }

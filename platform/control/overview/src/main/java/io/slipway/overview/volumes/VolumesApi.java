@@ -175,7 +175,10 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
         });
     }
 
-    /** Data can hold the app's secrets and decide what it runs, so it needs the permission for commands in its tasks. */
+    /**
+     * Data can hold the app's secrets and decide what it runs, so it needs the permission for commands in its
+     * tasks.
+     */
     private void review(HttpRequest request) {
         Optional.of(app(request))
                 .filter(app -> !app.isRoot())

@@ -1,5 +1,6 @@
-package io.slipway.agent.volume;
+package io.slipway.agent.staging;
 
+import io.slipway.agent.sandbox.PathNames;
 import io.slipway.agent.sandbox.SandboxCollector;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,7 +18,10 @@ import java.util.stream.Stream;
  */
 public final class StagedVolume implements AutoCloseable {
     /** The folder beside the volumes that has all staged content. */
-    static final String STAGING = ".staging";
+    public static final String STAGING = ".staging";
+
+    /** Held while the folder of a volume is created or exchanged. */
+    public static final Object CREATING = new Object();
 
     private final Path volume;
     private final Path shelter;
@@ -47,21 +51,21 @@ public final class StagedVolume implements AutoCloseable {
 
     /** Moves the content into the volume if that is empty. Its folder stays, as a container may have mounted it. */
     public void fill() throws IOException {
-        synchronized (Volumes.CREATING) {
+        synchronized (CREATING) {
             if (isEmpty(volume)) {
-                Files.move(content, Volumes.beside(volume, "seed"));
+                Files.move(content, beside(volume, "seed"));
                 finish(volume);
             }
         }
     }
 
     /**
-     * Makes the content the volume. The caller holds {@link Volumes#CREATING}, and no task may use the volume.
+     * Makes the content the volume. The caller holds {@link #CREATING}, and no task may use the volume.
      *
      * @param aside where the present folder goes
      */
-    void replace(Path aside) throws IOException {
-        Files.move(content, Volumes.beside(volume, "next"));
+    public void replace(Path aside) throws IOException {
+        Files.move(content, beside(volume, "next"));
         try {
             Files.move(volume, aside);
         } finally {
@@ -70,14 +74,14 @@ public final class StagedVolume implements AutoCloseable {
     }
 
     /** Completes {@link #fill} or {@link #replace}, also after a crash between their steps. */
-    static void finish(Path volume) throws IOException {
-        Path next = Volumes.beside(volume, "next");
+    public static void finish(Path volume) throws IOException {
+        Path next = beside(volume, "next");
         if (Files.exists(next) && Files.exists(volume)) {
             SandboxCollector.deleteTree(next);
         } else if (Files.exists(next)) {
             Files.move(next, volume);
         }
-        Path seed = Volumes.beside(volume, "seed");
+        Path seed = beside(volume, "seed");
         if (!Files.exists(seed)) {
             return;
         }
@@ -98,5 +102,15 @@ public final class StagedVolume implements AutoCloseable {
     @Override
     public void close() throws IOException {
         SandboxCollector.deleteTree(shelter);
+    }
+
+    /** A hidden file or folder that belongs to a volume. */
+    public static Path beside(Path folder, String kind) {
+        return folder.resolveSibling(PathNames.shortened("." + folder.getFileName() + "." + kind));
+    }
+
+    /** Whether a folder that the agent has provided for a task is a persistent volume, and so names its agent. */
+    public static boolean isPersistent(Path folder) {
+        return Files.exists(beside(folder, "agent"));
     }
 }

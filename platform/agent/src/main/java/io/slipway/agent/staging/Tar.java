@@ -1,4 +1,4 @@
-package io.slipway.agent.volume;
+package io.slipway.agent.staging;
 
 import io.slipway.runtime.loop.Daemons;
 import java.io.IOException;
@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
  * Packs and unpacks folders with the machine's {@code tar}. Unlike the JDK it keeps holes, named pipes and names in any
  * encoding, and follows no link that a running task plants meanwhile. Every method blocks; an interrupt ends it.
  */
-final class Tar {
+public final class Tar {
     private static final boolean LINUX = System.getProperty("os.name").equals("Linux");
     private static final int BUFFER_BYTES = 1 << 16;
     private static final int MESSAGE_BYTES = 1000;
@@ -30,7 +30,7 @@ final class Tar {
     private Tar() {}
 
     /** Writes the folder with its content. Returns false if files changed while they were read. */
-    static boolean pack(Path folder, OutputStream archive) throws IOException {
+    public static boolean pack(Path folder, OutputStream archive) throws IOException {
         try (Program tar =
                 new Program(tar("-c", folder, LINUX ? List.of("--format=pax", "--sparse", ".") : List.of(".")))) {
             tar.process.getInputStream().transferTo(archive);
@@ -69,7 +69,7 @@ final class Tar {
     }
 
     /** Waits until the file system of the folder has written everything. */
-    static void flush(Path folder) throws IOException {
+    public static void flush(Path folder) throws IOException {
         run(LINUX ? new String[] {"sync", "-f", folder.toString()} : new String[] {"sync"});
     }
 
