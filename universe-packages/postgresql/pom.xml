@@ -20,10 +20,6 @@
             <artifactId>package-discovery</artifactId>
         </dependency>
         <dependency>
-            <groupId>org.postgresql</groupId>
-            <artifactId>postgresql</artifactId>
-        </dependency>
-        <dependency>
             <groupId>io.slipway</groupId>
             <artifactId>slipway-testing</artifactId>
             <scope>test</scope>

@@ -1,0 +1,132 @@
+package io.slipway.universe.postgresql;
+
+import io.slipway.client.json.Json;
+import io.slipway.universe.discovery.TaskSettings;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** pgBackRest, configured by variables. Each service has a repository below the location, with a stanza per history. */
+final class BackRest {
+    private static final String S3 = "s3://";
+
+    private final NodeSettings node;
+    private final Programs programs;
+    private final String location;
+    private final Map<String, String> options = new HashMap<>();
+
+    BackRest(NodeSettings node, Programs programs, Path sockets, TaskSettings task) throws IOException {
+        this.node = node;
+        this.programs = programs;
+        this.location = task.text("POSTGRESQL_BACKUP_LOCATION", "");
+        options.putAll(Map.of(
+                "CONFIG",
+                Files.writeString(node.file("pgbackrest.conf"), "").toString(),
+                "LOCK_PATH",
+                node.file("locks").toString(),
+                "SPOOL_PATH",
+                node.file("spool").toString(),
+                "LOG_LEVEL_FILE",
+                "off",
+                "LOG_LEVEL_CONSOLE",
+                "off",
+                "LOG_LEVEL_STDERR",
+                "error",
+                "LOG_TIMESTAMP",
+                "n"));
+        options.putAll(Map.of(
+                "PG1_SOCKET_PATH",
+                sockets.toString(),
+                "PG1_PORT",
+                Integer.toString(node.port("sql")),
+                "PG1_USER",
+                "postgres",
+                "COMPRESS_TYPE",
+                "lz4",
+                "START_FAST",
+                "y",
+                "REPO1_BUNDLE",
+                "y",
+                "REPO1_RETENTION_FULL_TYPE",
+                "time",
+                "REPO1_RETENTION_FULL",
+                task.text("POSTGRESQL_BACKUP_KEEP_DAYS", "14")));
+        if (location.startsWith(S3)) {
+            useBucket(task);
+        }
+    }
+
+    private void useBucket(TaskSettings task) throws IOException {
+        String[] key = task.text("POSTGRESQL_BACKUP_CREDENTIALS", "").split(":", 2);
+        if (key.length < 2) {
+            throw new IllegalStateException(
+                    location + " needs the option backup.credentials: a secret with ACCESS-KEY:SECRET-KEY");
+        }
+        String region = task.text("POSTGRESQL_BACKUP_REGION", "us-east-1");
+        URI endpoint = URI.create(task.text("POSTGRESQL_BACKUP_ENDPOINT", "https://s3." + region + ".amazonaws.com"));
+        options.putAll(Map.of(
+                "REPO1_TYPE",
+                "s3",
+                "REPO1_S3_BUCKET",
+                location.split("/", -1)[2],
+                "REPO1_S3_REGION",
+                region,
+                "REPO1_S3_ENDPOINT",
+                endpoint.getAuthority(),
+                "REPO1_S3_URI_STYLE",
+                "path",
+                "REPO1_S3_KEY",
+                key[0],
+                "REPO1_S3_KEY_SECRET",
+                key[1]));
+        String authority = task.text("POSTGRESQL_BACKUP_CA", "");
+        if (!authority.isEmpty()) {
+            options.put(
+                    "REPO1_STORAGE_CA_FILE",
+                    Files.writeString(node.file("store-ca.pem"), authority + "\n")
+                            .toString());
+        }
+    }
+
+    boolean isOn() {
+        return !location.isEmpty();
+    }
+
+    void requireOn() {
+        if (!isOn()) {
+            throw new IllegalStateException("there is no place for backups. Run: slipway package update "
+                    + node.service() + " --set backup.location=FOLDER");
+        }
+    }
+
+    /** @param history empty for all */
+    Map<String, String> variables(String service, String history, Path data) {
+        Map<String, String> all = new HashMap<>(options);
+        all.put(
+                "REPO1_PATH",
+                Path.of("/", location.replaceFirst("^s3://[^/]*", ""), service).toString());
+        all.put("PG1_PATH", data.toString());
+        if (!history.isEmpty()) {
+            all.put("STANZA", history);
+        }
+        return all.entrySet().stream()
+                .collect(Collectors.toMap(one -> "PGBACKREST_" + one.getKey(), Map.Entry::getValue));
+    }
+
+    String run(String service, String history, Path data, String... arguments) {
+        requireOn();
+        return programs.run(
+                Stream.concat(Stream.of("pgbackrest"), Stream.of(arguments)).toList(),
+                variables(service, history, data),
+                "");
+    }
+
+    Catalog catalog(String service) {
+        return Catalog.of(Json.parse(run(service, "", node.volume(), "info", "--output=json")));
+    }
+}

@@ -1,0 +1,187 @@
+package io.slipway.universe.postgresql;
+
+import io.slipway.client.SlipwayClient;
+import io.slipway.runtime.time.Clock;
+import io.slipway.universe.discovery.TaskConnection;
+import io.slipway.universe.discovery.TaskSettings;
+import io.slipway.universe.discovery.health.HealthServer;
+import io.slipway.universe.discovery.operation.NodeOperation;
+import io.slipway.universe.discovery.operation.OperationServer;
+import io.slipway.universe.discovery.shutdown.GracefulShutdown;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** The program of a node: it runs etcd and Patroni, and answers health checks and plans. */
+public final class PostgresNode {
+    private static final Duration ROUND = Duration.ofSeconds(1);
+
+    private final NodeSettings node;
+    private final EtcdServer member;
+    private final Membership membership;
+    private final Patroni patroni;
+    private final Role role;
+    private final Accounts accounts;
+    private final Upkeep upkeep;
+    private final Backups backups;
+    private final Restore restore;
+    private final Departure departure;
+
+    private PostgresNode(Map<String, String> environment, Path sockets) throws IOException, GeneralSecurityException {
+        node = NodeSettings.read(environment);
+        Clock clock = Clock.system();
+        TaskSettings task = new TaskSettings(environment);
+        Programs programs = new Programs(environment);
+        BackRest backRest = new BackRest(node, programs, sockets, task);
+        programs.requireAll(backRest.isOn());
+        SlipwayClient cluster = new SlipwayClient(TaskConnection.of(environment));
+        ServiceSecrets secrets = new ServiceSecrets(cluster.secrets(), node.service());
+        DataFolders folders = new DataFolders(node, programs);
+        member = new EtcdServer(node, programs);
+        if (!member.isSeated() && folders.last().isEmpty()) {
+            Identity.forget(node);
+        }
+        Identity identity = Identity.obtain(node, programs, secrets);
+        Etcd etcd = new Etcd(Calls.with(identity.tls()), node.address("etcd"));
+        Sql sql = new Sql(programs, programs.server(), sockets, identity.password());
+        membership = new Membership(node, member, etcd, folders, cluster);
+        patroni = new Patroni(folders, etcd, sql, backRest);
+        role = new Role(folders, etcd, member, patroni, identity.password(), clock);
+        accounts = new Accounts(node, sql, secrets);
+        upkeep = new Upkeep(role, etcd, accounts, folders, membership, patroni);
+        backups = new Backups(folders, role, etcd, backRest, Schedule.read(task), clock);
+        restore = new Restore(folders, role, etcd, backRest, sql, upkeep, clock);
+        departure = new Departure(folders, membership, patroni);
+        task.throwIfAny();
+    }
+
+    /** Runs until SIGTERM. */
+    public static void main(String[] args) throws InterruptedException {
+        try {
+            // The path of the volume is too long for a socket.
+            Path sockets = Files.createTempDirectory("slipway-postgresql");
+            sockets.toFile().deleteOnExit();
+            new PostgresNode(System.getenv(), sockets).start(System.getenv());
+        } catch (IOException | GeneralSecurityException | RuntimeException e) {
+            System.err.println(e instanceof RuntimeException ? e.getMessage() : e.toString());
+            System.exit(1);
+        }
+        Thread.currentThread().join();
+    }
+
+    private void start(Map<String, String> environment) throws IOException {
+        patroni.checkParameters();
+        Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "stop"));
+        GracefulShutdown.onSigterm(environment, node.app(), node.self().index(), departure);
+        List<Duty> duties = List.of(
+                Duty.start("membership", ROUND, membership::keep),
+                Duty.start("role", ROUND, role::follow),
+                Duty.start("upkeep", ROUND, upkeep::round));
+        Duty.start("backups", ROUND, () -> {
+            if (upkeep.isReady()) {
+                backups.round();
+            }
+        });
+        Supplier<Optional<String>> problem = () -> upkeep.isReady()
+                ? Optional.empty()
+                : duties.stream()
+                        .flatMap(duty -> duty.problem().stream())
+                        .findFirst()
+                        .or(() -> Optional.of(progress()));
+        Map<String, NodeOperation> all = new HashMap<>(operations());
+        all.putAll(questions(problem));
+        all.putAll(reports());
+        OperationServer.serve(
+                HealthServer.start(node.self().host(), node.port("health"), problem),
+                environment,
+                node.app(),
+                node.self().index(),
+                all);
+    }
+
+    private String progress() {
+        return role.serves()
+                ? "waiting for a primary"
+                : "the state of PostgreSQL is: "
+                        + role.state()
+                                .map(state -> state.members().get(node.name()))
+                                .filter(own -> !own.runs())
+                                .map(ClusterState.Member::state)
+                                .orElse("starting");
+    }
+
+    private void stop() {
+        try {
+            patroni.hold();
+        } finally {
+            member.close();
+        }
+    }
+
+    private Map<String, NodeOperation> operations() {
+        return Map.of(
+                "backup", (values, progress) -> backups.order(values),
+                "delete-backups", (values, progress) -> backups.delete(values),
+                "restore", restore::run,
+                "switchover", (values, progress) -> patroni.switchover(role.fresh()) + " is the primary",
+                "recover", (values, progress) -> membership.recover(),
+                "user-set", (values, progress) -> accounts.set(role.fresh(), values),
+                "user-delete", (values, progress) -> accounts.delete(role.fresh(), values));
+    }
+
+    private Map<String, NodeOperation> questions(Supplier<Optional<String>> problem) {
+        return Map.of(
+                "may-stop",
+                        (values, progress) -> unless(
+                                upkeep.isReady()
+                                        ? role.fresh()
+                                                .whyNeeded(
+                                                        node.name(),
+                                                        role.voters(),
+                                                        !values.getOrDefault("pending", "")
+                                                                .isEmpty())
+                                        : Optional.empty()),
+                "in-sync",
+                        (values, progress) -> {
+                            String answer = unless(problem.get());
+                            upkeep.requireInSync(role.fresh());
+                            return answer;
+                        },
+                "may-replace",
+                        (values, progress) -> unless(Optional.of(
+                                        role.fresh().requirePrimary().name())
+                                .filter(NodeSettings.nameOf(Integer.parseInt(values.getOrDefault("node", "")))::equals)
+                                .map(name -> name + " is still the primary")),
+                "has-left", (values, progress) -> unless(departure.obstacle()));
+    }
+
+    private static String unless(Optional<String> obstacle) {
+        if (obstacle.isPresent()) {
+            throw new IllegalStateException(obstacle.get());
+        }
+        return "yes";
+    }
+
+    private Map<String, NodeOperation> reports() {
+        Reports reports = new Reports(role, accounts.sql(), backups, node.diskMb());
+        return Map.of(
+                "show-members", (values, progress) -> reports.members(),
+                "show-warnings", (values, progress) -> reports.warnings(),
+                "show-seat", (values, progress) -> membership.report().json().toString(),
+                "show-users",
+                        (values, progress) -> Reports.list(
+                                "users", accounts.users(role.fresh()).stream().map(Accounts.User::json)),
+                "show-backups",
+                        (values, progress) -> Reports.list(
+                                "backups",
+                                backups.backRest().catalog(node.service()).backups().stream()
+                                        .map(Catalog.Backup::json)));
+    }
+}

@@ -1,0 +1,179 @@
+package io.slipway.universe.postgresql;
+
+import io.slipway.runtime.loop.Daemons;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Finds and runs the programs of the node or the image. Thread-safe. */
+final class Programs {
+    private static final int NEWEST = 40;
+    private static final int OLDEST = 14;
+
+    private final Map<String, String> environment;
+    private final List<Path> own;
+    private final List<Path> path;
+
+    Programs(Map<String, String> task) {
+        own = folders(task.getOrDefault("POSTGRESQL_PROGRAMS", ""));
+        path = Stream.concat(own.stream(), folders(task.getOrDefault("PATH", "")).stream())
+                .toList();
+        environment = new HashMap<>(task);
+        // Tokens are not for the database, and an image's defaults must not override what is configured here.
+        environment
+                .keySet()
+                .removeIf(name -> name.matches("(?i)SLIPWAY_(ACCOUNT_)?TOKEN|(POSTGRESQL_|PG|ETCD_).*|.*_proxy"));
+        environment.put("PATH", path.stream().map(Path::toString).collect(Collectors.joining(":")));
+        environment.put("LC_ALL", "C");
+    }
+
+    private static List<Path> folders(String list) {
+        return Stream.of(list.split(":", -1))
+                .filter(folder -> !folder.isEmpty())
+                .map(Path::of)
+                .toList();
+    }
+
+    /** @throws IllegalStateException with all that is missing, and how to get it */
+    void requireAll(boolean backups) {
+        Map<String, String> missing = new TreeMap<>(Map.of(
+                "patroni",
+                "patroni python3-etcd",
+                "etcd",
+                "etcd-server",
+                "openssl",
+                "openssl",
+                "setsid",
+                "util-linux"));
+        if (backups) {
+            missing.put("pgbackrest", "pgbackrest");
+        }
+        missing.keySet().removeIf(name -> path.stream().anyMatch(folder -> Files.isExecutable(folder.resolve(name))));
+        if (servers().findAny().isEmpty()) {
+            missing.put("postgres " + OLDEST + " or later", "postgresql");
+        }
+        if (!missing.isEmpty()) {
+            throw new IllegalStateException("missing programs: " + String.join(", ", missing.keySet())
+                    + ". Run 'apt-get install " + String.join(" ", missing.values())
+                    + "' on the agents, or set the option node.programs or node.image");
+        }
+    }
+
+    private Stream<Path> servers() {
+        Stream<Path> usual = IntStream.iterate(NEWEST, major -> major >= OLDEST, major -> major - 1)
+                .boxed()
+                .flatMap(major -> Stream.of("/usr/lib/postgresql/" + major, "/usr/pgsql-" + major))
+                .map(home -> Path.of(home, "bin"));
+        return Stream.of(own.stream(), usual, path.stream())
+                .flatMap(Function.identity())
+                .filter(folder -> Files.isExecutable(folder.resolve("postgres")) && version(folder) >= OLDEST);
+    }
+
+    /** The folder with the programs for a new database. */
+    Path server() {
+        return servers().findFirst().orElseThrow();
+    }
+
+    /** The folder with the programs for existing data. */
+    Path server(int major) {
+        return servers()
+                .filter(folder -> version(folder) == major)
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("the data needs PostgreSQL " + major
+                        + ", which this node lacks. Install postgresql-" + major + ", or use an image with it"));
+    }
+
+    int version(Path server) {
+        return Integer.parseInt(run(server + "/postgres", "--version").replaceFirst("(?s)\\D*(\\d+).*", "$1"));
+    }
+
+    /** A server gets its own session: the task's process group gets SIGTERM, but they have to stop in order. */
+    Process start(List<String> command, Map<String, String> variables) throws IOException {
+        return builder("setsid", command, variables).inheritIO().start();
+    }
+
+    private ProcessBuilder builder(String launcher, List<String> command, Map<String, String> variables) {
+        ProcessBuilder builder = new ProcessBuilder(
+                Stream.concat(Stream.of(launcher), command.stream()).toList());
+        builder.environment().clear();
+        builder.environment().putAll(environment);
+        builder.environment().putAll(variables);
+        return builder;
+    }
+
+    String run(String... command) {
+        return run(List.of(command), Map.of(), "");
+    }
+
+    /**
+     * Returns the program's output. An interrupt ends the program.
+     *
+     * @throws IllegalStateException with its errors
+     */
+    String run(List<String> command, Map<String, String> variables, String input) {
+        String name = String.valueOf(Path.of(command.get(0)).getFileName());
+        try {
+            Process process = builder("env", command, variables).start();
+            try {
+                FutureTask<String> out = read(process.getInputStream());
+                FutureTask<String> err = read(process.getErrorStream());
+                boolean fed = feed(process, input);
+                if (process.waitFor() != 0 || !fed) {
+                    throw new IllegalStateException(name + " failed: "
+                            + (err.get().isEmpty() ? out : err).get().replaceAll("\\s+", " "));
+                }
+                return out.get();
+            } finally {
+                process.destroy();
+            }
+        } catch (IOException | ExecutionException e) {
+            throw new IllegalStateException("cannot run " + name + ": " + e.getMessage(), e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException(name + " was stopped", e);
+        }
+    }
+
+    private static boolean feed(Process process, String input) {
+        try (OutputStream in = process.getOutputStream()) {
+            in.write(input.getBytes(StandardCharsets.UTF_8));
+            return true;
+        } catch (IOException e) {
+            return false; // it has ended, and its own message says why
+        }
+    }
+
+    private static FutureTask<String> read(InputStream stream) {
+        FutureTask<String> text =
+                new FutureTask<>(() -> new String(stream.readAllBytes(), StandardCharsets.UTF_8).strip());
+        Daemons.start("output", text);
+        return text;
+    }
+
+    /** SIGTERM, and SIGKILL after the limit. */
+    static void stop(@Nullable Process process, Duration limit) {
+        if (process != null) {
+            process.destroy();
+            process.onExit()
+                    .completeOnTimeout(process, limit.toMillis(), TimeUnit.MILLISECONDS)
+                    .join();
+            process.destroyForcibly().onExit().join();
+        }
+    }
+}

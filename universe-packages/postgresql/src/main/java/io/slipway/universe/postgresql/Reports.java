@@ -1,0 +1,60 @@
+package io.slipway.universe.postgresql;
+
+import io.slipway.client.json.Json;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** What a node tells users about its service. */
+record Reports(Role role, Sql sql, Backups backups, int diskMb) {
+    private static final String WARNINGS = """
+            SELECT 'WAL is not archived, and fills the disk; the log of the primary says why' FROM pg_stat_archiver
+              WHERE current_setting('archive_mode') = 'on' AND last_failed_time > coalesce(last_archived_time, '-infinity');
+            SELECT 'the slot ' || slot_name || ' has lost WAL; drop it, and let its reader take a new snapshot'
+              FROM pg_replication_slots WHERE slot_type = 'logical' AND wal_status = 'lost';
+            SELECT 'data and WAL take ' || mb || ' of %1$d MB; raise node.disk' FROM (SELECT round((sum(pg_database_size(oid))
+              + (SELECT sum(size) FROM pg_ls_waldir())) / 1048576) mb FROM pg_database) used WHERE mb > 0.9 * %1$d;
+            """;
+
+    static String list(String name, Stream<Json> rows) {
+        return Json.object().with(name, Json.array(rows.toList())).toString();
+    }
+
+    String members() {
+        ClusterState state = role.fresh();
+        return list(
+                "members",
+                state.members().values().stream()
+                        .map(one -> Json.object()
+                                .with("node", one.name())
+                                .with(
+                                        "role",
+                                        one.name().equals(state.leader())
+                                                ? "primary"
+                                                : state.synchronous().contains(one.name()) ? "synchronous" : "replica")
+                                .with("state", one.state())
+                                .with("address", one.address())
+                                .with("timeline", one.timeline())
+                                .with("bytesBehind", state.lag(one))));
+    }
+
+    String warnings() {
+        ClusterState state = role.fresh();
+        List<String> all = new ArrayList<>(
+                state.primary().isEmpty()
+                        ? List.of("there is no primary")
+                        : sql.atPrimary(state, String.format(Locale.ROOT, WARNINGS, diskMb)));
+        if (state.isStrict() && state.synchronous().isEmpty()) {
+            all.add("no replica is synchronous, so commits wait");
+        }
+        state.members().values().stream()
+                .filter(ClusterState.Member::needsRestart)
+                .forEach(one -> all.add(one.name() + " needs a restart for changed parameters"));
+        String failure = backups.outcome().failure();
+        if (backups.backRest().isOn() && !failure.isEmpty()) {
+            all.add("the last backup has failed: " + failure);
+        }
+        return list("warnings", all.stream().map(Json::of));
+    }
+}
