@@ -152,8 +152,9 @@ public final class NodeVips implements AutoCloseable {
         List<String> found;
         try {
             Set<Target> dead = watch.dead();
+            VipTable open = mode == Mode.OFF ? table : watch.throughGates(table);
             found = new ArrayList<>(carry(
-                    dead.isEmpty() ? table : table.avoiding((vip, backend) -> dead.contains(Target.of(vip, backend)))));
+                    dead.isEmpty() ? open : open.avoiding((vip, backend) -> dead.contains(Target.of(vip, backend)))));
             dead.stream()
                     .map(target -> "the backend " + target + " does not answer this node")
                     .sorted()

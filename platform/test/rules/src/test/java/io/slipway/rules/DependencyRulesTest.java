@@ -98,6 +98,7 @@ class DependencyRulesTest {
             may("universe.kafkaconnect", SERVICE_SDK),
             may("universe.cassandra", SERVICE_SDK),
             may("universe.edge", SERVICE_SDK),
+            may("universe.postgresql", SERVICE_SDK),
             may("universe.controller", SERVICE_SDK),
             may("universe.jenkins", FRAMEWORK_SDK),
             may("universe.spark", FRAMEWORK_SDK),

@@ -84,6 +84,7 @@ public final class ChangedTests {
         folders.put("universe-packages/kafka/", List.of("services"));
         folders.put("universe-packages/cassandra/", List.of("services"));
         folders.put("universe-packages/checks/", List.of("services"));
+        folders.put("universe-packages/postgresql/", List.of("services"));
         folders.put("pipelines/", List.of("services"));
         folders.put("pipelines/delivery/", List.of("jenkins"));
         folders.put("installer/", List.of("installer"));

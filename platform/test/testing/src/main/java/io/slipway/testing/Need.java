@@ -45,7 +45,9 @@ public enum Need {
     OPENSSL("OpenSSL (apt-get install openssl)", programs("openssl")),
     PEBBLE("Pebble (apt-get install pebble)", programs("pebble")),
     PODMAN("Podman (apt-get install podman catatonit)", programs("podman", "catatonit")),
-    POSTGRESQL("PostgreSQL (apt-get install postgresql)", "ls /usr/lib/postgresql/*/bin/initdb"),
+    POSTGRESQL(
+            "PostgreSQL (apt-get install postgresql patroni python3-etcd etcd-server pgbackrest)",
+            programs("patroni", "etcd", "pgbackrest") + " && ls /usr/lib/postgresql/*/bin/initdb"),
     PROMETHEUS("Prometheus (apt-get install prometheus)", programs("/usr/bin/prometheus", "promtool")),
     PYSPARK(
             "PySpark (micromamba create -p ~/.cache/pyspark-4.1.2 --override-channels -c conda-forge pyspark=4.1.2)",

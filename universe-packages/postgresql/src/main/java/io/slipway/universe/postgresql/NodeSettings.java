@@ -37,7 +37,8 @@ record NodeSettings(
 
     static NodeSettings read(Map<String, String> environment) {
         TaskSettings task = new TaskSettings(environment);
-        Map<String, Integer> ports = PORTS.stream().collect(Collectors.toMap(name -> name, task::port));
+        Map<String, Integer> ports = PORTS.stream()
+                .collect(Collectors.toMap(name -> name, name -> task.port(name.toUpperCase(Locale.ROOT))));
         List<String> capture = names(task.text("POSTGRESQL_CAPTURE", ""));
         NodeSettings settings = new NodeSettings(
                 task.required("MARATHON_APP_ID"),

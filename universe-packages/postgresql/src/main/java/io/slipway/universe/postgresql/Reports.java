@@ -3,7 +3,6 @@ package io.slipway.universe.postgresql;
 import io.slipway.client.json.Json;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 
 /** What a node tells users about its service. */
@@ -13,8 +12,9 @@ record Reports(Role role, Sql sql, Backups backups, int diskMb) {
               WHERE current_setting('archive_mode') = 'on' AND last_failed_time > coalesce(last_archived_time, '-infinity');
             SELECT 'the slot ' || slot_name || ' has lost WAL; drop it, and let its reader take a new snapshot'
               FROM pg_replication_slots WHERE slot_type = 'logical' AND wal_status = 'lost';
-            SELECT 'data and WAL take ' || mb || ' of %1$d MB; raise node.disk' FROM (SELECT round((sum(pg_database_size(oid))
-              + (SELECT sum(size) FROM pg_ls_waldir())) / 1048576) mb FROM pg_database) used WHERE mb > 0.9 * %1$d;
+            SELECT 'data and WAL take ' || mb || ' of ' || :disk || ' MB; raise node.disk'
+              FROM (SELECT round((sum(pg_database_size(oid))
+              + (SELECT sum(size) FROM pg_ls_waldir())) / 1048576) mb FROM pg_database) used WHERE mb > 0.9 * :disk;
             """;
 
     static String list(String name, Stream<Json> rows) {
@@ -44,7 +44,7 @@ record Reports(Role role, Sql sql, Backups backups, int diskMb) {
         List<String> all = new ArrayList<>(
                 state.primary().isEmpty()
                         ? List.of("there is no primary")
-                        : sql.atPrimary(state, String.format(Locale.ROOT, WARNINGS, diskMb)));
+                        : sql.atPrimary(state, "\\set disk " + diskMb + "\n" + WARNINGS));
         if (state.isStrict() && state.synchronous().isEmpty()) {
             all.add("no replica is synchronous, so commits wait");
         }

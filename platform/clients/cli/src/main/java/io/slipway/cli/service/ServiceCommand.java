@@ -19,6 +19,7 @@ import picocli.CommandLine.Parameters;
             ServiceEndpoints.class,
             ServiceConfig.class,
             ServiceDebug.class,
+            ServiceShow.class,
             ServiceControllers.class,
             ServiceTasks.class,
             ServiceShell.class,

@@ -36,6 +36,7 @@ record Workload(PathId path, String kind, Origin origin, List<Wish> wishes) {
                 "kafka-connect",
                 "kairosdb",
                 "monitoring",
+                "postgresql",
                 "registry",
                 "spark",
                 "timeseries");

@@ -20,12 +20,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Who asks for virtual IPs. Tasks come from the master, which knows those of all frameworks. The scheduler adds what
  * only it knows: its own checks, readiness, and that a task is about to be stopped. Pure.
  */
 final class Claims {
+    private static final String GATE = "SLIPWAY_VIP_GATE";
+
     private Claims() {}
 
     /** @param stopping tasks that are about to be stopped; for removed apps, which have no endpoints */
@@ -51,8 +54,10 @@ final class Claims {
                     : combined(own, endpoint.map(Endpoint::state).orElse(Endpoint.State.UNCHECKED));
             int weight = endpoint.map(Endpoint::weight).orElse(Endpoint.WEIGHT);
             for (Entry.Port label : task.labels()) {
+                int gate = endpoint.map(one -> gate(apps.get(PathId.absolute(task.app())), one, label.name()))
+                        .orElse(0);
                 Backend backend = new Backend(
-                        task.id(), addresses.getOrDefault(task.agentId(), ""), label.number(), state, weight);
+                        task.id(), addresses.getOrDefault(task.agentId(), ""), label.number(), state, weight, gate);
                 claims.add(new Claim(
                         task.owner(),
                         domain(label.name(), task.app(), task.framework()),
@@ -63,6 +68,18 @@ final class Claims {
         }
         apps.values().forEach(app -> claims.addAll(FixedClaims.of(app, zone::addresses)));
         return claims;
+    }
+
+    /** The task's port whose label {@value #GATE} has the port of this virtual IP; 0 if there is none. */
+    private static int gate(@Nullable AppEndpoints app, Endpoint task, String vip) {
+        List<PortRequest> ports = app == null ? List.of() : app.app().portRequests();
+        for (int i = 0; i < Math.min(ports.size(), task.ports().size()); i++) {
+            String guarded = ports.get(i).labels().get(GATE);
+            if (guarded != null && vip.strip().endsWith(":" + guarded)) {
+                return Math.max(0, task.ports().get(i));
+            }
+        }
+        return 0;
     }
 
     /** So an app keeps its virtual IP while no task runs. */

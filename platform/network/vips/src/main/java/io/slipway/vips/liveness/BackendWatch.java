@@ -17,14 +17,16 @@ public final class BackendWatch implements AutoCloseable {
 
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Clock clock;
+    private final Gates gates;
     private volatile Set<Target> dead = Set.of();
 
     /** Does nothing yet. */
     public BackendWatch(Clock clock) {
         this.clock = clock;
+        this.gates = new Gates(new Handshakes(clock)::with);
     }
 
-    /** @param changed called on its thread when {@link #dead} has changed */
+    /** @param changed called on its thread when {@link #dead} or a gate has changed */
     public void start(Supplier<VipTable> table, Runnable changed) {
         Daemons.start("vip-backends", () -> watch(table, changed));
     }
@@ -38,7 +40,7 @@ public final class BackendWatch implements AutoCloseable {
                 try {
                     Set<Target> before = dead;
                     dead = liveness.round(table.get());
-                    if (!dead.equals(before) && closed.getCount() > 0) {
+                    if ((gates.round(table.get()) || !dead.equals(before)) && closed.getCount() > 0) {
                         changed.run();
                     }
                 } catch (RuntimeException e) {
@@ -48,6 +50,11 @@ public final class BackendWatch implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** The table in which no backend with a closed gate serves. Blocks while it asks new gates. */
+    public VipTable throughGates(VipTable table) {
+        return gates.applyTo(table);
     }
 
     /** The backends that do not answer. */

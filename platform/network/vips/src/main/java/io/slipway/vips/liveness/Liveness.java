@@ -62,6 +62,7 @@ final class Liveness {
         Set<Target> targets = new LinkedHashSet<>();
         for (Vip vip : table.vips().values()) {
             List<Backend> usable = vip.backends().stream()
+                    .filter(backend -> backend.gate() == 0)
                     .filter(backend ->
                             backend.state() == Backend.State.READY || backend.state() == Backend.State.STOPPING)
                     .toList();

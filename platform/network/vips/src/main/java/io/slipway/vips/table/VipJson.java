@@ -66,16 +66,17 @@ public final class VipJson {
                 .put("protocol", vip.protocol())
                 .put("port", vip.port())
                 .put("owner", vip.owner())
-                .set(
-                        "backends",
-                        Json.array(
-                                vip.backends(),
-                                backend -> Json.object()
-                                        .put("task", backend.task())
-                                        .put("ip", backend.ip())
-                                        .put("port", backend.port())
-                                        .put("state", backend.state().name())
-                                        .put("weight", backend.weight())));
+                .set("backends", Json.array(vip.backends(), VipJson::write));
+    }
+
+    private static ObjectNode write(Backend backend) {
+        ObjectNode json = Json.object()
+                .put("task", backend.task())
+                .put("ip", backend.ip())
+                .put("port", backend.port())
+                .put("state", backend.state().name())
+                .put("weight", backend.weight());
+        return backend.gate() == 0 ? json : json.put("gate", backend.gate());
     }
 
     private static Vip vip(JsonPart json) {
@@ -92,7 +93,8 @@ public final class VipJson {
                                 text(backend.get("ip"), ADDRESS),
                                 backend.get("port").wholeInt(),
                                 backend.get("state").choice(Backend.State.class),
-                                weight(backend))));
+                                weight(backend),
+                                backend.get("gate", JsonPart::wholeInt, 0))));
     }
 
     /** Files of earlier versions have none. */

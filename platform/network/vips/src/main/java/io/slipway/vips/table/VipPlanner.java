@@ -188,7 +188,7 @@ public record VipPlanner(List<String> networks, UnaryOperator<String> dnsName) {
     /** A new leader has no results of checks at first. */
     private static Backend remembered(Backend backend, Set<String> wereReady) {
         return backend.state() == Backend.State.UNCHECKED && wereReady.contains(backend.task())
-                ? new Backend(backend.task(), backend.ip(), backend.port(), Backend.State.READY, backend.weight())
+                ? backend.in(Backend.State.READY)
                 : backend;
     }
 

@@ -4,6 +4,7 @@ import io.slipway.runtime.collections.PersistentMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 
 /**
  * All virtual IPs of a cluster at one time.
@@ -38,14 +39,21 @@ public record VipTable(PersistentMap<String, Vip> vips, List<Problem> problems) 
 
     /** The same with dead backends as unhealthy ones, except where none would be left: the check may be what fails. */
     public VipTable avoiding(BiPredicate<Vip, Backend> dead) {
+        return marking(dead, false);
+    }
+
+    /** The same with these backends as unhealthy ones, even if none is left. */
+    public VipTable without(Predicate<Backend> closed) {
+        return marking((vip, backend) -> closed.test(backend), true);
+    }
+
+    private VipTable marking(BiPredicate<Vip, Backend> dead, boolean evenTheLast) {
         PersistentMap<String, Vip> changed = vips;
         for (Vip vip : vips.values()) {
             Vip rest = vip.with(vip.backends().stream()
-                    .map(one -> dead.test(vip, one)
-                            ? new Backend(one.task(), one.ip(), one.port(), Backend.State.UNHEALTHY, one.weight())
-                            : one)
+                    .map(one -> dead.test(vip, one) ? one.in(Backend.State.UNHEALTHY) : one)
                     .toList());
-            if (!rest.equals(vip) && !rest.serving().isEmpty()) {
+            if (!rest.equals(vip) && (evenTheLast || !rest.serving().isEmpty())) {
                 changed = changed.with(vip.key(), rest);
             }
         }
