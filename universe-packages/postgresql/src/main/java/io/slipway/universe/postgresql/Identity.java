@@ -36,7 +36,7 @@ record Identity(String password, SSLContext tls) {
             [node]
             extendedKeyUsage = serverAuth,clientAuth
             authorityKeyIdentifier = keyid
-            subjectAltName = DNS:%s,IP:%s,IP:127.0.0.1
+            subjectAltName = %s,IP:%s,IP:127.0.0.1
             """;
 
     /** The present folder must be that of the generated files. */
@@ -45,7 +45,9 @@ record Identity(String password, SSLContext tls) {
         String host = node.self().host();
         Files.writeString(
                 node.file("openssl.cnf"),
-                EXTENSIONS.formatted(host, InetAddress.getByName(host).getHostAddress()));
+                EXTENSIONS.formatted(
+                        (host.matches("[0-9.]+") ? "IP:" : "DNS:") + host,
+                        InetAddress.getByName(host).getHostAddress()));
         Path copy = node.volume().resolve(COPY);
         if (!Files.exists(copy)) {
             openssl(
