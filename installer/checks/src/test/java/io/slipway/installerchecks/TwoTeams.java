@@ -46,7 +46,7 @@ record TwoTeams(Machine machine, UserDoor admin, UserDoor shop, UserDoor bank) {
         return teams;
     }
 
-    private static UserDoor developer(UserDoor admin, String name) {
+    static UserDoor developer(UserDoor admin, String name) {
         must(admin, "PUT", "/acs/api/v1/users/" + name, "{'password':'the password of a developer'}");
         return admin.with(
                 must(admin, "POST", "/acs/api/v1/tokens", "{'name':'test','expires':'1d','uid':'" + name + "'}")

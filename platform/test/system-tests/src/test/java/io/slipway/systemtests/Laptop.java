@@ -68,6 +68,13 @@ final class Laptop implements AutoCloseable {
         return Commands.attempt(inside(command), "", Map.of());
     }
 
+    /** Runs a script as the laptop's user. */
+    Commands.Outcome shell(String script) {
+        String variables = "export JAVA_HOME=/run/jdk HOME=%s DOCKER_HOST=unix://%s PATH=/run/slipway/bin:$PATH\n"
+                .formatted(home, engine.socket());
+        return run("--reuid=" + user, "--regid=" + user, "--clear-groups", "sh", "-c", variables + script);
+    }
+
     /** Starts {@code up} (again), and waits until it serves. */
     void up(String... options) throws IOException {
         List<String> command = inside(

@@ -62,9 +62,10 @@ public final class DockerEngine implements AutoCloseable {
     }
 
     /** One whose containers have this machine's network, or none. */
-    public static DockerEngine onThisNetwork() {
-        return new DockerEngine(
-                List.of("unshare"), List.of("--bridge", "none", "--iptables=false", "--ip6tables=false"));
+    public static DockerEngine onThisNetwork(String... options) {
+        List<String> all = new ArrayList<>(List.of("--bridge", "none", "--iptables=false", "--ip6tables=false"));
+        all.addAll(List.of(options));
+        return new DockerEngine(List.of("unshare"), all);
     }
 
     /** One with the usual bridge, in a network that the test has created for this process. */

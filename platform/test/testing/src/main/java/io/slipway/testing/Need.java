@@ -53,6 +53,10 @@ public enum Need {
             "PySpark (micromamba create -p ~/.cache/pyspark-4.1.2 --override-channels -c conda-forge pyspark=4.1.2)",
             "[ -x \"$HOME/.cache/pyspark-4.1.2/bin/spark-submit\" ]"),
     RSYSLOG("rsyslog (apt-get install rsyslog)", programs("/usr/sbin/rsyslogd")),
+    SHOP_IMAGES(
+            "programs for images (apt-get install nginx-light postgresql-15 python3-pip python3-pg8000 python3-redis)",
+            programs("/usr/sbin/nginx", "/usr/lib/postgresql/15/bin/initdb")
+                    + " && /usr/bin/python3.11 -c 'import pip, pg8000, redis'"),
     SSH("OpenSSH's client (apt-get install openssh-client)", programs("ssh", "ssh-keygen", "ssh-agent"));
 
     private static final Map<Need, Boolean> PROBED = new ConcurrentHashMap<>();

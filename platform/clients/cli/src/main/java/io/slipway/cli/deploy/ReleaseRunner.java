@@ -384,10 +384,15 @@ final class ReleaseRunner {
         }
         Duration took = log.elapsed();
         for (App app : watch.last().apps()) {
+            App old = before.get(app.id());
+            boolean same = old != null && old.version().equals(app.version());
+            if (same && watch.last().apps().size() > 1) {
+                context.terminal().line(app.id() + " is unchanged.");
+                continue;
+            }
             context.terminal().line("Released " + app.id() + " in " + Format.duration(took) + ".");
             context.terminal().line("  version    " + address(app));
-            App old = before.get(app.id());
-            if (old != null && !old.version().equals(app.version())) {
+            if (old != null && !same) {
                 context.terminal()
                         .line("  roll back  slipway " + Apps.noun(app) + " rollback " + app.id() + " --to "
                                 + old.version());
