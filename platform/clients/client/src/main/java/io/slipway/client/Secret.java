@@ -20,7 +20,7 @@ public record Secret(Json json) {
      * @param kind {@code app}, {@code pod} or {@code job}
      * @param id empty if the caller may not see it
      * @param required false for a package that has the secret in its folder, and may read it while it runs
-     * @param instances how many it should have; 0 for a job
+     * @param instances how many it should have; 0 for a job, and for a service that follows new values by itself
      * @param outdated how many of them were launched before the secret got its value
      */
     public record User(String kind, String id, boolean required, int instances, int outdated) {}

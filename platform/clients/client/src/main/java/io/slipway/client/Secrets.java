@@ -69,10 +69,16 @@ public final class Secrets {
     /** The versions and users of a secret; empty if it does not exist, or the masters are of release 0.1.0. */
     public Optional<Secret> describe(String path) {
         String wanted = path.replaceAll("^/+|/+$", "");
-        return api.get(Paths.below(STORE, path) + "?list=true&details=true").get("secrets").items().stream()
-                .map(Secret::new)
+        return describeAll(path).stream()
                 .filter(secret -> secret.path().equals(wanted))
                 .findFirst();
+    }
+
+    /** The versions and users of the secrets at and below a path; empty if the masters are of release 0.1.0. */
+    public List<Secret> describeAll(String path) {
+        return api.get(Paths.below(STORE, path) + "?list=true&details=true").get("secrets").items().stream()
+                .map(Secret::new)
+                .toList();
     }
 
     /**

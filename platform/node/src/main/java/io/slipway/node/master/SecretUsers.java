@@ -26,6 +26,9 @@ record SecretUsers(Scheduler scheduler, Jobs jobs) implements SecretUser.Finder 
     /** The secrets or folders below its id that a service reads while it runs and cannot do without, with commas. */
     private static final String NEEDS_LABEL = "SLIPWAY_NEEDS_SECRETS";
 
+    /** Marks a service that notices new values of the secrets below its id, so it has no instances to restart. */
+    private static final String FOLLOWS_LABEL = "SLIPWAY_FOLLOWS_SECRETS";
+
     /** Completes on no event loop, because it searches all definitions. */
     @Override
     public CompletableFuture<Map<String, List<SecretUser>>> find(NavigableMap<String, Instant> secrets) {
@@ -57,11 +60,12 @@ record SecretUsers(Scheduler scheduler, Jobs jobs) implements SecretUser.Finder 
                         spec.labels().getOrDefault(NEEDS_LABEL, "").split(","))
                 .map(name -> path(id) + "/" + name.strip() + "/")
                 .toList();
+        int restartable = "true".equals(spec.labels().get(FOLLOWS_LABEL)) ? 0 : spec.instances();
         // '0' follows '/'.
         for (String own : secrets.subMap(path(id) + "/", path(id) + "0").keySet()) {
             boolean required = needed.stream().anyMatch((own + "/")::startsWith);
             if (required || spec.labels().containsKey("DCOS_PACKAGE_NAME")) {
-                uses.put(own, new SecretUser(kind, id, required, spec.instances(), 0));
+                uses.put(own, new SecretUser(kind, id, required, restartable, 0));
             }
         }
         List<Instance> instances = snapshot.instances().getOrDefault(spec.id(), List.of()).stream()

@@ -122,11 +122,12 @@ final class PackageInstall extends ApiCommand {
         boolean needsToken = apps.stream()
                 .flatMap(app -> client().apps().find(app).stream())
                 .anyMatch(app -> app.labels().containsKey("SLIPWAY_SERVICE_PLANS")
-                        && app.json().at("env", "SLIPWAY_TOKEN").isMissing());
+                        && app.json().at("env", "SLIPWAY_TOKEN").isMissing()
+                        && app.json().at("env", "SLIPWAY_ACCOUNT_TOKEN").isMissing());
         if (needsToken && client().hasFeature("auth") && !client().hasFeature("tls")) {
             String warning = name + " cannot start on this cluster. Its nodes find each other through the API, and with"
                     + " logins tasks only get a token for that with TLS. Set tls-folder on all nodes, or use a cluster"
-                    + " without logins.";
+                    + " without logins. If the package has the option service.account-token, that is enough.";
             terminal().note("slipway: warning: " + warning);
         }
     }

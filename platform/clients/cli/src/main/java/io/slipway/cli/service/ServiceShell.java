@@ -21,6 +21,7 @@ import picocli.CommandLine.Parameters;
         description = "Opens the shell of a database in one of its nodes, and ends with its exit code.",
         footer = {
             "%nExamples:",
+            "  slipway service postgresql shell -- -d shop -c 'TABLE orders'",
             "  slipway service cassandra shell",
             "  slipway service cassandra shell -- -k shop <schema.cql"
         })

@@ -12,14 +12,14 @@ final class UserAccessOptions {
             split = ",",
             paramLabel = "TOPIC",
             description = "Topic that the user may read. 'logs-*' stands for all names that begin so, '*' for all"
-                    + " topics. Can be repeated.")
+                    + " topics. For PostgreSQL: a database. Can be repeated.")
     private List<String> read = List.of();
 
     @Option(
             names = "--write",
             split = ",",
             paramLabel = "TOPIC",
-            description = "Topic that the user may create and write. Can be repeated.")
+            description = "Topic that the user may create and write. For PostgreSQL: a database. Can be repeated.")
     private List<String> write = List.of();
 
     @Option(

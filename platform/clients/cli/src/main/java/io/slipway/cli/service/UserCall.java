@@ -3,7 +3,7 @@ package io.slipway.cli.service;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Context;
 
-/** A command about the users of a Kafka service. */
+/** A command about the users of Kafka or PostgreSQL. */
 abstract class UserCall extends PartCall {
     private static final String USER = "[A-Za-z0-9][A-Za-z0-9._-]{0,63}";
 

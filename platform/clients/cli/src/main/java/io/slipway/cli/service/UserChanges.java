@@ -60,7 +60,8 @@ final class UserChanges {
             footer = {
                 "%nExamples:",
                 "  slipway service kafka user create alice --read orders --write 'logs-*'",
-                "  slipway service kafka user create shop --write orders --secret kafka/shop-password"
+                "  slipway service kafka user create shop --write orders --secret kafka/shop-password",
+                "  slipway service postgresql user create reports --read shop"
             })
     static final class Create extends Change {
         @Mixin
@@ -91,7 +92,7 @@ final class UserChanges {
                 change(service, SET, USER, user, parameters);
             } catch (CommandException | ClientException e) {
                 if (created) {
-                    client().secrets().remove(path);
+                    client().secrets().remove(path, true);
                 }
                 throw e;
             }
@@ -115,7 +116,7 @@ final class UserChanges {
     @Command(
             name = "update",
             customSynopsis = "slipway service SERVICE user update [OPTIONS] USER",
-            description = "Changes what a user may do. Topics, groups and limits that are not named are removed.",
+            description = "Changes what a user may do. Permissions and limits that are not named are removed.",
             footer = {"%nExamples:", "  slipway service kafka user update alice --read orders,payments"})
     static final class Update extends Change {
         @Mixin
@@ -176,7 +177,7 @@ final class UserChanges {
             try {
                 change(service, SET, USER, user, parameters);
             } catch (CommandException | ClientException e) {
-                before.ifPresentOrElse(value -> secrets.change(path, value), () -> secrets.remove(path));
+                before.ifPresentOrElse(value -> secrets.change(path, value), () -> secrets.remove(path, true));
                 throw e;
             }
             terminal().note("The password is in the secret " + path + ".");

@@ -2,11 +2,12 @@ package io.slipway.cli.service;
 
 import picocli.CommandLine.Command;
 
-/** The users of a Kafka service. */
+/** The users of Kafka or PostgreSQL. */
 @Command(
         name = "user",
         customSynopsis = "slipway service SERVICE user COMMAND",
-        description = "Shows, creates and changes the users of a Kafka service. Passwords are secrets of the cluster.",
+        description = "Shows, creates and changes the users of Kafka or PostgreSQL. Passwords are secrets of the"
+                + " cluster.",
         mixinStandardHelpOptions = true,
         subcommands = {
             UserList.class,

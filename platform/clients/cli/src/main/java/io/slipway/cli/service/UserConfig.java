@@ -15,11 +15,13 @@ import picocli.CommandLine.Parameters;
         name = "config",
         customSynopsis = "slipway service SERVICE user config [OPTIONS] USER",
         description = "Prints the settings with which a client connects as this user: addresses, password and trusted"
-                + " certificates. The format is that of Kafka's own tools and clients.",
+                + " certificates. The format is that of Kafka's own tools and clients; for PostgreSQL, variables"
+                + " for a shell.",
         footer = {
             "%nExamples:",
             "  slipway service kafka user config alice > client.properties",
-            "  slipway service kafka user config admin --secret kafka/admin > admin.properties"
+            "  slipway service kafka user config admin --secret kafka/admin > admin.properties",
+            "  slipway service postgresql user config app > app.env"
         })
 final class UserConfig extends UserCall {
     @Parameters(index = "0", paramLabel = "USER", description = "Name of the user.")
@@ -37,10 +39,11 @@ final class UserConfig extends UserCall {
 
     @Override
     void run(StatefulService service) {
-        String path = secret.isEmpty() ? secret(checked(user)) : secret;
-        Json client = service.report("client", Map.of());
+        Json client = service.report("client", Map.of("user", checked(user)));
+        String path = secret.isEmpty() ? client.get("secret").text(secret(user)) : secret;
         String protocol = client.get("protocol").text("");
-        if (!protocol.startsWith("SASL_")) {
+        Json variables = client.get("variables");
+        if (!variables.isObject() && !protocol.startsWith("SASL_")) {
             throw new CommandException(
                     name() + " has no users: clients only need its addresses, which 'slipway service " + name()
                             + " endpoints broker' prints");
@@ -49,11 +52,33 @@ final class UserConfig extends UserCall {
                 .find(path)
                 .orElseThrow(() -> new CommandException(
                         "there is no secret '" + path + "'; name the one with the password with --secret"));
+        if (variables.isObject()) {
+            printVariables(variables.with("PGPASSWORD", password.replaceFirst("[\r\n]+\\z", "")));
+        } else {
+            printProperties(service, client, password);
+        }
+    }
+
+    private void printVariables(Json variables) {
+        if (json()) {
+            terminal().json(variables);
+        } else {
+            variables
+                    .fields()
+                    .forEach((name, value) -> terminal().line("export " + quoted(name + "=" + value.text(""))));
+        }
+    }
+
+    private static String quoted(String word) {
+        return word.matches("[\\w=.-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+    }
+
+    private void printProperties(StatefulService service, Json client, String password) {
         Map<String, String> settings = new LinkedHashMap<>();
         settings.put(
                 "bootstrap.servers",
                 String.join(",", service.endpoint("broker").get("address").texts()));
-        settings.put("security.protocol", protocol);
+        settings.put("security.protocol", client.get("protocol").text(""));
         settings.put("sasl.mechanism", "SCRAM-SHA-512");
         settings.put(
                 "sasl.jaas.config",

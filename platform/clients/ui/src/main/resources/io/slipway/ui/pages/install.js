@@ -69,12 +69,14 @@ function Review({ definition, sections, before, options, spec }) {
     { name: 'Yours', cell: field => html`<${Value} of=${value(options, field)} kind="ok" />` },
   ];
   const { auth, tls } = session.get().about.features;
-  const needsToken = spec && appsOf(spec).some(app => app.labels?.SLIPWAY_SERVICE_PLANS && !app.env?.SLIPWAY_TOKEN);
+  const needsToken = spec && appsOf(spec).some(app => app.labels?.SLIPWAY_SERVICE_PLANS && !app.env?.SLIPWAY_TOKEN
+    && !app.env?.SLIPWAY_ACCOUNT_TOKEN);
   return html`
     ${auth && !tls && needsToken && html`
       <${Note} kind="bad">
         It cannot start on this cluster. Its nodes find each other through the API, and with logins tasks only get a token for
-        that with TLS. Set <code>tls-folder</code> on all nodes, or use a cluster without logins.
+        that with TLS. Set <code>tls-folder</code> on all nodes, or use a cluster without logins. If the package has
+        the option <code>service.account-token</code>, that is enough.
       <//>`}
     ${definition.preInstallNotes && html`<${Note} kind="go"><span class="lines">${definition.preInstallNotes}</span><//>`}
     <div class="columns">
