@@ -4,6 +4,7 @@ import io.slipway.client.json.Json;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -17,6 +18,10 @@ record Accounts(NodeSettings node, Sql sql, ServiceSecrets secrets) {
 
     private static final String ADMIN = "admin";
     private static final String COMMENT = "secret ";
+
+    /** PostgreSQL fails one of two changes of a role that happen at the same time. */
+    private static final String ALONE = "BEGIN;\nLOCK pg_authid IN SHARE ROW EXCLUSIVE MODE;\n";
+
     private static final String PRIVILEGES = """
             GRANT CONNECT ON DATABASE "%1$s" TO "%1$s_read";
             REVOKE CONNECT ON DATABASE "%1$s" FROM PUBLIC;
@@ -28,8 +33,11 @@ record Accounts(NodeSettings node, Sql sql, ServiceSecrets secrets) {
             ALTER DEFAULT PRIVILEGES FOR ROLE "%1$s" GRANT INSERT, UPDATE, DELETE ON TABLES TO "%1$s_write";
             ALTER DEFAULT PRIVILEGES FOR ROLE "%1$s" GRANT USAGE ON SEQUENCES TO "%1$s_write";
             """;
+    private static final String END_ORPHANS =
+            "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usesysid IS NOT NULL AND usename IS NULL;";
     private static final String USERS = """
-            SELECT json_build_object('name', rolname, 'super', rolsuper, 'comment', shobj_description(u.oid, 'pg_authid'),
+            SELECT json_build_object('name', rolname, 'super', rolsuper,
+              'comment', shobj_description(u.oid, 'pg_authid'),
               'owns', ARRAY(SELECT datname FROM pg_database WHERE datdba = u.oid ORDER BY 1),
               'roles', ARRAY(SELECT r.rolname FROM pg_roles r WHERE pg_has_role(u.oid, r.oid, 'member') ORDER BY 1))
             FROM pg_roles u WHERE rolcanlogin AND rolname NOT IN ('postgres', 'slipway_shell') ORDER BY rolname
@@ -79,7 +87,7 @@ record Accounts(NodeSettings node, Sql sql, ServiceSecrets secrets) {
         script.append("ALTER ROLE " + SHELL + " PASSWORD " + Sql.text(sql.password()) + ";\n");
         node.databases().forEach(database -> script.append(database(database)));
         sql.atPrimary(state, script.toString());
-        StringBuilder passwords = new StringBuilder();
+        StringBuilder passwords = new StringBuilder(ALONE);
         for (User user : users(state)) {
             boolean own = user.secret.startsWith(node.service() + "/");
             if (!own && (isDeclared(user.name) || !user.secret.isEmpty())) {
@@ -89,7 +97,42 @@ record Accounts(NodeSettings node, Sql sql, ServiceSecrets secrets) {
                 passwords.append(password(user.name, user.secret).orElse(""));
             }
         }
-        sql.atPrimary(state, passwords.toString());
+        sql.atPrimary(state, passwords + "COMMIT;");
+    }
+
+    /** Gives the users of these secrets their present values. */
+    void follow(ClusterState state, Set<String> changed) {
+        StringBuilder script = new StringBuilder(ALONE);
+        for (User user : users(state)) {
+            if (changed.contains(user.secret)) {
+                // A plan may have given the user another secret meanwhile.
+                String moved = "pg_roles WHERE rolname = " + Sql.text(user.name)
+                        + " AND shobj_description(oid, 'pg_authid') <> " + Sql.text(COMMENT + user.secret);
+                password(user.name, user.secret).ifPresent(change -> script.append(Sql.unless(moved, change)));
+            }
+        }
+        sql.atPrimary(state, script + "COMMIT;");
+    }
+
+    /** The report {@code client}: how a user reaches the present primary. */
+    Json client(ClusterState state, Map<String, String> values) {
+        String name = values.getOrDefault("user", "");
+        User user = users(state).stream()
+                .filter(one -> one.name.equals(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("there is no user '" + name + "'"));
+        String address = state.requirePrimary().address();
+        int colon = address.lastIndexOf(':');
+        Json variables = Json.object()
+                .with("PGHOST", address.substring(0, colon))
+                .with("PGPORT", address.substring(colon + 1))
+                .with(
+                        "PGDATABASE",
+                        user.databases("_read").texts().stream().findFirst().orElse("postgres"))
+                .with("PGUSER", name);
+        return Json.object()
+                .with("secret", user.secret.isEmpty() ? secrets.pathOf(name) : user.secret)
+                .with("variables", variables);
     }
 
     private boolean isDeclared(String user) {
@@ -102,7 +145,9 @@ record Accounts(NodeSettings node, Sql sql, ServiceSecrets secrets) {
         String name = Sql.name(database);
         String capture = Sql.name(database + CAPTURE);
         String publication = node.capture().contains(database)
-                ? role(database + CAPTURE, "LOGIN REPLICATION IN ROLE " + Sql.name(database + "_read"))
+                ? role(database + CAPTURE, "LOGIN")
+                        + "ALTER ROLE %s REPLICATION;\nGRANT %s TO %1$s;\n"
+                                .formatted(capture, Sql.name(database + "_read"))
                         + Sql.unless(
                                 "pg_publication WHERE pubname = " + Sql.text(database + CAPTURE),
                                 "CREATE PUBLICATION " + capture + " FOR ALL TABLES")
@@ -134,7 +179,7 @@ record Accounts(NodeSettings node, Sql sql, ServiceSecrets secrets) {
     String set(ClusterState state, Map<String, String> values) {
         String user = checked(values);
         String secret = values.getOrDefault("secret", "").replaceFirst("^/", "");
-        StringBuilder script = new StringBuilder("BEGIN;\n" + role(user, "LOGIN"));
+        StringBuilder script = new StringBuilder(ALONE + role(user, "LOGIN"));
         if (!secret.isEmpty()) {
             require(
                     secret.startsWith(node.service() + "/"),
@@ -175,7 +220,7 @@ record Accounts(NodeSettings node, Sql sql, ServiceSecrets secrets) {
         require(
                 !isDeclared(user),
                 "the user '" + user + "' comes from the options of the package, and cannot be deleted");
-        sql.atPrimary(state, "DROP ROLE IF EXISTS " + Sql.name(user));
+        sql.atPrimary(state, ALONE + "DROP ROLE IF EXISTS " + Sql.name(user) + ";\nCOMMIT;\n" + END_ORPHANS);
         return "the user " + user + " is deleted";
     }
 
@@ -185,7 +230,7 @@ record Accounts(NodeSettings node, Sql sql, ServiceSecrets secrets) {
                 user.matches("[A-Za-z0-9][\\w.-]{0,62}"),
                 "user is '" + user + "', expected up to 63 letters, digits and . - _");
         require(
-                !user.matches("postgres|" + SHELL + "|.*_(read|write)"),
+                !user.matches("postgres|" + SHELL + "|.*_(read|write)|pg_.*|public|none"),
                 "the name '" + user + "' is reserved; choose another one");
         return user;
     }

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 /** pgBackRest, configured by variables. Each service has a repository below the location, with a stanza per history. */
 final class BackRest {
     private static final String S3 = "s3://";
+    private static final String SECRET_KEY = "REPO1_S3_KEY_SECRET";
 
     private final NodeSettings node;
     private final Programs programs;
@@ -24,38 +25,22 @@ final class BackRest {
         this.node = node;
         this.programs = programs;
         this.location = task.text("POSTGRESQL_BACKUP_LOCATION", "");
-        options.putAll(Map.of(
-                "CONFIG",
-                Files.writeString(node.file("pgbackrest.conf"), "").toString(),
-                "LOCK_PATH",
-                node.file("locks").toString(),
-                "SPOOL_PATH",
-                node.file("spool").toString(),
-                "LOG_LEVEL_FILE",
-                "off",
-                "LOG_LEVEL_CONSOLE",
-                "off",
-                "LOG_LEVEL_STDERR",
-                "error",
-                "LOG_TIMESTAMP",
-                "n"));
-        options.putAll(Map.of(
-                "PG1_SOCKET_PATH",
-                sockets.toString(),
-                "PG1_PORT",
-                Integer.toString(node.port("sql")),
-                "PG1_USER",
-                "postgres",
-                "COMPRESS_TYPE",
-                "lz4",
-                "START_FAST",
-                "y",
-                "REPO1_BUNDLE",
-                "y",
-                "REPO1_RETENTION_FULL_TYPE",
-                "time",
-                "REPO1_RETENTION_FULL",
-                task.text("POSTGRESQL_BACKUP_KEEP_DAYS", "14")));
+        options.put(
+                "CONFIG", Files.writeString(node.file("pgbackrest.conf"), "").toString());
+        options.put("LOCK_PATH", node.file("locks").toString());
+        options.put("SPOOL_PATH", node.file("spool").toString());
+        options.put("LOG_LEVEL_FILE", "off");
+        options.put("LOG_LEVEL_CONSOLE", "off");
+        options.put("LOG_LEVEL_STDERR", "error");
+        options.put("LOG_TIMESTAMP", "n");
+        options.put("PG1_SOCKET_PATH", sockets.toString());
+        options.put("PG1_PORT", Integer.toString(node.port("sql")));
+        options.put("PG1_USER", "postgres");
+        options.put("COMPRESS_TYPE", "lz4");
+        options.put("START_FAST", "y");
+        options.put("REPO1_BUNDLE", "y");
+        options.put("REPO1_RETENTION_FULL_TYPE", "time");
+        options.put("REPO1_RETENTION_FULL", task.text("POSTGRESQL_BACKUP_KEEP_DAYS", "14"));
         if (location.startsWith(S3)) {
             useBucket(task);
         }
@@ -63,27 +48,17 @@ final class BackRest {
 
     private void useBucket(TaskSettings task) throws IOException {
         String[] key = task.text("POSTGRESQL_BACKUP_CREDENTIALS", "").split(":", 2);
-        if (key.length < 2) {
-            throw new IllegalStateException(
-                    location + " needs the option backup.credentials: a secret with ACCESS-KEY:SECRET-KEY");
+        if (key.length == 2) {
+            options.put("REPO1_S3_KEY", key[0]);
+            options.put(SECRET_KEY, key[1]);
         }
         String region = task.text("POSTGRESQL_BACKUP_REGION", "us-east-1");
         URI endpoint = URI.create(task.text("POSTGRESQL_BACKUP_ENDPOINT", "https://s3." + region + ".amazonaws.com"));
-        options.putAll(Map.of(
-                "REPO1_TYPE",
-                "s3",
-                "REPO1_S3_BUCKET",
-                location.split("/", -1)[2],
-                "REPO1_S3_REGION",
-                region,
-                "REPO1_S3_ENDPOINT",
-                endpoint.getAuthority(),
-                "REPO1_S3_URI_STYLE",
-                "path",
-                "REPO1_S3_KEY",
-                key[0],
-                "REPO1_S3_KEY_SECRET",
-                key[1]));
+        options.put("REPO1_TYPE", "s3");
+        options.put("REPO1_S3_BUCKET", location.split("/", -1)[2]);
+        options.put("REPO1_S3_REGION", region);
+        options.put("REPO1_S3_ENDPOINT", endpoint.getAuthority());
+        options.put("REPO1_S3_URI_STYLE", "path");
         String authority = task.text("POSTGRESQL_BACKUP_CA", "");
         if (!authority.isEmpty()) {
             options.put(
@@ -120,6 +95,10 @@ final class BackRest {
 
     String run(String service, String history, Path data, String... arguments) {
         requireOn();
+        if (location.startsWith(S3) && !options.containsKey(SECRET_KEY)) {
+            throw new IllegalStateException(
+                    "the secret of backup.credentials must have the form ACCESS-KEY:SECRET-KEY");
+        }
         return programs.run(
                 Stream.concat(Stream.of("pgbackrest"), Stream.of(arguments)).toList(),
                 variables(service, history, data),

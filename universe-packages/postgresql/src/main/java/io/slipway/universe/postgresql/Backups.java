@@ -15,7 +15,7 @@ import java.util.function.Predicate;
  * Makes backups while this node is the primary: by the schedule, and when a plan orders one on any node. Orders and
  * outcomes are in etcd, so they outlast a failover. One thread calls {@link #round}.
  */
-record Backups(DataFolders folders, Role role, Etcd etcd, BackRest backRest, Schedule schedule, Clock clock) {
+record Backups(DataFolders folders, Role role, Etcd etcd, BackRest backRest, Sql sql, Schedule schedule, Clock clock) {
     private static final String ORDER = "/backup/order";
     private static final String OUTCOME = "/backup/outcome";
     private static final Duration CHECK_EVERY = Duration.ofMinutes(5);
@@ -24,7 +24,7 @@ record Backups(DataFolders folders, Role role, Etcd etcd, BackRest backRest, Sch
      * The last look at the repository.
      *
      * @param order the last one that was carried out
-     * @param by the history, and the process of the primary; another one may have another repository
+     * @param by the history, its timeline and the process of the primary
      * @param backup the name of the newest backup
      * @param failure empty after a success
      */
@@ -37,6 +37,11 @@ record Backups(DataFolders folders, Role role, Etcd etcd, BackRest backRest, Sch
                     json.get("backup").text(""),
                     Instant.ofEpochSecond(json.get("finished").number(0)),
                     json.get("failure").text(""));
+        }
+
+        /** The archive may have a gap after a failure, a failover or a time without backups. Only a backup ends it. */
+        boolean isContinuedBy(String primary) {
+            return by.equals(primary) && failure.isEmpty();
         }
 
         Json json() {
@@ -58,18 +63,21 @@ record Backups(DataFolders folders, Role role, Etcd etcd, BackRest backRest, Sch
         if (!backRest.isOn() || !role.isPrimary()) {
             return;
         }
-        History history = role.fresh().history();
+        ClusterState state = role.fresh();
+        History history = state.history();
         Outcome last = outcome();
         String order = etcd.get(ORDER).orElse("");
         boolean ordered = !order.equals(last.order);
-        String by = history.id() + " " + folders.node().name() + " "
+        String by = history.id() + " " + state.requirePrimary().timeline() + " "
+                + folders.node().name() + " "
                 + ProcessHandle.current().info().startInstant().orElse(Instant.EPOCH);
         if (!folders.serves(history)
                 || (!ordered && by.equals(last.by) && last.at.plus(CHECK_EVERY).isAfter(clock.now()))) {
             return;
         }
         try {
-            Catalog.Backup newest = backUp(history, ordered, ordered && order.startsWith("full"));
+            Catalog.Backup newest =
+                    backUp(state, ordered || !last.isContinuedBy(by), ordered && order.startsWith("full"));
             etcd.put(
                     OUTCOME,
                     new Outcome(order, by, clock.now(), newest.name(), newest.finished(), "")
@@ -87,23 +95,27 @@ record Backups(DataFolders folders, Role role, Etcd etcd, BackRest backRest, Sch
         }
     }
 
-    private Catalog.Backup backUp(History history, boolean ordered, boolean full) {
+    private Catalog.Backup backUp(ClusterState state, boolean needed, boolean full) {
+        History history = state.history();
         String service = folders.node().service();
         Predicate<Catalog.Backup> own = one -> one.history().equals(history);
         Catalog before = backRest.catalog(service);
         Optional<Catalog.Backup> recent =
-                before.last(own).filter(one -> !ordered && !schedule.isDue(one.started(), clock.now()));
+                before.last(own).filter(one -> !needed && !schedule.isDue(one.started(), clock.now()));
         if (recent.isPresent()) {
             return recent.get();
         }
         backRest.run(service, history.id(), folders.of(history), "stanza-create");
+        sql.atPrimary(state, Sql.COMMIT_NOW);
         backRest.run(
                 service,
                 history.id(),
                 folders.of(history),
                 "backup",
                 full || before.needsFull(history, clock.now()) ? "--type=full" : "--type=diff");
-        return backRest.catalog(service).last(own).orElseThrow();
+        return backRest.catalog(service)
+                .last(own)
+                .orElseThrow(() -> new IllegalStateException("the new backup is not in the location"));
     }
 
     /** The plan {@code backup}. */

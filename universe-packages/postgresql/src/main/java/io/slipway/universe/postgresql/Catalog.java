@@ -22,8 +22,14 @@ record Catalog(List<Backup> backups) {
     private static final DateTimeFormatter TARGET =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSSSSS'+00'").withZone(ZoneOffset.UTC);
 
-    /** Its times are whole seconds. */
-    record Backup(String name, History history, boolean full, Instant started, Instant finished, long bytes) {
+    /**
+     * Its times are whole seconds.
+     *
+     * @param bytes what it has added to the location
+     * @param dataBytes its size after a restore
+     */
+    record Backup(
+            String name, History history, boolean full, Instant started, Instant finished, long bytes, long dataBytes) {
         Json json() {
             return Json.object()
                     .with("backup", name)
@@ -61,7 +67,8 @@ record Catalog(List<Backup> backups) {
                         backup.get("type").text("").equals("full"),
                         Instant.ofEpochSecond(backup.at("timestamp", "start").number(0)),
                         Instant.ofEpochSecond(backup.at("timestamp", "stop").number(0)),
-                        backup.at("info", "repository", "delta").number(0)));
+                        backup.at("info", "repository", "delta").number(0),
+                        backup.at("info", "size").number(0)));
             }
         }
         return new Catalog(
@@ -84,7 +91,9 @@ record Catalog(List<Backup> backups) {
         List<String> given = Stream.of("time", "backup", "history")
                 .filter(values::containsKey)
                 .toList();
-        if (given.size() != 1) {
+        if (given.isEmpty() && values.containsKey("from")) {
+            return new Target(base(any -> true, "of " + values.get("from")), List.of());
+        } else if (given.size() != 1) {
             throw new IllegalArgumentException(
                     "expected one of -p time=2026-03-01T14:30:00Z, -p backup=NAME and -p history=ID");
         }

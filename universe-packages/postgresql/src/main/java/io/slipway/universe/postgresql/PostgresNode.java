@@ -56,8 +56,8 @@ public final class PostgresNode {
         role = new Role(folders, etcd, member, patroni, identity.password(), clock);
         accounts = new Accounts(node, sql, secrets);
         upkeep = new Upkeep(role, etcd, accounts, folders, membership, patroni);
-        backups = new Backups(folders, role, etcd, backRest, Schedule.read(task), clock);
-        restore = new Restore(folders, role, etcd, backRest, sql, upkeep, clock);
+        backups = new Backups(folders, role, etcd, backRest, sql, Schedule.read(task), clock);
+        restore = new Restore(folders, role, etcd, backRest, sql, upkeep, cluster, clock);
         departure = new Departure(folders, membership, patroni);
         task.throwIfAny();
     }
@@ -84,6 +84,7 @@ public final class PostgresNode {
                 Duty.start("membership", ROUND, membership::keep),
                 Duty.start("role", ROUND, role::follow),
                 Duty.start("upkeep", ROUND, upkeep::round));
+        Duty.start("passwords", Passwords.EVERY, new Passwords(role, upkeep, accounts)::round);
         Duty.start("backups", ROUND, () -> {
             if (upkeep.isReady()) {
                 backups.round();
@@ -98,12 +99,9 @@ public final class PostgresNode {
         Map<String, NodeOperation> all = new HashMap<>(operations());
         all.putAll(questions(problem));
         all.putAll(reports());
-        OperationServer.serve(
-                HealthServer.start(node.self().host(), node.port("health"), problem),
-                environment,
-                node.app(),
-                node.self().index(),
-                all);
+        HealthServer server = HealthServer.start(node.self().host(), node.port("health"), problem);
+        server.serve("/metrics", new Metrics(node, role, accounts.sql(), backups));
+        OperationServer.serve(server, environment, node.app(), node.self().index(), all);
     }
 
     private String progress() {
@@ -172,16 +170,21 @@ public final class PostgresNode {
     private Map<String, NodeOperation> reports() {
         Reports reports = new Reports(role, accounts.sql(), backups, node.diskMb());
         return Map.of(
-                "show-members", (values, progress) -> reports.members(),
-                "show-warnings", (values, progress) -> reports.warnings(),
-                "show-seat", (values, progress) -> membership.report().json().toString(),
+                "show-members",
+                (values, progress) -> reports.members(),
+                "show-warnings",
+                (values, progress) -> reports.warnings(),
+                "show-seat",
+                (values, progress) -> membership.report().json().toString(),
+                "show-client",
+                (values, progress) -> accounts.client(role.fresh(), values).toString(),
                 "show-users",
-                        (values, progress) -> Reports.list(
-                                "users", accounts.users(role.fresh()).stream().map(Accounts.User::json)),
+                (values, progress) -> Reports.list(
+                        "users", accounts.users(role.fresh()).stream().map(Accounts.User::json)),
                 "show-backups",
-                        (values, progress) -> Reports.list(
-                                "backups",
-                                backups.backRest().catalog(node.service()).backups().stream()
-                                        .map(Catalog.Backup::json)));
+                (values, progress) -> Reports.list(
+                        "backups",
+                        backups.backRest().catalog(node.service()).backups().stream()
+                                .map(Catalog.Backup::json)));
     }
 }

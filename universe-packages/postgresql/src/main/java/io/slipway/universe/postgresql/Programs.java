@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -25,6 +26,14 @@ import org.jspecify.annotations.Nullable;
 final class Programs {
     private static final int NEWEST = 40;
     private static final int OLDEST = 14;
+
+    /** Patroni's packages do not require these. With pyOpenSSL, it needs idna for a host's name in a certificate. */
+    private static final String MODULES = """
+            import os
+            from importlib.util import find_spec as has
+            if not has('etcd'): print('etcd')
+            if os.getenv('HOST', '').strip('0123456789.') and has('OpenSSL') and not has('idna'): print('idna')
+            """;
 
     private final Map<String, String> environment;
     private final List<Path> own;
@@ -54,7 +63,7 @@ final class Programs {
     void requireAll(boolean backups) {
         Map<String, String> missing = new TreeMap<>(Map.of(
                 "patroni",
-                "patroni python3-etcd",
+                "patroni python3-etcd python3-idna",
                 "etcd",
                 "etcd-server",
                 "openssl",
@@ -64,7 +73,11 @@ final class Programs {
         if (backups) {
             missing.put("pgbackrest", "pgbackrest");
         }
-        missing.keySet().removeIf(name -> path.stream().anyMatch(folder -> Files.isExecutable(folder.resolve(name))));
+        missing.keySet().removeIf(name -> find(name).isPresent());
+        find("patroni")
+                .map(this::missingModules)
+                .orElse(List.of())
+                .forEach(module -> missing.put("Python's module " + module, "python3-" + module));
         if (servers().findAny().isEmpty()) {
             missing.put("postgres " + OLDEST + " or later", "postgresql");
         }
@@ -72,6 +85,24 @@ final class Programs {
             throw new IllegalStateException("missing programs: " + String.join(", ", missing.keySet())
                     + ". Run 'apt-get install " + String.join(" ", missing.values())
                     + "' on the agents, or set the option node.programs or node.image");
+        }
+    }
+
+    private Optional<Path> find(String name) {
+        return path.stream()
+                .map(folder -> folder.resolve(name))
+                .filter(Files::isExecutable)
+                .findFirst();
+    }
+
+    private List<String> missingModules(Path patroni) {
+        try (Stream<String> lines = Files.lines(patroni, StandardCharsets.ISO_8859_1)) {
+            String first = lines.findFirst().orElse("");
+            return first.matches("#! ?/\\S*python[0-9.]*")
+                    ? run(first.substring(2).strip(), "-c", MODULES).lines().toList()
+                    : List.of();
+        } catch (IOException e) {
+            throw new IllegalStateException("cannot read " + patroni + ": " + e.getMessage(), e);
         }
     }
 

@@ -9,9 +9,13 @@ import java.util.stream.Stream;
 record Reports(Role role, Sql sql, Backups backups, int diskMb) {
     private static final String WARNINGS = """
             SELECT 'WAL is not archived, and fills the disk; the log of the primary says why' FROM pg_stat_archiver
-              WHERE current_setting('archive_mode') = 'on' AND last_failed_time > coalesce(last_archived_time, '-infinity');
+              WHERE current_setting('archive_mode') = 'on'
+              AND last_failed_time > coalesce(last_archived_time, '-infinity');
             SELECT 'the slot ' || slot_name || ' has lost WAL; drop it, and let its reader take a new snapshot'
               FROM pg_replication_slots WHERE slot_type = 'logical' AND wal_status = 'lost';
+            SELECT 'the slot ' || slot_name || ' will soon lose WAL; start its reader, or empty postgresql.capture'
+              FROM pg_replication_slots WHERE slot_type = 'logical'
+              AND safe_wal_size < pg_size_bytes(current_setting('max_slot_wal_keep_size')) / 2;
             SELECT 'data and WAL take ' || mb || ' of ' || :disk || ' MB; raise node.disk'
               FROM (SELECT round((sum(pg_database_size(oid))
               + (SELECT sum(size) FROM pg_ls_waldir())) / 1048576) mb FROM pg_database) used WHERE mb > 0.9 * :disk;

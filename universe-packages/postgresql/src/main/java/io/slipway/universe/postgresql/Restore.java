@@ -1,5 +1,7 @@
 package io.slipway.universe.postgresql;
 
+import io.slipway.client.ClientException;
+import io.slipway.client.SlipwayClient;
 import io.slipway.runtime.time.Clock;
 import io.slipway.runtime.time.Retry;
 import io.slipway.universe.discovery.operation.NodeOperation;
@@ -20,9 +22,18 @@ import java.util.stream.Stream;
  * The plan {@code restore}. It recovers a backup beside the running database, and only then makes that the new {@link
  * History} of all nodes. So one that fails changes nothing.
  */
-record Restore(DataFolders folders, Role role, Etcd etcd, BackRest backRest, Sql sql, Upkeep upkeep, Clock clock) {
+record Restore(
+        DataFolders folders,
+        Role role,
+        Etcd etcd,
+        BackRest backRest,
+        Sql sql,
+        Upkeep upkeep,
+        SlipwayClient cluster,
+        Clock clock) {
     private static final Set<String> VALUES = Set.of("time", "backup", "history", "from", "pod");
     private static final Duration POLL = Duration.ofMillis(500);
+    private static final long WAL_ROOM_MB = 256;
 
     /** Only in the name of a socket. */
     private static final int PORT = 1;
@@ -57,17 +68,26 @@ record Restore(DataFolders folders, Role role, Etcd etcd, BackRest backRest, Sql
                                 .filter(state -> state.history().equals(next))
                                 .isPresent()
                         && upkeep.isReady());
+        Retry.every(POLL).within(clock, Duration.ofMinutes(1)).await(this::isSeenAsHealthy);
         return "restored from the backup " + target.base().name() + "; the data before is the history " + before.id();
     }
 
-    /** A recovery only knows that it has reached a time when it sees a later commit. */
+    /** Commands and virtual IPs only use the node once its next health check has passed. */
+    private boolean isSeenAsHealthy() {
+        NodeSettings node = folders.node();
+        try {
+            return cluster.apps().get(node.app()).tasks().stream()
+                    .anyMatch(task -> task.instanceIndex() == node.self().index()
+                            && task.healthy().orElse(false));
+        } catch (ClientException e) {
+            return false; // the masters elect a leader
+        }
+    }
+
     private void archiveLatest() throws InterruptedException {
         try {
             ClusterState state = role.fresh();
-            String file = sql.atPrimary(
-                            state,
-                            "SET synchronous_commit = local; SELECT pg_logical_emit_message(true, 'slipway', 'restore');"
-                                    + " SELECT pg_walfile_name(pg_switch_wal() - 1);")
+            String file = sql.atPrimary(state, Sql.COMMIT_NOW + " SELECT pg_walfile_name(pg_switch_wal() - 1);")
                     .get(1);
             String waiting = "SELECT name FROM pg_ls_archive_statusdir() WHERE name = " + Sql.text(file + ".ready");
             Retry.every(POLL)
@@ -82,6 +102,9 @@ record Restore(DataFolders folders, Role role, Etcd etcd, BackRest backRest, Sql
             throws IOException, InterruptedException {
         Predicate<String> unfinished = id -> id.compareTo(before.id()) > 0;
         folders.delete(unfinished);
+        requireRoom(
+                target.base().dataBytes(),
+                Files.getFileStore(folders.node().volume()).getUsableSpace());
         Path data = folders.of(next);
         try {
             backRest.run(
@@ -101,6 +124,16 @@ record Restore(DataFolders folders, Role role, Etcd etcd, BackRest backRest, Sql
         } catch (IOException | InterruptedException | RuntimeException e) {
             folders.delete(unfinished);
             throw e;
+        }
+    }
+
+    /** A full disk would stop the running database. */
+    static void requireRoom(long dataBytes, long freeBytes) {
+        long neededMb = (dataBytes >> 20) + WAL_ROOM_MB;
+        if (neededMb > freeBytes >> 20) {
+            throw new IllegalStateException(
+                    "the restore needs " + neededMb + " MB beside the present data, and the disk has "
+                            + (freeBytes >> 20) + " MB free. Make room, or restore into a new service");
         }
     }
 

@@ -14,7 +14,11 @@ record Sql(Programs programs, Path server, Path sockets, String password) {
     /** Statements may contain passwords, so they are never logged. */
     private static final String OPTIONS =
             "-c log_statement=none -c log_min_error_statement=panic -c log_min_duration_statement=-1"
-                    + " -c client_min_messages=error -c statement_timeout=120s -c search_path=pg_catalog";
+                    + " -c client_min_messages=error -c statement_timeout=120s -c search_path=pg_catalog"
+                    + " -c default_transaction_read_only=off -c role=none";
+
+    /** A recovery only knows that it has reached a time when it sees a later commit. Returns one row. */
+    static final String COMMIT_NOW = "SET synchronous_commit = local; SELECT pg_current_xact_id();";
 
     /** Returns the rows, with {@code |} between the columns. */
     List<String> at(String address, String statements) {
@@ -29,7 +33,8 @@ record Sql(Programs programs, Path server, Path sockets, String password) {
                                 address.substring(0, colon),
                                 "-p",
                                 address.substring(colon + 1),
-                                "dbname=postgres user=postgres connect_timeout=10 keepalives_idle=5 keepalives_interval=2"),
+                                "dbname=postgres user=postgres connect_timeout=10"
+                                        + " keepalives_idle=5 keepalives_interval=2"),
                         Map.of("PGPASSWORD", password, "PGOPTIONS", OPTIONS, "PGCLIENTENCODING", "UTF8"),
                         statements)
                 .lines()
