@@ -23,7 +23,7 @@ record Postgres(Slipway slipway, String name) {
     }
 
     void update(String... options) {
-        deploy(Stream.of("package", "update", name), options);
+        deploy(Stream.of("package", "update", "postgresql", "--app-id=" + name), options);
     }
 
     private void deploy(Stream<String> command, String... options) {

@@ -74,8 +74,8 @@ final class BackRest {
 
     void requireOn() {
         if (!isOn()) {
-            throw new IllegalStateException("there is no place for backups. Run: slipway package update "
-                    + node.service() + " --set backup.location=FOLDER");
+            throw new IllegalStateException("there is no place for backups. Run: slipway package update postgresql"
+                    + " --app-id " + node.service() + " --set backup.location=FOLDER");
         }
     }
 
