@@ -19,6 +19,7 @@ public record VipLabel(String target, int port) {
     private static final int PORT_MAX = 65_535;
     private static final int OCTET_MAX = 255;
     private static final Pattern FORM = Pattern.compile("(.+):([0-9]{1,5})");
+    private static final Pattern OWN_NAMES = Pattern.compile(IN_GROUP + ":([0-9]{1,5})");
     private static final Pattern NUMERIC = Pattern.compile("[0-9]+(\\.[0-9]+)+");
     private static final Pattern ADDRESS = Pattern.compile("(0|[1-9][0-9]{0,2})(\\.(0|[1-9][0-9]{0,2})){3}");
 
@@ -40,10 +41,17 @@ public record VipLabel(String target, int port) {
     /** All that a port of a definition asks for: by its labels, and as a mapped port of a container. */
     public static List<String> of(RunSpec spec, PortRequest port) {
         Integer inside = port.containerPort();
+        Stream<String> asked = in(port.labels()).stream().flatMap(value -> named(spec.id(), spec.labels(), value));
         return inside == null || inside == 0 || port.hostPort() == null || spec.usesHostNetwork()
-                ? in(port.labels())
-                : Stream.concat(in(port.labels()).stream(), shortNames(spec.id(), spec.labels(), inside))
+                ? asked.toList()
+                : Stream.concat(asked, shortNames(spec.id(), spec.labels(), inside))
                         .toList();
+    }
+
+    /** The value itself; for {@code group::80}, one for each short name of the app or pod with these labels. */
+    public static Stream<String> named(PathId id, Map<String, String> labels, String value) {
+        Matcher own = OWN_NAMES.matcher(value);
+        return own.matches() ? shortNames(id, labels, Integer.parseInt(own.group(1))) : Stream.of(value);
     }
 
     /** The values that give a port the short names of the app or pod with these labels. */

@@ -1,5 +1,6 @@
 package io.slipway.vips;
 
+import io.slipway.vips.table.Backend;
 import io.slipway.vips.table.Usage;
 import io.slipway.vips.table.Vip;
 import io.slipway.vips.table.VipTable;
@@ -12,6 +13,9 @@ import java.util.Optional;
 public interface DataPath extends AutoCloseable {
     /** Sends new connections to the backends of this table, and leaves open ones alone. Also repairs what was lost. */
     void apply(VipTable table) throws IOException;
+
+    /** Resets the open TCP connections to a backend that gets no new ones. */
+    void disconnect(Vip vip, Backend backend);
 
     /** Where this process connects to reach a virtual IP; empty if it is gone. */
     default Optional<InetSocketAddress> entrance(Vip vip) {

@@ -102,7 +102,9 @@ public final class NodeVips implements AutoCloseable {
         if (config.mode() != Mode.OFF) {
             vips.watch.start(
                     () -> vips.table().orElse(VipTable.EMPTY),
-                    () -> vips.worker.execute(() -> vips.apply(vips.wanted, true)));
+                    () -> vips.worker.execute(() -> vips.apply(vips.wanted, true)),
+                    (vip, backend) -> vips.worker.execute(
+                            () -> Optional.ofNullable(vips.path).ifPresent(path -> path.disconnect(vip, backend))));
         }
         return vips;
     }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the labels of tasks that ask for virtual IPs. Pure. */
@@ -40,7 +41,7 @@ public final class TaskLabels {
             String framework,
             List<Integer> hostPorts,
             @Nullable Boolean healthy) {
-        List<Entry.Port> labels = labels(task, hostPorts);
+        List<Entry.Port> labels = labels(task, framework, hostPorts);
         labels.addAll(shortNames(task, framework));
         if (labels.isEmpty() || (state != TaskState.TASK_RUNNING && state != TaskState.TASK_KILLING)) {
             return Optional.empty();
@@ -87,12 +88,16 @@ public final class TaskLabels {
         return state == TaskState.TASK_KILLING ? Backend.State.STOPPING : Backend.State.READY;
     }
 
-    private static List<Entry.Port> labels(TaskInfo task, List<Integer> hostPorts) {
+    private static List<Entry.Port> labels(TaskInfo task, String framework, List<Integer> hostPorts) {
         List<Entry.Port> found = new ArrayList<>();
         DiscoveryInfo discovery = task.discovery();
         for (DiscoveryInfo.Port port : discovery == null ? List.<DiscoveryInfo.Port>of() : discovery.ports()) {
             int number = "container".equals(port.labels().get("network-scope")) ? 0 : port.number();
-            VipLabel.in(port.labels()).forEach(value -> found.add(new Entry.Port(number, value, port.protocol())));
+            VipLabel.in(port.labels()).stream()
+                    .flatMap(value -> app(task, framework)
+                            .map(id -> VipLabel.named(id, task.labels(), value))
+                            .orElseGet(() -> Stream.of(value)))
+                    .forEach(value -> found.add(new Entry.Port(number, value, port.protocol())));
         }
         task.labels().forEach((key, value) -> {
             Matcher name = OLD_NAME.matcher(key);

@@ -13,8 +13,11 @@ import io.slipway.runtime.text.ShortNames;
 import io.slipway.topology.names.TaskLabels;
 import io.slipway.vips.table.Backend;
 import io.slipway.vips.table.Claim;
+import io.slipway.vips.table.Vip;
+import io.slipway.vips.table.VipTable;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -72,7 +75,13 @@ final class Claims {
 
     /** The task's port whose label {@value #GATE} has the port of this virtual IP; 0 if there is none. */
     private static int gate(@Nullable AppEndpoints app, Endpoint task, String vip) {
-        List<PortRequest> ports = app == null ? List.of() : app.app().portRequests();
+        if (app == null || app.definitions(Claims::hasGate).isEmpty()) {
+            return 0;
+        }
+        List<PortRequest> ports = app.versions().stream()
+                .filter(version -> version.endpoints().contains(task))
+                .flatMap(version -> version.app().portRequests().stream())
+                .toList();
         for (int i = 0; i < Math.min(ports.size(), task.ports().size()); i++) {
             String guarded = ports.get(i).labels().get(GATE);
             if (guarded != null && vip.strip().endsWith(":" + guarded)) {
@@ -80,6 +89,37 @@ final class Claims {
             }
         }
         return 0;
+    }
+
+    private static boolean hasGate(RunSpec app) {
+        return app.portRequests().stream().anyMatch(port -> port.labels().containsKey(GATE));
+    }
+
+    /**
+     * The backends with gates that the masters have lost sight of, until they are replaced. A database does not choose
+     * another primary because an agent is down. Only with persistent volumes, where no other task gets the ports.
+     */
+    static Set<Backend> outOfSight(VipTable before, Zone zone, PersistentMap<PathId, AppEndpoints> apps) {
+        Set<Backend> kept = new HashSet<>();
+        Map<String, Long> seen =
+                zone.backends().stream().collect(Collectors.groupingBy(Entry.Backend::app, Collectors.counting()));
+        for (Vip vip : before.vips().values()) {
+            List<Backend> gated = vip.backends().stream()
+                    .filter(one -> one.gate() > 0 && one.state() == Backend.State.READY)
+                    .toList();
+            AppEndpoints app =
+                    gated.isEmpty() || !vip.owner().startsWith("/") ? null : apps.get(PathId.absolute(vip.owner()));
+            if (app != null
+                    && app.app().isResident()
+                    && seen.getOrDefault(vip.owner(), 0L) < app.app().instances()) {
+                gated.stream()
+                        .filter(one -> vip.backends().stream()
+                                .noneMatch(other -> other.place().equals(one.place())
+                                        && !other.task().equals(one.task())))
+                        .forEach(kept::add);
+            }
+        }
+        return kept;
     }
 
     /** So an app keeps its virtual IP while no task runs. */

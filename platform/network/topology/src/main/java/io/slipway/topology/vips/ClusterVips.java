@@ -121,11 +121,13 @@ public final class ClusterVips {
         VipTable before = changes.table().or(vips::table).orElse(VipTable.EMPTY);
         Set<String> nodes = addresses(input.zone(), input.zone().agents());
         nodes.addAll(addresses(input.zone(), input.zone().masters()));
+        Set<Backend> outOfSight = Claims.outOfSight(before, input.zone(), input.apps());
         VipTable next = planner.plan(
                 before,
                 Claims.of(input.zone(), input.apps(), stopping(before, input.draining())),
                 nodes,
-                backend -> !complete && !input.heard().contains(backend.ip()));
+                backend -> outOfSight.contains(backend)
+                        || (!complete && !input.heard().contains(backend.ip())));
         next = new VipTable(
                 next.vips(),
                 Stream.concat(

@@ -3,6 +3,8 @@ package io.slipway.topology.names;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.dns.names.Entry;
+import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.VipLabel;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.CommandInfo;
 import io.slipway.mesosapi.DiscoveryInfo;
@@ -66,5 +68,17 @@ class TaskLabelsTest {
         assertThat(read("marathon", TaskState.TASK_KILLING, Map.of(), port).map(Entry.Backend::state))
                 .contains("STOPPING");
         assertThat(read("marathon", TaskState.TASK_UNREACHABLE, Map.of(), port)).isEmpty();
+    }
+
+    @Test
+    void aShortNameThatIsLeftOutIsTheAppsOwnIfItHasOne() {
+        DiscoveryInfo.Port port = new DiscoveryInfo.Port(31_000, "", "tcp", Map.of("VIP_0", "group::80"));
+
+        assertThat(read("marathon", TaskState.TASK_RUNNING, Map.of(), port)
+                        .orElseThrow()
+                        .labels())
+                .containsExactly(new Entry.Port(31_000, "group:cart:80", "tcp"));
+        assertThat(VipLabel.named(PathId.absolute("/cart"), Map.of(), "group::80"))
+                .isEmpty();
     }
 }

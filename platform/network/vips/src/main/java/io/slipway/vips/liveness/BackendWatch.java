@@ -2,10 +2,13 @@ package io.slipway.vips.liveness;
 
 import io.slipway.runtime.loop.Daemons;
 import io.slipway.runtime.time.Clock;
+import io.slipway.vips.table.Backend;
+import io.slipway.vips.table.Vip;
 import io.slipway.vips.table.VipTable;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,12 +29,15 @@ public final class BackendWatch implements AutoCloseable {
         this.gates = new Gates(new Handshakes(clock)::with);
     }
 
-    /** @param changed called on its thread when {@link #dead} or a gate has changed */
-    public void start(Supplier<VipTable> table, Runnable changed) {
-        Daemons.start("vip-backends", () -> watch(table, changed));
+    /**
+     * @param changed called on its thread when {@link #dead} or a gate has changed
+     * @param vanished called there when the gate of a backend has been silent for some seconds
+     */
+    public void start(Supplier<VipTable> table, Runnable changed, BiConsumer<Vip, Backend> vanished) {
+        Daemons.start("vip-backends", () -> watch(table, changed, vanished));
     }
 
-    private void watch(Supplier<VipTable> table, Runnable changed) {
+    private void watch(Supplier<VipTable> table, Runnable changed, BiConsumer<Vip, Backend> vanished) {
         Liveness liveness = new Liveness(new Handshakes(clock)::with);
         try {
             long next = clock.nanoTime();
@@ -42,6 +48,11 @@ public final class BackendWatch implements AutoCloseable {
                     dead = liveness.round(table.get());
                     if ((gates.round(table.get()) || !dead.equals(before)) && closed.getCount() > 0) {
                         changed.run();
+                    }
+                    for (Vip vip : table.get().vips().values()) {
+                        vip.backends().stream()
+                                .filter(gates::hasJustVanished)
+                                .forEach(one -> vanished.accept(vip, one));
                     }
                 } catch (RuntimeException e) {
                     LOG.warn("cannot check the backends of virtual IPs; retrying: {}", e.toString());

@@ -15,6 +15,9 @@ import java.util.stream.Collectors;
  * it also counts if no other backend is left. Thread-safe.
  */
 final class Gates {
+    static final int SILENT_ROUNDS = 5;
+
+    private final Map<Target, Integer> silence = new ConcurrentHashMap<>();
     private final Function<Collection<Target>, Map<Target, Answer>> network;
     private final Map<Target, Boolean> open = new ConcurrentHashMap<>();
 
@@ -26,6 +29,7 @@ final class Gates {
     boolean round(VipTable table) {
         Set<Target> all = of(table);
         open.keySet().retainAll(all);
+        silence.keySet().retainAll(all);
         Map<Target, Answer> answers = new HashMap<>(network.apply(all));
         // One lost packet closes no gate.
         answers.putAll(network.apply(all.stream()
@@ -33,7 +37,14 @@ final class Gates {
                 .toList()));
         Map<Target, Boolean> before = Map.copyOf(open);
         answers.forEach((gate, answer) -> open.put(gate, answer == Answer.ACCEPTED));
+        answers.forEach(
+                (gate, answer) -> silence.put(gate, answer == Answer.NONE ? silence.getOrDefault(gate, 0) + 1 : 0));
         return !open.equals(before);
+    }
+
+    /** Whether the last round has given up its machine, which cannot tell its clients to go elsewhere. */
+    boolean hasJustVanished(Backend backend) {
+        return backend.gate() > 0 && silence.getOrDefault(gateOf(backend), 0) == SILENT_ROUNDS;
     }
 
     /** The table in which only backends with open gates serve. New gates are asked at once, which blocks. */
@@ -49,8 +60,7 @@ final class Gates {
     private static Set<Target> of(VipTable table) {
         return table.vips().values().stream()
                 .flatMap(vip -> vip.backends().stream())
-                .filter(backend -> backend.gate() > 0
-                        && (backend.state() == Backend.State.READY || backend.state() == Backend.State.STOPPING))
+                .filter(backend -> backend.gate() > 0)
                 .map(Gates::gateOf)
                 .collect(Collectors.toSet());
     }

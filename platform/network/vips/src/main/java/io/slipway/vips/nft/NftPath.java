@@ -86,6 +86,16 @@ public final class NftPath implements DataPath {
         }
     }
 
+    /** The next packet of each client is then refused, by this node or by another backend. */
+    @Override
+    public void disconnect(Vip vip, Backend backend) {
+        try {
+            deleteFlows(vip, backend.ip(), backend.port());
+        } catch (IOException e) {
+            LOG.debug("no connection to {} was ended", backend.place(), e);
+        }
+    }
+
     private void deleteFlows(Vip vip, String ip, int port, String... filter) throws IOException {
         List<String> command = new ArrayList<>(List.of("conntrack", "-D", "-p", vip.protocol()));
         command.addAll(List.of("--orig-dst", vip.address(), "--orig-port-dst", String.valueOf(vip.port())));

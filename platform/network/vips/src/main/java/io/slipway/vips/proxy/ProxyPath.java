@@ -2,6 +2,7 @@ package io.slipway.vips.proxy;
 
 import io.slipway.runtime.time.Clock;
 import io.slipway.vips.DataPath;
+import io.slipway.vips.table.Backend;
 import io.slipway.vips.table.Usage;
 import io.slipway.vips.table.Vip;
 import io.slipway.vips.table.VipTable;
@@ -73,6 +74,12 @@ public final class ProxyPath implements DataPath {
         wanted.keySet().removeAll(ports.keySet());
         wanted.values().forEach(vip -> listen(vip).ifPresent(found::add));
         return found;
+    }
+
+    @Override
+    public void disconnect(Vip vip, Backend backend) {
+        channels.call(
+                () -> Optional.ofNullable(rotations.get(vip.key())).map(rotation -> rotation.disconnect(backend)));
     }
 
     /** Returns the problem, if there is one. */

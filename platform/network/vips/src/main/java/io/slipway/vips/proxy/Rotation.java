@@ -23,6 +23,7 @@ final class Rotation {
         private final InetSocketAddress address;
         private long open;
         private long total;
+        private long endedUpTo;
         private int weight;
 
         /** Grows by its weight with each connection, and falls when it gets one. */
@@ -39,6 +40,15 @@ final class Rotation {
         void opened() {
             open++;
             total++;
+        }
+
+        /** The number of the connection that was opened last. */
+        long last() {
+            return total;
+        }
+
+        boolean hasEnded(long connection) {
+            return connection <= endedUpTo;
         }
 
         void closed() {
@@ -78,6 +88,15 @@ final class Rotation {
             best.credit -= sum;
         }
         return best;
+    }
+
+    /** Its present connections end at their next tick. False if it is unknown. */
+    boolean disconnect(Backend backend) {
+        Target target = all.get(backend.place());
+        if (target != null) {
+            target.endedUpTo = target.total;
+        }
+        return target != null;
     }
 
     boolean serves(Target target) {

@@ -26,6 +26,7 @@ final class TcpRelay implements Channels.Handler {
     private final List<Rotation.Target> tried = new ArrayList<>(1);
     private @Nullable Side backend;
     private long begunNanos;
+    private long number;
     private boolean connected;
     private boolean closed;
 
@@ -111,6 +112,7 @@ final class TcpRelay implements Channels.Handler {
             side.await(client);
             connected = true;
             tried.get(tried.size() - 1).opened();
+            number = tried.get(tried.size() - 1).last();
         }
     }
 
@@ -149,6 +151,8 @@ final class TcpRelay implements Channels.Handler {
     public void tick(long nanos) {
         if (!connected && !closed && nanos - begunNanos > CONNECT_NANOS) {
             connect();
+        } else if (connected && tried.get(tried.size() - 1).hasEnded(number)) {
+            close();
         }
     }
 

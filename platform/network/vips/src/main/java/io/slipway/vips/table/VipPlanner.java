@@ -171,12 +171,11 @@ public record VipPlanner(List<String> networks, UnaryOperator<String> dnsName) {
             Bid winner = Objects.requireNonNull(bids.remove(owner));
             bids.forEach((other, bid) -> problems.add(new VipTable.Problem(
                     other, bid.label(), bid.vip().key() + " belongs to " + owner + "; choose another name or port")));
-            Set<String> wereReady = old == null
-                    ? Set.of()
+            Map<String, Integer> wereReady = old == null
+                    ? Map.of()
                     : old.backends().stream()
                             .filter(backend -> backend.state() == Backend.State.READY)
-                            .map(Backend::task)
-                            .collect(Collectors.toSet());
+                            .collect(Collectors.toMap(Backend::task, Backend::gate, Math::max));
             return winner.vip()
                     .with(winner.backends().values().stream()
                             .map(backend -> remembered(backend, wereReady))
@@ -185,10 +184,11 @@ public record VipPlanner(List<String> networks, UnaryOperator<String> dnsName) {
         }
     }
 
-    /** A new leader has no results of checks at first. */
-    private static Backend remembered(Backend backend, Set<String> wereReady) {
-        return backend.state() == Backend.State.UNCHECKED && wereReady.contains(backend.task())
-                ? backend.in(Backend.State.READY)
+    /** A new leader has no results of checks at first, and may not know the gates yet. */
+    private static Backend remembered(Backend backend, Map<String, Integer> gatesOfReady) {
+        Integer gate = gatesOfReady.get(backend.task());
+        return backend.state() == Backend.State.UNCHECKED && gate != null
+                ? new Backend(backend.task(), backend.ip(), backend.port(), Backend.State.READY, backend.weight(), gate)
                 : backend;
     }
 

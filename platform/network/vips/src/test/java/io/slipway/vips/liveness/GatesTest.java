@@ -60,4 +60,15 @@ class GatesTest {
 
         assertThat(gates.round(TABLE)).isFalse();
     }
+
+    @Test
+    void onlyLongSilenceEndsConnectionsAndOnlyOnce() {
+        answer = target -> target.port() == 1 ? Answer.NONE : Answer.REFUSED;
+        for (int round = 1; round <= 2 * Gates.SILENT_ROUNDS; round++) {
+            gates.round(TABLE);
+
+            assertThat(VIP.backends().stream().filter(gates::hasJustVanished).map(Backend::task))
+                    .isEqualTo(round == Gates.SILENT_ROUNDS ? List.of("a") : List.of());
+        }
+    }
 }

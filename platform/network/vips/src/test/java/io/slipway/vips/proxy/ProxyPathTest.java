@@ -153,4 +153,24 @@ class ProxyPathTest {
         client.receive(back);
         assertThat(Arrays.copyOf(back.getData(), back.getLength())).containsExactly(1, 2, 3);
     }
+
+    @Test
+    void resetsOnlyTheConnectionsOfABackendThatHasVanished() throws IOException {
+        VipTable table = TestTables.of("tcp", port, one.getLocalPort(), two.getLocalPort());
+        proxy.apply(table);
+        try (Socket first = new Socket(LOOPBACK, port);
+                Socket atOne = one.accept();
+                Socket second = new Socket(LOOPBACK, port);
+                Socket atTwo = two.accept()) {
+            assertJoined(first, atOne);
+            first.setSoTimeout(60_000);
+
+            table.vips()
+                    .values()
+                    .forEach(vip -> proxy.disconnect(vip, vip.backends().get(0)));
+
+            assertThatThrownBy(() -> first.getInputStream().read()).isInstanceOf(SocketException.class);
+            assertJoined(second, atTwo);
+        }
+    }
 }

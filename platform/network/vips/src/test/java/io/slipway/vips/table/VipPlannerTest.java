@@ -169,4 +169,14 @@ class VipPlannerTest {
                 .hasToString(
                         "{\"vip\":\"a.marathon.l4lb.thisdcos.directory:1\",\"protocol\":\"tcp\",\"backend\":[{\"ip\":\"10.0.0.1\",\"port\":1}]}");
     }
+
+    @Test
+    void aNewLeaderKeepsTheGateOfABackendThatItTakesForReady() {
+        Backend gated = new Backend("t1", "10.0.0.1", 1, Backend.State.READY, 100, 2);
+        VipTable before = plan(VipTable.EMPTY, new Claim("/web", "marathon", "/web:80", "tcp", gated));
+
+        VipTable after = plan(before, claim("/web", "/web:80", 1, Backend.State.UNCHECKED));
+
+        assertThat(after.vips().get(WEB).serving()).extracting(Backend::gate).containsExactly(2);
+    }
 }
