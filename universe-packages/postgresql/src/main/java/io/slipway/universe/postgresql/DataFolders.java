@@ -36,13 +36,26 @@ record DataFolders(NodeSettings node, Programs programs) {
 
     /** Whether a server accepts connections, found as {@code pg_ctl} does. */
     boolean serves(History history) {
+        List<String> lines = lockFile(history);
+        return lines.size() > STATUS_LINE && lines.get(STATUS_LINE).startsWith("ready");
+    }
+
+    boolean runs(History history) {
+        return !lockFile(history).isEmpty();
+    }
+
+    /** Empty without a server. After a power cut the file is still there, and another program may have its pid. */
+    private List<String> lockFile(History history) {
         try {
             List<String> lines = Files.readAllLines(of(history).resolve("postmaster.pid"));
-            return lines.size() > STATUS_LINE
-                    && lines.get(STATUS_LINE).startsWith("ready")
-                    && ProcessHandle.of(Long.parseLong(lines.get(0))).isPresent();
+            boolean alive = lines.stream()
+                    .limit(1)
+                    .filter(pid -> pid.matches("[0-9]+"))
+                    .flatMap(pid -> ProcessHandle.of(Long.parseLong(pid)).stream())
+                    .anyMatch(server -> server.info().command().orElse("").matches(".*/postgres[^/]*"));
+            return alive ? lines : List.of();
         } catch (IOException e) {
-            return false;
+            return List.of();
         }
     }
 

@@ -2,6 +2,7 @@ package io.slipway.universe.postgresql;
 
 import io.slipway.client.json.Json;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,6 +12,9 @@ import java.util.stream.Collectors;
 
 /** A client of one member of etcd, through its JSON gateway. Reads of keys only succeed with a quorum. */
 record Etcd(Calls calls, String address) {
+    /** While etcd changes its leader, it reports that leases never end. */
+    private static final long ENDLESS_SECONDS = 86_400;
+
     /** @param name empty until it has started */
     record Member(String id, String name, String peerUrl, boolean learner) {}
 
@@ -18,6 +22,15 @@ record Etcd(Calls calls, String address) {
     record Members(String cluster, List<Member> all) {
         int voters() {
             return (int) all.stream().filter(member -> !member.learner).count();
+        }
+
+        /** The earlier seats of a node that joins, and abandoned learners, since etcd allows only one. */
+        List<Member> inTheWayOf(String name, String peerUrl, List<String> otherNodes) {
+            return all.stream()
+                    .filter(one -> one.name.equals(name)
+                            || one.peerUrl.equals(peerUrl)
+                            || (one.learner && !otherNodes.contains(one.peerUrl)))
+                    .toList();
         }
 
         Optional<Member> at(String peerUrl) {
@@ -36,6 +49,17 @@ record Etcd(Calls calls, String address) {
     private Map<String, String> range(Json request) {
         return call("kv/range", request).get("kvs").items().stream()
                 .collect(Collectors.toMap(pair -> decode(pair.get("key")), pair -> decode(pair.get("value"))));
+    }
+
+    /** What is left of the lease of a key, rounded down; empty unless it has this value. */
+    Optional<Duration> timeToLive(String key, String value) {
+        return call("kv/range", Json.object().with("key", encode(key))).get("kvs").items().stream()
+                .filter(pair -> decode(pair.get("value")).equals(value))
+                .findFirst()
+                .map(pair -> call("lease/timetolive", Json.object().with("ID", pair.get("lease"))))
+                .map(lease -> Long.parseLong(lease.get("TTL").text("0")))
+                .filter(seconds -> seconds < ENDLESS_SECONDS)
+                .map(Duration::ofSeconds);
     }
 
     void put(String key, String value) {

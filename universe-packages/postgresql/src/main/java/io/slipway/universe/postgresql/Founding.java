@@ -4,6 +4,7 @@ import io.slipway.client.json.Json;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Decides which node starts a new etcd when none has a quorum: at the first start, and when most nodes have new
@@ -67,5 +68,13 @@ final class Founding {
                             + NodeSettings.nameOf(best.index));
         }
         return best.index == self ? Optional.empty() : Optional.of(NodeSettings.nameOf(best.index) + " starts first");
+    }
+
+    /**
+     * Whether others may join an etcd with these keys. Until its founder has been the primary, Patroni could promote a
+     * node that starts faster and has older data.
+     */
+    static boolean isComplete(Set<String> keys) {
+        return keys.stream().anyMatch(key -> key.matches("/service/\\w+/(leader|status)"));
     }
 }

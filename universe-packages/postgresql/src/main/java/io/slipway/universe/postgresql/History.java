@@ -7,8 +7,8 @@ import java.time.format.DateTimeFormatter;
 
 /**
  * The life of the data from its creation or a restore until the next restore. Each history has its own folder on the
- * nodes, its own scope in Patroni and its own stanza in pgBackRest. So a restore is prepared beside the running database,
- * takes effect by one write to etcd, and never mixes its WAL with that of an earlier attempt.
+ * nodes, its own scope in Patroni and its own stanza in pgBackRest. So a restore is prepared beside the running
+ * database, takes effect by one write to etcd, and never mixes its WAL with that of an earlier attempt.
  *
  * @param id the time of its beginning; later ones sort higher
  * @param version the major version of PostgreSQL

@@ -87,10 +87,10 @@ final class Membership {
         return node.name() + " becomes the primary, with the data that it has";
     }
 
-    /** @param withHistory whether its founder must have named the data, which no other node may do */
-    private static Optional<Etcd.Members> withQuorum(Etcd etcd, boolean withHistory) {
+    /** @param toJoin whether it must also be {@linkplain Founding#isComplete open to others} */
+    private static Optional<Etcd.Members> withQuorum(Etcd etcd, boolean toJoin) {
         try {
-            return etcd.get(History.KEY).isPresent() || !withHistory ? Optional.of(etcd.members()) : Optional.empty();
+            return Founding.isComplete(etcd.all().keySet()) || !toJoin ? Optional.of(etcd.members()) : Optional.empty();
         } catch (IllegalStateException e) {
             return Optional.empty();
         }
@@ -105,11 +105,7 @@ final class Membership {
         }
         server.erase();
         List<String> present = others(app).stream().map(EtcdServer::peerUrl).toList();
-        members.all().stream()
-                .filter(one -> one.name().equals(node.name())
-                        || one.peerUrl().equals(url)
-                        || (one.learner() && !present.contains(one.peerUrl())))
-                .forEach(peer::remove);
+        members.inTheWayOf(node.name(), url, present).forEach(peer::remove);
         server.join(peer.addLearner(url));
     }
 

@@ -7,11 +7,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** This node's Patroni, which starts, promotes and demotes PostgreSQL. Thread-safe. */
 final class Patroni {
     private static final Duration STOP_LIMIT = Duration.ofMinutes(2);
+
+    /** One that stays away from a working etcd for so long hangs. */
+    private static final int SILENT_ROUNDS_MAX = 60;
 
     private final NodeSettings node;
     private final Programs programs;
@@ -20,9 +24,10 @@ final class Patroni {
     private final Sql sql;
     private final BackRest backRest;
 
-    private @Nullable Process process;
+    private volatile @Nullable Process process;
     private @Nullable History history;
     private boolean held;
+    private int silentRounds;
 
     Patroni(DataFolders folders, Etcd etcd, Sql sql, BackRest backRest) {
         this.node = folders.node();
@@ -52,9 +57,16 @@ final class Patroni {
     /** Runs it for the present history. */
     synchronized void follow(ClusterState state) throws IOException {
         History wanted = state.history();
-        if (held || (wanted.equals(history) && process != null && process.isAlive())) {
+        silentRounds = state.members().containsKey(node.name()) ? 0 : silentRounds + 1;
+        Process running = process;
+        if (held
+                || (wanted.equals(history)
+                        && running != null
+                        && running.isAlive()
+                        && silentRounds < SILENT_ROUNDS_MAX)) {
             return;
         }
+        silentRounds = 0;
         stop(Duration.ofSeconds(node.leaseSeconds()));
         if (state.earlierLeader()) {
             throw new IllegalStateException("waiting until the primary from before the restore has stopped");
@@ -95,14 +107,26 @@ final class Patroni {
         process = null;
         History last = history;
         history = null;
-        if (last != null && Files.exists(folders.of(last).resolve("postmaster.pid"))) {
+        if (last != null) {
+            stopServer(last);
+        }
+    }
+
+    /** Ends it and its server at once, also while another thread waits for them. It is started again. */
+    void kill(History served) {
+        Optional.ofNullable(process).ifPresent(Process::destroyForcibly);
+        stopServer(served);
+    }
+
+    private void stopServer(History served) {
+        if (folders.runs(served)) {
             programs.run(
-                    programs.server(last.version()) + "/pg_ctl",
+                    programs.server(served.version()) + "/pg_ctl",
                     "stop",
                     "-m",
                     "immediate",
                     "-D",
-                    folders.of(last).toString());
+                    folders.of(served).toString());
         }
     }
 

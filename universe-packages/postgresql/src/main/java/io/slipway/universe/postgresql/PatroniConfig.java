@@ -33,7 +33,7 @@ final class PatroniConfig {
                 "max_wal_size", Math.min(16_384, node.diskMb() / 4) + "MB",
                 "max_slot_wal_keep_size", node.diskMb() / 4 + "MB",
                 "wal_level", "logical",
-                "archive_timeout", "60",
+                "wal_retrieve_retry_interval", "1s",
                 "tcp_keepalives_idle", "60"));
         all.putAll(node.parameters());
         return all;
@@ -102,6 +102,7 @@ final class PatroniConfig {
         Json login = Json.object().with("username", "postgres").with("password", password);
         Json parameters = parameters(node, false)
                 .with("unix_socket_directories", places.sockets.toString())
+                .with("archive_timeout", node.parameters().getOrDefault("archive_timeout", archive ? "60" : "0"))
                 .with("archive_mode", archive ? "on" : "off")
                 .with("archive_command", "pgbackrest archive-push %p");
         Json server = listening(node, "sql")

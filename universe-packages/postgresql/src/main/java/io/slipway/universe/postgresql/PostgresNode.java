@@ -80,6 +80,7 @@ public final class PostgresNode {
         patroni.checkParameters();
         Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "stop"));
         GracefulShutdown.onSigterm(environment, node.app(), node.self().index(), departure);
+        Duty.start("watchdog", ROUND.dividedBy(4), role::guard);
         List<Duty> duties = List.of(
                 Duty.start("membership", ROUND, membership::keep),
                 Duty.start("role", ROUND, role::follow),

@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows etcd: runs Patroni, and opens the gates of the role that Patroni has given this node. It is also Patroni's
- * watchdog, which is a device that tasks do not have. One thread calls {@link #follow}.
+ * Follows etcd: runs Patroni, and opens the gates of the role that Patroni has given this node.
+ * One thread calls {@link #follow}.
  */
 final class Role {
     private final NodeSettings node;
@@ -23,11 +23,11 @@ final class Role {
     private final Clock clock;
     private final Gate writes;
     private final Gate reads;
+    private final Watchdog watchdog;
 
     private volatile @Nullable ClusterState state;
     private volatile long seenAt;
     private volatile boolean primary;
-    private @Nullable History leading;
     private String shellAt = "";
 
     Role(DataFolders folders, Etcd etcd, EtcdServer member, Patroni patroni, String password, Clock clock) {
@@ -38,6 +38,7 @@ final class Role {
         this.patroni = patroni;
         this.password = password;
         this.clock = clock;
+        this.watchdog = new Watchdog(clock::nanoTime);
         this.writes = new Gate(node, "writes");
         this.reads = new Gate(node, "reads");
     }
@@ -99,7 +100,24 @@ final class Role {
         }
         seenAt = askedAt;
         state = now;
+        if (voters() > 1 && now.leader().equals(node.name())) {
+            long before = clock.nanoTime();
+            History history = now.history();
+            etcd.timeToLive(history.key("leader"), node.name())
+                    .ifPresent(left -> watchdog.renew(history, before, left));
+        } else if (voters() == 1 || !isWritable(now.history())) {
+            watchdog.disarm();
+        }
         return now;
+    }
+
+    /** Stops a primary whose lease ends. For a thread of its own, which never waits for etcd. */
+    void guard() {
+        watchdog.expired().filter(this::isWritable).ifPresent(history -> {
+            System.err.println(clock.now() + " the lease ends, and Patroni has not demoted the primary: stopping both");
+            patroni.kill(history);
+            watchdog.disarm();
+        });
     }
 
     private void route() throws IOException {
@@ -112,16 +130,6 @@ final class Role {
         if (was != primary) {
             System.err.println(
                     clock.now() + " " + node.name() + (primary ? " is the primary" : " is no longer the primary"));
-        }
-        History led = leading;
-        leading = now != null && leads ? now.history() : null;
-        if (led != null
-                && !leads
-                && voters() > 1
-                && isWritable(led)
-                && (now == null || now.history().equals(led))) {
-            System.err.println("the lease has ended, and Patroni has not demoted the primary: stopping both");
-            patroni.stop(Duration.ZERO);
         }
         if (now != null) {
             pointShell(now.primary().map(ClusterState.Member::address).orElse(node.address("sql")));
