@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -131,10 +130,17 @@ class PostgresFailoverSystemTest {
         ProcessHandle server = process(primary.host(), "--cluster_name=");
         Instant begin = Instant.now();
 
-        Commands.run("kill", "-" + signal, String.valueOf(process(primary.host(), program).pid()));
+        Commands.run(
+                "kill",
+                "-" + signal,
+                String.valueOf(process(primary.host(), program).pid()));
 
-        hosts.await("the end of the server without " + program, () -> !server.isAlive()
-                || hosts.commits().anyMatch(one -> one.at().isAfter(begin) && !one.server().equals(primary.ip())));
+        hosts.await(
+                "the end of the server without " + program,
+                () -> !server.isAlive()
+                        || hosts.commits()
+                                .anyMatch(one ->
+                                        one.at().isAfter(begin) && !one.server().equals(primary.ip())));
         assertThat(server.isAlive()).isFalse();
         hosts.awaitComplete(3);
     }
