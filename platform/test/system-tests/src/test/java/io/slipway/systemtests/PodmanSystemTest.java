@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.testing.Await;
 import io.slipway.testing.Commands;
+import io.slipway.testing.LongTest;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
 import io.slipway.testing.SystemTest;
@@ -57,7 +58,9 @@ class PodmanSystemTest {
                 cgroup_manager = "cgroupfs"
                 events_logger = "file"
                 runtime = "runc"
-                """);
+            [network]
+            network_config_dir = "/run/networks"
+            """);
         for (String own : List.of("/run", "/var/lib", "/dev/shm")) {
             host.run("mount", "-t", "tmpfs", "own", own);
         }
@@ -104,6 +107,62 @@ class PodmanSystemTest {
                     useContainers(agent);
                 }
             }
+        }
+    }
+
+    @Test
+    @LongTest(seconds = 30)
+    @Needs(Need.CURL)
+    void containersFindEachOtherOnUp() throws IOException {
+        try (Host laptop = new Host("laptop", folder)) {
+            host = laptop;
+            host.boot();
+            host.run("ip", "link", "set", "lo", "up");
+            startPodman();
+            Path output = folder.resolve("up.out");
+            ProcessBuilder up = new ProcessBuilder(host.inside(List.of(
+                    Slipway.LAUNCHER.toString(),
+                    "up",
+                    "--home",
+                    folder.resolve("home").toString())));
+            up.environment().keySet().removeIf(name -> name.matches("(?i).*_proxy"));
+            up.environment().put("DOCKER_HOST", "unix://" + folder.resolve("podman.sock"));
+            up.redirectErrorStream(true).redirectOutput(output.toFile()).start();
+            Await.until("the cluster", () -> Files.readString(output).contains("is ready"));
+            String app = """
+                {'id':'%s','cpus':0.1,'mem':32,'cmd':'%s','networks':[{'mode':'container/bridge'}],
+                 'container':{'docker':{'image':'%s'},'portMappings':[{'containerPort':80}]}}""";
+            String apps = List.of(
+                            app.formatted("/shop/web", "httpd -f -p 80 -h /www", IMAGE),
+                            app.formatted(
+                                    "/shop/client", "until wget -qO- http://web; do sleep 1; done; sleep 1000", IMAGE))
+                    .toString();
+            host.run(
+                    "curl",
+                    "-fsS",
+                    "--noproxy",
+                    "*",
+                    "-XPUT",
+                    "--json",
+                    apps.replace('\'', '"'),
+                    "127.0.0.1:7070/v2/apps");
+            Slipway.await("the page", SOON, () -> {
+                assertThat(Commands.run("cat", folder + "/home/logs/slipway.log"))
+                        .doesNotContain("cannot start the");
+                return Commands.run(
+                                        "find",
+                                        folder + "/home/agents",
+                                        "-ignore_readdir_race",
+                                        "-name",
+                                        "stdout",
+                                        "-exec",
+                                        "cat",
+                                        "{}",
+                                        "+")
+                                .contains("in the image")
+                        ? true
+                        : null;
+            });
         }
     }
 

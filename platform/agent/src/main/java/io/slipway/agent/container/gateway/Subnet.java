@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The IPv4 network of a gateway and its containers. The first quarter has the engine and the gateway, the second the
+ * The IPv4 network of a gateway and its containers. The first quarter has the engine, the second the gateway and the
  * containers, and the upper half the addresses that stand in for those of the cluster.
  */
 public record Subnet(int base, int bits) {
@@ -37,9 +37,9 @@ public record Subnet(int base, int bits) {
         }
     }
 
-    /** The address of the gateway's name server. */
+    /** The address of the gateway's name server: the last for containers, as Podman refuses any outside their range. */
     public String gateway() {
-        return address(2);
+        return address(size() / 2 - 2);
     }
 
     /** From which the engine gives addresses to containers. */
