@@ -3,6 +3,7 @@ package io.slipway.agent;
 import io.slipway.agent.check.NetworkProber;
 import io.slipway.agent.checkpoint.Checkpoints;
 import io.slipway.agent.cleanup.DiskCleanup;
+import io.slipway.agent.container.Containerizers;
 import io.slipway.agent.container.docker.SharedGateway;
 import io.slipway.agent.container.process.NodeFolders;
 import io.slipway.agent.exec.ExecSessions;
@@ -126,7 +127,11 @@ public final class Agent {
                 tasks,
                 orders,
                 machine,
-                new SandboxCollector(services.sandboxes().root(), config.sandboxMaxAge(), config.sandboxMaxNumber()),
+                new SandboxCollector(
+                        services.sandboxes().root(),
+                        config.sandboxMaxAge(),
+                        config.sandboxMaxNumber(),
+                        services.volumes().files()::delete),
                 logs.outputs()::prune);
         this.connection = new MasterConnection(
                 gateway,
@@ -221,14 +226,16 @@ public final class Agent {
                             jdks.describe(fetcher.java().isPresent() ? jdks.withFetchable(attributes) : attributes)),
                     config.version());
             AgentLogs logs = AgentLogs.of(config, context);
+            Containerizers containerizers =
+                    containers.open(work.name(), logs.outputs(), loop, threads.executor(), names);
             TaskServices services = new TaskServices(
                     loop,
                     threads.retrying(loop),
-                    containers.open(work.name(), logs.outputs(), loop, threads.executor(), names),
+                    containerizers,
                     fetcher,
                     checkpoints,
                     new Sandboxes(config.work()),
-                    Volumes.of(config.work(), config.resources()),
+                    Volumes.of(config.work(), config.resources()).with(containerizers.files()),
                     new SecretFiles(config.work()),
                     jdks,
                     new NetworkProber(threads.executor()),
@@ -239,13 +246,8 @@ public final class Agent {
                     containers.withSearchDomains(environment),
                     new ExecutorPort(checkpoints, context.ids()));
             Agent agent = new Agent(config, gateway, work, threads, services, logs, info);
-            LOG.info(
-                    "agent {} in {} offers {}; {}; {}",
-                    config.hostname(),
-                    config.work(),
-                    resources,
-                    services.containerizers().isolation(),
-                    jdks.describe());
+            String offer = resources + "; " + containerizers.isolation() + "; " + jdks.describe();
+            LOG.info("agent {} in {} offers {}", config.hostname(), config.work(), offer);
             TaskRecovery recovery = new TaskRecovery(services, agent.tasks, agent.events);
             loop.execute(() -> recovery.recover(found, boot, rebooted, agent::open));
             return agent;

@@ -1,5 +1,6 @@
 package io.slipway.agent.container;
 
+import io.slipway.agent.staging.ForeignFiles;
 import io.slipway.mesosapi.Confinement;
 import io.slipway.mesosapi.ContainerId;
 import java.nio.file.Path;
@@ -76,6 +77,11 @@ public interface Containerizer extends AutoCloseable {
 
     /** Its volumes, if processes can use them. */
     default Optional<EngineVolumes> volumes() {
+        return Optional.empty();
+    }
+
+    /** Access to the files of its containers, if the agent itself may lack that. */
+    default Optional<ForeignFiles> files() {
         return Optional.empty();
     }
 

@@ -1,5 +1,6 @@
 package io.slipway.agent.container;
 
+import io.slipway.agent.staging.ForeignFiles;
 import io.slipway.mesosapi.AgentFeature;
 import io.slipway.mesosapi.ContainerId;
 import java.nio.file.Path;
@@ -59,6 +60,14 @@ public final class Containerizers implements AutoCloseable {
     /** The volumes of the agent's engine; empty without one. */
     public Optional<EngineVolumes> volumes() {
         return byKind.values().stream().flatMap(one -> one.volumes().stream()).findFirst();
+    }
+
+    /** Access to what containers have written. */
+    public ForeignFiles files() {
+        return byKind.values().stream()
+                .flatMap(one -> one.files().stream())
+                .findFirst()
+                .orElse(ForeignFiles.NONE);
     }
 
     /** What limits and isolates the containers here, for people. */

@@ -31,12 +31,22 @@ import org.slf4j.LoggerFactory;
  * @param maxAge since the last change of the sandbox or its logs
  * @param maxNumber how many sandboxes of ended tasks are kept
  */
-public record SandboxCollector(Path root, Duration maxAge, int maxNumber) {
+public record SandboxCollector(Path root, Duration maxAge, int maxNumber, Deletion deletion) {
     private static final Logger LOG = LoggerFactory.getLogger(SandboxCollector.class);
     private static final int RUN_DEPTH = 7;
     private static final Duration YOUNG = Duration.ofMinutes(1);
 
     private record Run(Path folder, Instant changed) {}
+
+    /** Deletes a folder with its content. */
+    public interface Deletion {
+        void delete(Path folder) throws IOException;
+    }
+
+    /** With the rights of the agent alone. */
+    public SandboxCollector(Path root, Duration maxAge, int maxNumber) {
+        this(root, maxAge, maxNumber, SandboxCollector::deleteTree);
+    }
 
     /**
      * Deletes what is due.
@@ -106,9 +116,9 @@ public record SandboxCollector(Path root, Duration maxAge, int maxNumber) {
         return newest;
     }
 
-    private static boolean delete(Path run) {
+    private boolean delete(Path run) {
         try {
-            deleteTree(run);
+            deletion.delete(run);
             deleteEmptyParents(run);
             LOG.info("deleted the old sandbox {}", run);
             return true;

@@ -148,6 +148,11 @@ public record Sandboxes(Path work) {
         }
     }
 
+    /** Whether the agent is root. Otherwise all its processes have its own user. */
+    public static boolean canSwitchUsers() {
+        return System.getProperty("user.name").equals("root");
+    }
+
     /** Denies access to all but the agent, whatever a task does with the folders below. */
     public static void keepToAgent(Path folder) throws IOException {
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));

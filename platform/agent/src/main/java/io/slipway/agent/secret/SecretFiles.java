@@ -120,10 +120,11 @@ public record SecretFiles(Path work) {
         Files.setPosixFilePermissions(file, permissions);
     }
 
-    /** Other users can reach their own folders in it, but cannot list it. */
+    /** Processes of other users, if there can be any, can reach their own folders in it, but cannot list it. */
     private void makeRoot() throws IOException {
         Files.createDirectories(root());
-        Files.setPosixFilePermissions(root(), PosixFilePermissions.fromString("rwx--x--x"));
+        Files.setPosixFilePermissions(
+                root(), PosixFilePermissions.fromString(Sandboxes.canSwitchUsers() ? "rwx--x--x" : "rwx------"));
     }
 
     /** Deletes the files of a container, if there are any. */

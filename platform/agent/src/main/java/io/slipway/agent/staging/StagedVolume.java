@@ -23,21 +23,35 @@ public final class StagedVolume implements AutoCloseable {
     /** Held while the folder of a volume is created or exchanged. */
     public static final Object CREATING = new Object();
 
+    /** What {@link #plant} does, with the seed, the volume and their parent. */
+    private static final String PLANT = """
+        find "$0" -mindepth 1 -maxdepth 1 -exec mv -t "$1" {} +
+        if [ "$(stat -c %u "$1")" = "$(stat -c %u "$2")" ]; then
+          chmod --reference="$0" "$1"; chown --reference="$0" "$1"
+        fi
+        rmdir "$0"
+        """;
+
+    private final ForeignFiles files;
     private final Path volume;
     private final Path shelter;
     private final Path content;
 
     /** @param volume its folder, which need not exist */
-    public StagedVolume(Path volume) throws IOException {
+    public StagedVolume(ForeignFiles files, Path volume) throws IOException {
+        this.files = files;
         this.volume = volume;
         this.shelter = Files.createTempDirectory(Files.createDirectories(volume.resolveSibling(STAGING)), "");
         this.content = Files.createDirectory(shelter.resolve("content"));
         Files.setPosixFilePermissions(content, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 
-    /** @param setuid whether programs keep the bits setuid and setgid */
-    public void unpack(InputStream tar, boolean setuid) throws IOException {
-        Tar.unpack(tar, content, setuid);
+    /**
+     * @param forImage whether a container will use it; a process of an agent that is not root must own its files
+     * @param setuid whether programs keep the bits setuid and setgid
+     */
+    public void unpack(InputStream tar, boolean forImage, boolean setuid) throws IOException {
+        Tar.unpack(forImage ? files.asRoot(true).orElse(FileTools.own()) : FileTools.own(), tar, content, setuid);
     }
 
     /** False also for a volume that this agent may not read: a container has then taken it over. */
@@ -53,8 +67,8 @@ public final class StagedVolume implements AutoCloseable {
     public void fill() throws IOException {
         synchronized (CREATING) {
             if (isEmpty(volume)) {
-                Files.move(content, beside(volume, "seed"));
-                finish(volume);
+                files.move(volume.resolveSibling(""), content, beside(volume, "seed"));
+                finish(files, volume);
             }
         }
     }
@@ -65,43 +79,65 @@ public final class StagedVolume implements AutoCloseable {
      * @param aside where the present folder goes
      */
     public void replace(Path aside) throws IOException {
-        Files.move(content, beside(volume, "next"));
+        files.move(volume.resolveSibling(""), content, beside(volume, "next"));
         try {
             Files.move(volume, aside);
         } finally {
-            finish(volume);
+            finish(files, volume);
         }
     }
 
     /** Completes {@link #fill} or {@link #replace}, also after a crash between their steps. */
-    public static void finish(Path volume) throws IOException {
+    public static void finish(ForeignFiles files, Path volume) throws IOException {
         Path next = beside(volume, "next");
         if (Files.exists(next) && Files.exists(volume)) {
-            SandboxCollector.deleteTree(next);
+            files.delete(next);
         } else if (Files.exists(next)) {
             Files.move(next, volume);
         }
         Path seed = beside(volume, "seed");
-        if (!Files.exists(seed)) {
-            return;
+        if (Files.exists(seed)) {
+            Path parent = volume.resolveSibling("");
+            files.change(
+                    () -> plant(seed, volume),
+                    parent,
+                    "sh",
+                    "-ec",
+                    PLANT,
+                    seed.toString(),
+                    volume.toString(),
+                    parent.toString());
         }
+    }
+
+    /** A volume that was given to a user stays that user's: another container of its pod may run already. */
+    private static void plant(Path seed, Path volume) throws IOException {
         try (Stream<Path> entries = Files.list(seed)) {
             for (Path entry : entries.toList()) {
                 Path target = volume.resolve(entry.getFileName());
-                if (Files.notExists(target, LinkOption.NOFOLLOW_LINKS)) {
+                if (!Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
                     Files.move(entry, target);
                 }
             }
         }
-        for (String attribute : List.of("unix:uid", "unix:gid", "unix:mode")) {
-            Files.setAttribute(volume, attribute, Files.getAttribute(seed, attribute));
+        if (Files.getOwner(volume).equals(Files.getOwner(volume.resolveSibling("")))) {
+            for (String attribute : List.of("unix:mode", "unix:gid", "unix:uid")) {
+                Files.setAttribute(volume, attribute, Files.getAttribute(seed, attribute));
+            }
         }
         SandboxCollector.deleteTree(seed);
     }
 
     @Override
     public void close() throws IOException {
-        SandboxCollector.deleteTree(shelter);
+        boolean cancelled = Thread.interrupted(); // which would end the deletion too
+        try {
+            files.delete(shelter);
+        } finally {
+            if (cancelled) {
+                Thread.currentThread().interrupt();
+            }
+        }
     }
 
     /** A hidden file or folder that belongs to a volume. */

@@ -1,9 +1,7 @@
 package io.slipway.agent.staging;
 
-import io.slipway.runtime.loop.Daemons;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileStore;
@@ -11,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * Packs and unpacks folders with the machine's {@code tar}. Unlike the JDK it keeps holes, named pipes and names in any
@@ -20,22 +17,26 @@ import java.util.concurrent.CompletableFuture;
 public final class Tar {
     private static final boolean LINUX = System.getProperty("os.name").equals("Linux");
     private static final int BUFFER_BYTES = 1 << 16;
-    private static final int MESSAGE_BYTES = 1000;
+
     private static final int MAGIC_AT = 257;
     private static final int END_BYTES = 1024;
 
     /** Unpacking leaves so much of the disk to the tasks. */
     private static final long RESERVE_BYTES = 64L << 20;
 
+    /** With the folder, the bits to remove for find, and the command of tar. */
+    private static final String UNPACK = """
+        bits=$1; shift; "$@"
+        find "$0" \\( -type b -o -type c \\) -delete
+        [ -z "$bits" ] || find "$0" -type f -perm "$bits" -exec chmod ug-s {} +
+        """;
+
     private Tar() {}
 
     /** Writes the folder with its content. Returns false if files changed while they were read. */
-    public static boolean pack(Path folder, OutputStream archive) throws IOException {
-        try (Program tar =
-                new Program(tar("-c", folder, LINUX ? List.of("--format=pax", "--sparse", ".") : List.of(".")))) {
-            tar.process.getInputStream().transferTo(archive);
-            return tar.await(LINUX ? 1 : 0) == 0;
-        }
+    public static boolean pack(FileTools tools, Path folder, OutputStream archive) throws IOException {
+        List<String> command = tar("-c", folder, LINUX ? List.of("--format=pax", "--sparse", ".") : List.of("."));
+        return tools.read(folder, command, archive).atMost(LINUX ? 1 : 0) == 0;
     }
 
     /**
@@ -45,32 +46,18 @@ public final class Tar {
      * @param setuid whether programs keep the bits setuid and setgid
      * @throws IOException also for an archive that is incomplete
      */
-    static void unpack(InputStream archive, Path folder, boolean setuid) throws IOException {
-        try (Program tar = new Program(tar("-x", folder, List.of("-p", "--ignore-zeros")))) {
-            feed(archive, tar, Files.getFileStore(folder));
-            tar.await(0);
-        }
-        run("find", folder.toString(), "(", "-type", "b", "-o", "-type", "c", ")", "-delete");
-        if (!setuid) {
-            run(
-                    "find",
-                    folder.toString(),
-                    "-type",
-                    "f",
-                    "-perm",
-                    LINUX ? "/6000" : "+6000",
-                    "-exec",
-                    "chmod",
-                    "ug-s",
-                    "{}",
-                    "+");
-        }
-        flush(folder);
+    static void unpack(FileTools tools, InputStream archive, Path folder, boolean setuid) throws IOException {
+        String bits = LINUX ? "/6000" : "+6000";
+        List<String> command = new ArrayList<>(List.of("sh", "-ec", UNPACK, folder.toString(), setuid ? "" : bits));
+        command.addAll(tar("-x", folder, List.of("-p", "--ignore-zeros")));
+        tools.write(folder, command, new Checked(archive, Files.getFileStore(folder)))
+                .atMost(0);
+        flush(folder.resolveSibling(""));
     }
 
     /** Waits until the file system of the folder has written everything. */
     public static void flush(Path folder) throws IOException {
-        run(LINUX ? new String[] {"sync", "-f", folder.toString()} : new String[] {"sync"});
+        FileTools.own().run(folder, LINUX ? new String[] {"sync", "-f", folder.toString()} : new String[] {"sync"});
     }
 
     private static List<String> tar(String mode, Path folder, List<String> more) {
@@ -84,13 +71,26 @@ public final class Tar {
     }
 
     /** Checks the beginning and the end, because tar accepts no input, and input that stops between two files. */
-    private static void feed(InputStream archive, Program tar, FileStore disk) throws IOException {
-        byte[] piece = archive.readNBytes(BUFFER_BYTES);
-        if (piece.length < END_BYTES || !new String(piece, MAGIC_AT, 5, StandardCharsets.US_ASCII).equals("ustar")) {
-            throw new IOException("it is not a tar archive");
+    private static final class Checked implements FileTools.Source {
+        private final InputStream archive;
+        private final FileStore disk;
+        private boolean begun;
+        private long zeros;
+
+        Checked(InputStream archive, FileStore disk) {
+            this.archive = archive;
+            this.disk = disk;
         }
-        long zeros = 0;
-        for (; piece.length > 0; piece = archive.readNBytes(BUFFER_BYTES)) {
+
+        @Override
+        public byte[] next() throws IOException {
+            byte[] piece = archive.readNBytes(BUFFER_BYTES);
+            if (!begun
+                    && (piece.length < END_BYTES
+                            || !new String(piece, MAGIC_AT, 5, StandardCharsets.US_ASCII).equals("ustar"))) {
+                throw new IOException("it is not a tar archive");
+            }
+            begun = true;
             if (disk.getUsableSpace() < Math.min(RESERVE_BYTES, disk.getTotalSpace() / 20)) {
                 throw new IOException("the disk is too full for it; free some space there");
             }
@@ -99,72 +99,10 @@ public final class Tar {
                 end--;
             }
             zeros = (end == 0 ? zeros : 0) + piece.length - end;
-            tar.write(piece);
-        }
-        if (zeros < END_BYTES) {
-            throw new IOException("the end of the archive is missing");
-        }
-    }
-
-    private static void run(String... command) throws IOException {
-        try (Program program = new Program(List.of(command))) {
-            program.await(0);
-        }
-    }
-
-    /** A process, and the beginning of its error output. */
-    private static final class Program implements AutoCloseable {
-        private final Process process;
-        private final CompletableFuture<String> errors = new CompletableFuture<>();
-
-        Program(List<String> command) throws IOException {
-            ProcessBuilder builder = new ProcessBuilder(command);
-            builder.environment().remove("TAR_OPTIONS");
-            process = builder.start();
-            Daemons.start("tar-errors", this::readErrors);
-        }
-
-        private void readErrors() {
-            try (InputStream stream = process.getErrorStream()) {
-                errors.complete(new String(stream.readNBytes(MESSAGE_BYTES), StandardCharsets.UTF_8));
-                stream.transferTo(OutputStream.nullOutputStream());
-            } catch (IOException e) {
-                errors.complete(e.toString());
+            if (piece.length == 0 && zeros < END_BYTES) {
+                throw new IOException("the end of the archive is missing");
             }
-        }
-
-        void write(byte[] bytes) throws IOException {
-            try {
-                process.getOutputStream().write(bytes);
-                process.getOutputStream().flush();
-            } catch (IOException e) {
-                throw failure();
-            }
-        }
-
-        /** Ends its input, and returns its exit code unless that is above {@code highest}. */
-        int await(int highest) throws IOException {
-            process.getOutputStream().close();
-            try {
-                if (process.waitFor() > highest) {
-                    throw failure();
-                }
-                return process.exitValue();
-            } catch (InterruptedException e) {
-                throw new InterruptedIOException("it was cancelled");
-            }
-        }
-
-        private IOException failure() {
-            return new IOException(
-                    errors.join().isBlank()
-                            ? "a program was killed"
-                            : errors.join().strip().replace("\n", "; "));
-        }
-
-        @Override
-        public void close() {
-            process.destroyForcibly().onExit().join();
+            return piece;
         }
     }
 }

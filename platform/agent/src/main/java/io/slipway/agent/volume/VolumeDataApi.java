@@ -1,7 +1,7 @@
 package io.slipway.agent.volume;
 
 import io.slipway.agent.exec.ExecSessions;
-import io.slipway.agent.sandbox.SandboxCollector;
+import io.slipway.agent.staging.FileTools;
 import io.slipway.agent.staging.StagedVolume;
 import io.slipway.agent.staging.Tar;
 import io.slipway.http.HttpRequest;
@@ -72,7 +72,7 @@ public final class VolumeDataApi {
             Clock clock) {
         this.volumes = volumes;
         this.stored = new StoredVolumes(volumes);
-        this.usage = new VolumeUsage(clock);
+        this.usage = new VolumeUsage(clock, volumes.files());
         this.sessions = sessions;
         this.inUse = inUse;
         this.agent = agent;
@@ -84,9 +84,9 @@ public final class VolumeDataApi {
         }
     }
 
-    private static void discard(Path folder) {
+    private void discard(Path folder) {
         try {
-            SandboxCollector.deleteTree(folder);
+            volumes.files().delete(folder);
         } catch (IOException e) {
             LOG.warn("cannot delete the unfinished copy {}: {}", folder, e.toString());
         }
@@ -159,7 +159,7 @@ public final class VolumeDataApi {
         }
         return start("read volume " + read.id(), session -> {
             try (OutputStream archive = new FastGzip(new BufferedOutputStream(session.output(), BUFFER_BYTES))) {
-                return Tar.pack(folder, archive) ? 0 : 1;
+                return Tar.pack(volumes.files().asRoot(false).orElse(FileTools.own()), folder, archive) ? 0 : 1;
             }
         });
     }
@@ -177,8 +177,8 @@ public final class VolumeDataApi {
         volumes.checkDisk(place);
         CountDownLatch install = new CountDownLatch(1);
         VolumeCalls.Session started = start("unpack the archive", session -> {
-            try (StagedVolume staged = new StagedVolume(volumes.folder(place))) {
-                unpack(session.input(), staged, write.setuid());
+            try (StagedVolume staged = new StagedVolume(volumes.files(), volumes.folder(place))) {
+                unpack(session.input(), staged, write);
                 session.output().write('\n');
                 install.await();
                 replace(place, staged, write.keepAs());
@@ -191,9 +191,9 @@ public final class VolumeDataApi {
         return started;
     }
 
-    private static void unpack(InputStream input, StagedVolume staged, boolean setuid) throws IOException {
+    private static void unpack(InputStream input, StagedVolume staged, VolumeCalls.Write write) throws IOException {
         try (InputStream archive = new GZIPInputStream(input, BUFFER_BYTES)) {
-            staged.unpack(archive, setuid);
+            staged.unpack(archive, write.forImage(), write.setuid());
         } catch (ZipException | EOFException e) {
             throw new IOException(
                     "it is damaged, incomplete or no tar.gz ("
@@ -230,7 +230,7 @@ public final class VolumeDataApi {
 
     private VolumeCalls.Delete delete(VolumeCalls.Delete delete) throws IOException {
         requireUnused(delete.id());
-        Volumes.delete(folder(delete.framework(), delete.id()));
+        volumes.delete(folder(delete.framework(), delete.id()));
         return delete;
     }
 }

@@ -1,8 +1,8 @@
 package io.slipway.agent.volume;
 
 import io.slipway.agent.sandbox.PathNames;
-import io.slipway.agent.sandbox.SandboxCollector;
 import io.slipway.agent.sandbox.Sandboxes;
+import io.slipway.agent.staging.ForeignFiles;
 import io.slipway.agent.staging.StagedVolume;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.FrameworkId;
@@ -35,13 +35,23 @@ import org.slf4j.LoggerFactory;
  * @param work the agent's work folder
  * @param disks the roots of its further disks
  */
-public record Volumes(Path work, List<String> disks) {
+public record Volumes(Path work, List<String> disks, ForeignFiles files) {
 
     private static final Logger LOG = LoggerFactory.getLogger(Volumes.class);
+
+    /** With the rights of the agent alone. */
+    public Volumes(Path work, List<String> disks) {
+        this(work, disks, ForeignFiles.NONE);
+    }
 
     /** Without further disks. */
     public Volumes(Path work) {
         this(work, List.of());
+    }
+
+    /** The same with this access to the files of containers. */
+    public Volumes with(ForeignFiles access) {
+        return new Volumes(work, disks, access);
     }
 
     /** Those of an agent with these resources. */
@@ -161,8 +171,8 @@ public record Volumes(Path work, List<String> disks) {
         }
     }
 
-    private static Path make(AgentId agent, Path root, Path folder) throws IOException {
-        StagedVolume.finish(folder);
+    private Path make(AgentId agent, Path root, Path folder) throws IOException {
+        StagedVolume.finish(files, folder);
         Path owner = owner(folder);
         String madeFor = Files.exists(owner) ? Files.readString(owner).strip() : "";
         if (Files.isDirectory(folder) && !madeFor.isEmpty() && !madeFor.equals(agent.value())) {
@@ -170,7 +180,7 @@ public record Volumes(Path work, List<String> disks) {
                     .resolve(PathNames.encode(madeFor))
                     .resolve(root.resolve("volumes").relativize(folder));
             Files.createDirectories(aside.getParent());
-            Files.move(folder, aside);
+            files.move(root, folder, aside);
             LOG.warn("moved volume {} to {}: it belongs to the former agent {}", folder, aside, madeFor);
         }
         if (!Files.isDirectory(folder)) { // the task can change the mode of an existing one
@@ -200,7 +210,7 @@ public record Volumes(Path work, List<String> disks) {
 
     private void destroy(Place place) throws IOException {
         Path folder = folder(place);
-        StagedVolume.finish(folder);
+        StagedVolume.finish(files, folder);
         for (Path one : StoredVolumes.folders(folder.resolveSibling(""))) {
             if (one.equals(folder) || StoredVolumes.isReplaced(one, folder)) {
                 delete(one);
@@ -208,8 +218,8 @@ public record Volumes(Path work, List<String> disks) {
         }
     }
 
-    static void delete(Path folder) throws IOException {
-        SandboxCollector.deleteTree(folder);
+    void delete(Path folder) throws IOException {
+        files.delete(folder);
         Files.deleteIfExists(owner(folder));
         LOG.info("deleted volume {}", folder);
     }

@@ -3,6 +3,8 @@ package io.slipway.agent.volume;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.slipway.agent.staging.FileTools;
+import io.slipway.agent.staging.ForeignFiles;
 import io.slipway.agent.staging.StagedVolume;
 import io.slipway.agent.staging.Tar;
 import io.slipway.mesosapi.AgentId;
@@ -46,14 +48,14 @@ class StagedVolumeTest {
 
     private byte[] packed() throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        assertThat(Tar.pack(volume, out)).isTrue();
+        assertThat(Tar.pack(FileTools.own(), volume, out)).isTrue();
         return out.toByteArray();
     }
 
     private Path restore(byte[] archive) throws IOException {
         Path aside = StoredVolumes.replaced(volume, "20260101T000000.000Z");
-        try (StagedVolume staged = new StagedVolume(volume)) {
-            staged.unpack(new ByteArrayInputStream(archive), false);
+        try (StagedVolume staged = new StagedVolume(ForeignFiles.NONE, volume)) {
+            staged.unpack(new ByteArrayInputStream(archive), false, false);
             staged.replace(aside);
         }
         return aside;
@@ -122,5 +124,15 @@ class StagedVolumeTest {
         volumes.provide(new AgentId("new"), small);
         assertThat(new StoredVolumes(volumes).of("f", List.of(place.id())))
                 .containsOnlyKeys(place.id(), "a#b#0", "a#b#0@old");
+    }
+
+    @Test
+    @Needs(Need.ROOT)
+    void aSecondContainerOfAPodDoesNotTakeAnEmptyVolumeFromTheFirst() throws IOException {
+        in(volume, "chown 101:102 .");
+        try (StagedVolume staged = new StagedVolume(ForeignFiles.NONE, volume)) {
+            staged.fill();
+        }
+        assertThat(in(volume, "stat -c %u:%g:%a .").strip()).isEqualTo("101:102:750");
     }
 }

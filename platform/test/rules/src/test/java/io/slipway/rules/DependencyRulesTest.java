@@ -284,7 +284,7 @@ class DependencyRulesTest {
         // The others replace nothing: they set data aside, or hand a download to a sandbox on any file system.
         onlyFrom(
                 "java.nio.file.Files.move.*|java.io.File.renameTo.*",
-                "WholeFile|FileTree|Checkpoints|Volumes|StagedVolume|DataMarkers|SingleFile");
+                "WholeFile|FileTree|Checkpoints|ForeignFiles|StagedVolume|DataMarkers|SingleFile");
         onlyFrom("java.nio.file.StandardCopyOption.ATOMIC_MOVE", "WholeFile");
     }
 

@@ -240,7 +240,7 @@ record ContainerRequest(
         }
     }
 
-    private static void bind(ObjectNode host, Path source, String target, boolean readOnly) {
+    static void bind(ObjectNode host, Path source, String target, boolean readOnly) {
         ObjectNode unused = mount(host, "bind", source.toString(), target, readOnly);
     }
 

@@ -18,10 +18,14 @@ final class ContainerUsers {
      * @param user a name or number, possibly with {@code :group}
      */
     static Optional<Owner> of(Engine engine, String container, String user) throws EngineException {
-        if (user.matches("(|0|root)(:.*)?")) {
+        if (isRoot(user)) {
             return Optional.empty();
         }
         return of(user, read(engine, container, "/etc/passwd"));
+    }
+
+    static boolean isRoot(String user) {
+        return user.matches("(|0|root)(:.*)?");
     }
 
     /** A file of a created container; empty if it has none. Blocks. */

@@ -17,6 +17,7 @@ import io.slipway.agent.container.ProcessNetworks;
 import io.slipway.agent.container.process.CpuWeights;
 import io.slipway.agent.container.process.ProcessContainerizer;
 import io.slipway.agent.logs.TaskOutputs;
+import io.slipway.agent.staging.ForeignFiles;
 import io.slipway.artifacts.image.ImageName;
 import io.slipway.json.Json;
 import io.slipway.mesosapi.Confinement;
@@ -25,7 +26,6 @@ import io.slipway.mesosapi.ContainerInfo.Network;
 import io.slipway.runtime.loop.EventLoop;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -61,6 +61,7 @@ public final class DockerContainerizer implements Containerizer {
     private final GroupNetworks networks;
     private final Optional<SharedGateway> gateway;
     private final Gpus gpus;
+    private final ForeignFiles files;
     private final EngineVolumes heldVolumes;
     private final Optional<ContainerWeights> weights;
     private final boolean canIdle;
@@ -97,6 +98,7 @@ public final class DockerContainerizer implements Containerizer {
         this.gateway = gateway;
         gateway.ifPresent(shared -> shared.register(settings));
         this.heldVolumes = new HeldVolumes(engine, settings, networks, new AtomicLong());
+        this.files = new EngineTools(engine, settings, wanted, loop.clock().now());
         this.gpus = new Gpus(engine);
         this.canIdle = processes.cpuWeights().filter(CpuWeights::reachesEngine).isPresent();
         this.weights = processes.cpuWeights().map(machine -> new ContainerWeights(machine, engine, loop));
@@ -182,19 +184,22 @@ public final class DockerContainerizer implements Containerizer {
         ContainerOutput output = output(spec, records);
         output.create();
         records.saveCreating();
-        new VolumeSeeds(engine, settings.agent(), spec).fill(present.name(), image.container());
+        String user = request.path("User")
+                .asText(present.inspected().at("/Config/User").asText(""));
+        new VolumeSeeds(engine, files, settings.agent(), spec)
+                .fill(present.name(), image.container(), ContainerUsers.isRoot(user) || image.group() != null);
         String name = ContainerRequest.name(spec.id());
         NewVolumes volumes = NewVolumes.of(engine, image.container());
         JsonNode created = names.create(
                 request, () -> gpus.create("/containers/create?name=" + Engine.encode(name), request, image.gpus()));
         String id = created.path("Id").asText();
-        String user = request.path("User")
-                .asText(present.inspected().at("/Config/User").asText(""));
+
         Optional<Owner> owner = ContainerUsers.of(engine, id, user);
         FileOwners.give(engine, id, image.files(), owner);
         if (owner.isPresent()) {
-            give(spec, owner.get());
-            volumes.give(engine, owner.get());
+            FolderOwner folders = new FolderOwner(files, owner.get());
+            folders.giveAll(spec);
+            volumes.give(engine, folders);
         }
         JsonNode unused = engine.send(Engine.Call.of("POST", "/containers/" + id + "/start"));
         Started started = started(spec, engine.get("/containers/" + id + "/json"));
@@ -221,17 +226,6 @@ public final class DockerContainerizer implements Containerizer {
             return (Files.exists(wanted) ? wanted : Files.createDirectories(wanted)).toRealPath();
         } catch (IOException e) {
             throw new UncheckedIOException("cannot create the volume '" + path + "' in the sandbox", e);
-        }
-    }
-
-    private static void give(ContainerSpec spec, Owner owner) throws IOException {
-        try {
-            owner.give(spec.sandbox());
-            for (Path folder : spec.folders()) {
-                owner.giveUnlessOwned(folder);
-            }
-        } catch (FileSystemException e) {
-            LOG.warn("{} may not be able to write its folders: only root can give them to user {}", spec, owner.uid());
         }
     }
 
@@ -362,6 +356,11 @@ public final class DockerContainerizer implements Containerizer {
     @Override
     public Optional<EngineVolumes> volumes() {
         return Optional.of(heldVolumes);
+    }
+
+    @Override
+    public Optional<ForeignFiles> files() {
+        return Optional.of(files);
     }
 
     @Override

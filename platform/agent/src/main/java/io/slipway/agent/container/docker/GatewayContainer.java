@@ -1,7 +1,6 @@
 package io.slipway.agent.container.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.agent.container.gateway.GatewayProgram;
 import io.slipway.agent.container.gateway.Subnet;
@@ -19,7 +18,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * The container of a gateway and its network, in the engine. On the engine's own machine it runs this process's Java,
@@ -39,15 +37,8 @@ record GatewayContainer(Engine engine, String name, Path folder, boolean virtual
     private static final String INSIDE = "/slipway";
     private static final Duration PULL_LIMIT = Duration.ofMinutes(10);
 
-    /** Where a Java finds libraries and settings outside its own folder. */
-    private static final List<String> SYSTEM = List.of("/usr", "/lib", "/lib64", "/nix/store", "/home/linuxbrew");
-
-    private static final String SETTINGS = "java.*|crypto-policies|alternatives|ld\\.so\\.cache";
-
     static GatewayContainer in(Engine engine, Path folder) throws EngineException {
-        JsonNode info = engine.info();
-        boolean virtual = info.path("OperatingSystem").asText().contains("Desktop")
-                || !info.path("KernelVersion").asText().equals(System.getProperty("os.version"));
+        boolean virtual = MachinePrograms.isVirtual(engine.info());
         return new GatewayContainer(
                 engine, PREFIX + Sha256.of(folder.toString()).substring(0, 8), folder, virtual);
     }
@@ -124,30 +115,11 @@ record GatewayContainer(Engine engine, String name, Path folder, boolean virtual
         host.putArray("CapAdd").add("NET_ADMIN").add("NET_BIND_SERVICE").add("DAC_OVERRIDE");
         host.putArray("SecurityOpt").add("no-new-privileges").add("label=disable");
         host.putObject("Tmpfs").put("/scratch", "exec,size=8m");
-        ArrayNode mounts = host.putArray("Mounts");
-        mount(mounts, folder, INSIDE);
+        ContainerRequest.bind(host, folder.toRealPath(), INSIDE, true);
         if (!virtual) {
-            try (Stream<Path> etc = Files.list(Path.of("/etc"))) {
-                for (Path path : Stream.concat(
-                                Stream.concat(SYSTEM.stream().map(Path::of), Stream.of(javaHome())),
-                                etc.filter(file ->
-                                        String.valueOf(file.getFileName()).matches(SETTINGS)))
-                        .filter(Files::exists)
-                        .distinct()
-                        .toList()) {
-                    mount(mounts, path, path.toString());
-                }
-            }
+            MachinePrograms.addTo(host, javaHome());
         }
         return host;
-    }
-
-    private static void mount(ArrayNode mounts, Path source, String target) throws IOException {
-        mounts.addObject()
-                .put("Type", "bind")
-                .put("Source", source.toRealPath().toString())
-                .put("Target", target)
-                .put("ReadOnly", true);
     }
 
     private static Path javaHome() throws IOException {

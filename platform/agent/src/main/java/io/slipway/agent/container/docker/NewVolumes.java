@@ -1,23 +1,18 @@
 package io.slipway.agent.container.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.slipway.agent.container.Owner;
 import io.slipway.mesosapi.ContainerInfo;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The folders of the host and the named volumes that a container is the first to use. The engine would create them for
  * root, so they are given to the container's user. Existing ones are never changed. The methods block.
  */
 record NewVolumes(List<Path> folders, List<String> named) {
-    private static final Logger LOG = LoggerFactory.getLogger(NewVolumes.class);
 
     /** Must be called before the container is created. */
     static NewVolumes of(Engine engine, ContainerInfo container) throws EngineException {
@@ -40,24 +35,16 @@ record NewVolumes(List<Path> folders, List<String> named) {
     }
 
     /** Must be called before the container is started. Storage that a driver mounts keeps its owner. */
-    void give(Engine engine, Owner owner) throws EngineException {
+    void give(Engine engine, FolderOwner owner) throws EngineException {
         for (Path folder : folders) {
-            give(folder, owner);
+            owner.giveNew(folder);
         }
         for (String name : named) {
             JsonNode volume = engine.get("/volumes/" + Engine.encode(name));
             Path folder = Path.of(volume.path("Mountpoint").asText());
             if (volume.path("Driver").asText().equals("local") && folder.isAbsolute() && Files.isDirectory(folder)) {
-                give(folder, owner);
+                owner.giveNew(folder);
             }
-        }
-    }
-
-    private static void give(Path folder, Owner owner) {
-        try {
-            owner.give(Files.createDirectories(folder));
-        } catch (IOException e) {
-            LOG.warn("cannot give the new volume {} to user {}: {}", folder, owner.uid(), e.toString());
         }
     }
 }

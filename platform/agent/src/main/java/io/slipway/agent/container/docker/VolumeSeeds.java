@@ -3,6 +3,7 @@ package io.slipway.agent.container.docker;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.agent.container.ContainerSpec;
+import io.slipway.agent.staging.ForeignFiles;
 import io.slipway.agent.staging.StagedVolume;
 import io.slipway.json.Json;
 import io.slipway.mesosapi.ContainerInfo;
@@ -20,11 +21,15 @@ import java.util.Map;
  *
  * @param agent the value of {@link ContainerRequest#AGENT_LABEL}
  */
-record VolumeSeeds(Engine engine, String agent, ContainerSpec spec) {
+record VolumeSeeds(Engine engine, ForeignFiles files, String agent, ContainerSpec spec) {
     private static final Duration COPY_TIMEOUT = Duration.ofMinutes(30);
 
-    /** Must be called before the task's container is created: one without mounts briefly has its name. */
-    void fill(String image, ContainerInfo container) throws IOException {
+    /**
+     * Must be called before the task's container is created: one without mounts briefly has its name.
+     *
+     * @param severalUsers whether more than one may use the volumes; then those that the image lacks get the mode 0755
+     */
+    void fill(String image, ContainerInfo container, boolean severalUsers) throws IOException {
         Map<Path, String> empty = emptyVolumes(container);
         if (empty.isEmpty()) {
             return;
@@ -37,9 +42,10 @@ record VolumeSeeds(Engine engine, String agent, ContainerSpec spec) {
                 .put(ContainerRequest.CONTAINER_LABEL, spec.id().value());
         JsonNode unused = engine.send(Engine.Call.post("/containers/create?name=" + Engine.encode(name), request));
         for (Map.Entry<Path, String> volume : empty.entrySet()) {
-            try (StagedVolume staged = new StagedVolume(volume.getKey())) {
-                copy(name, volume.getValue(), staged);
-                staged.fill();
+            try (StagedVolume staged = new StagedVolume(files, volume.getKey())) {
+                if (copy(name, volume.getValue(), staged) || severalUsers) {
+                    staged.fill();
+                }
             }
         }
         engine.remove(name);
@@ -66,27 +72,28 @@ record VolumeSeeds(Engine engine, String agent, ContainerSpec spec) {
     }
 
     /** With the final dot the engine follows a link, and names the entries relative to the folder. */
-    private void copy(String container, String path, StagedVolume staged) throws EngineException {
+    private boolean copy(String container, String path, StagedVolume staged) throws EngineException {
         Engine.Call call =
                 Engine.Call.of("GET", "/containers/" + container + "/archive?path=" + Engine.encode(path + "/."));
         try {
-            boolean unused = engine.within(COPY_TIMEOUT, call, body -> unpack(new BufferedInputStream(body), staged));
+            return engine.within(COPY_TIMEOUT, call, body -> unpack(new BufferedInputStream(body), staged));
         } catch (EngineException e) {
             if (!e.isNotFound()) {
                 throw new EngineException(
                         500, "cannot copy " + path + " of the image into its new volume: " + e.getMessage(), e);
             }
+            return false;
         }
     }
 
     /** Podman sends an archive without entries for an empty folder. */
-    private static boolean unpack(BufferedInputStream archive, StagedVolume staged) throws EngineException {
+    private boolean unpack(BufferedInputStream archive, StagedVolume staged) throws EngineException {
         try {
             archive.mark(1);
             boolean hasEntries = archive.read() > 0;
             archive.reset();
             if (hasEntries) {
-                staged.unpack(archive, true);
+                staged.unpack(archive, true, spec.confinement() == null);
             }
             return hasEntries;
         } catch (IOException e) {

@@ -37,11 +37,12 @@ public final class VolumeCalls {
      * {@code /volumes/install} with its {@link Session}.
      *
      * @param disk the root of a further disk; null for the agent's own
+     * @param forImage whether a container will use it, which needs the owners of the archive
      * @param setuid whether programs keep the bits setuid and setgid
      * @param keepAs the present content is kept under the id, {@code @} and this
      */
     public record Write(
-            String framework, String id, @Nullable String disk, boolean setuid, String keepAs) {}
+            String framework, String id, @Nullable String disk, boolean forImage, boolean setuid, String keepAs) {}
 
     /** The response to {@link Read} and {@link Write}. */
     public record Session(String id) {}

@@ -234,10 +234,14 @@ final class TransferRun {
     }
 
     private AgentVolumes.Session write(VolumeLocation volume, boolean setuid) {
+        VolumeOperations.Known known = item.known();
+        boolean forImage =
+                known != null && known.app() != null && !known.app().images().isEmpty();
         return agent(volume)
                 .open(
                         "write",
-                        new VolumeCalls.Write(found.framework(), volume.persistenceId(), volume.disk(), setuid, time));
+                        new VolumeCalls.Write(
+                                found.framework(), volume.persistenceId(), volume.disk(), forImage, setuid, time));
     }
 
     private AgentVolumes agent(VolumeLocation volume) {
