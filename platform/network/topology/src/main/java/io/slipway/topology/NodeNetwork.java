@@ -94,6 +94,7 @@ public final class NodeNetwork implements AutoCloseable {
     private static Names names(NodeVips vips, Function<Vip, String> address) {
         return name -> vips.applied()
                 .map(table -> CompletableFuture.completedFuture(table.named(name)
+                        .map(vips::lookedUp)
                         .map(vip -> new Found(true, List.of(new Answer.Address(address.apply(vip))), Map.of()))
                         .orElseGet(() -> new Found(table.hasNamesBelow(name), List.of(), Map.of()))))
                 .orElseGet(() ->

@@ -10,6 +10,7 @@ import io.slipway.runtime.time.Clock;
 import io.slipway.vips.copy.VipFile;
 import io.slipway.vips.liveness.BackendWatch;
 import io.slipway.vips.liveness.Target;
+import io.slipway.vips.liveness.UsedNames;
 import io.slipway.vips.nft.NftPath;
 import io.slipway.vips.nft.Programs;
 import io.slipway.vips.proxy.ProxyPath;
@@ -50,6 +51,7 @@ public final class NodeVips implements AutoCloseable {
     private final Clock clock;
     private final VipFile file;
     private final BackendWatch watch;
+    private final UsedNames used;
     private final ScheduledExecutorService worker =
             Executors.newSingleThreadScheduledExecutor(Daemons.named("vip-path"));
     private volatile @Nullable VipTable wanted;
@@ -89,7 +91,8 @@ public final class NodeVips implements AutoCloseable {
         this.clock = clock;
         this.mode = config.mode();
         this.file = new VipFile(config.file());
-        this.watch = new BackendWatch(clock);
+        this.used = new UsedNames(config.file().resolveSibling("used-names"));
+        this.watch = new BackendWatch(clock, used);
     }
 
     /** Starts with the table of its last run. */
@@ -132,6 +135,12 @@ public final class NodeVips implements AutoCloseable {
     /** The table whose names it answers for: a name exists only when its address works. */
     public Optional<VipTable> applied() {
         return Optional.ofNullable(applied);
+    }
+
+    /** Notes that a client of this node has looked its name up, and returns it. */
+    public Vip lookedUp(Vip vip) {
+        used.add(vip);
+        return vip;
     }
 
     /** The address for clients on this machine. */
@@ -228,6 +237,7 @@ public final class NodeVips implements AutoCloseable {
             file.write(table);
             saved = table;
         }
+        table().ifPresent(used::save);
     }
 
     /** Whether it has a data path with any virtual IP. */

@@ -3,10 +3,13 @@ package io.slipway.vips;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.runtime.collections.PersistentMap;
 import io.slipway.runtime.time.Clock;
 import io.slipway.testing.Await;
 import io.slipway.testing.Ports;
 import io.slipway.vips.nft.Programs;
+import io.slipway.vips.table.Backend;
+import io.slipway.vips.table.Vip;
 import io.slipway.vips.table.VipTable;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -14,8 +17,10 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -136,5 +141,29 @@ class NodeVipsTest {
 
     private String lastRules() {
         return scripts.stream().filter(script -> !script.isEmpty()).reduce("", (one, next) -> next);
+    }
+
+    @Test
+    void theBackendsOfAShortNameAreOnlyCheckedWhereItWasLookedUp() {
+        Vip used = withoutListeners("used");
+        Vip other = withoutListeners("other");
+        try (NodeVips node = start(NodeVips.Mode.AUTO, working)) {
+            node.offer(new VipTable(PersistentMap.copyOf(Map.of(used.key(), used, other.key(), other)), List.of()));
+            node.lookedUp(used);
+        }
+        try (NodeVips restarted = start(NodeVips.Mode.AUTO, working)) {
+            Await.until(
+                    "a check", () -> !restarted.report().join().path("problems").isEmpty());
+            assertThat(restarted.report().join().path("problems").toString())
+                    .contains(used.backends().get(0).place())
+                    .doesNotContain(other.backends().get(0).place());
+        }
+    }
+
+    private static Vip withoutListeners(String name) {
+        List<Backend> backends = Stream.of(Ports.free(), Ports.free())
+                .map(port -> new Backend("t" + port, "127.0.0.1", port, Backend.State.READY))
+                .toList();
+        return new Vip(name + ".shop.slipway-group", "11.0.0." + name.length(), "tcp", 80, "/shop/" + name, backends);
     }
 }

@@ -21,10 +21,12 @@ public final class BackendWatch implements AutoCloseable {
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Clock clock;
     private final Gates gates;
+    private final UsedNames used;
     private volatile Set<Target> dead = Set.of();
 
     /** Does nothing yet. */
-    public BackendWatch(Clock clock) {
+    public BackendWatch(Clock clock, UsedNames used) {
+        this.used = used;
         this.clock = clock;
         this.gates = new Gates(new Handshakes(clock)::with);
     }
@@ -45,7 +47,7 @@ public final class BackendWatch implements AutoCloseable {
                 next = clock.nanoTime() + PERIOD_NANOS;
                 try {
                     Set<Target> before = dead;
-                    dead = liveness.round(table.get());
+                    dead = liveness.round(table.get(), used::contains);
                     if ((gates.round(table.get()) || !dead.equals(before)) && closed.getCount() > 0) {
                         changed.run();
                     }

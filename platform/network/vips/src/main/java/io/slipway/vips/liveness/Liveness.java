@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -33,8 +34,8 @@ final class Liveness {
     }
 
     /** Asks backends of each machine, and then all of a machine where something has changed. Returns the dead ones. */
-    Set<Target> round(VipTable table) {
-        Set<Target> all = targets(table);
+    Set<Target> round(VipTable table, Predicate<Vip> used) {
+        Set<Target> all = targets(table, used);
         Map<String, List<Target>> machines = all.stream().collect(Collectors.groupingBy(Target::ip));
         dead.retainAll(all);
         heard.retainAll(machines.keySet());
@@ -58,7 +59,7 @@ final class Liveness {
     }
 
     /** The only backend of a virtual IP gets its connections anyway. */
-    private static Set<Target> targets(VipTable table) {
+    private static Set<Target> targets(VipTable table, Predicate<Vip> used) {
         Set<Target> targets = new LinkedHashSet<>();
         for (Vip vip : table.vips().values()) {
             List<Backend> usable = vip.backends().stream()
@@ -66,7 +67,7 @@ final class Liveness {
                     .filter(backend ->
                             backend.state() == Backend.State.READY || backend.state() == Backend.State.STOPPING)
                     .toList();
-            if (usable.size() > 1) {
+            if (usable.size() > 1 && used.test(vip)) {
                 usable.forEach(backend -> targets.add(Target.of(vip, backend)));
             }
         }

@@ -132,7 +132,10 @@ public record VipPlanner(List<String> networks, UnaryOperator<String> dnsName) {
         }
 
         private static String shortName(String name, String domain) {
-            require(!domain.isEmpty(), "only apps and pods in a group have short names; use an id such as /shop/db");
+            require(
+                    !domain.isEmpty(),
+                    "only apps and pods in a group have short names, and none that ends with the name of a"
+                            + " subgroup; use an id such as /shop/db");
             require(ShortNames.isValid(name), "a short name has up to 80 lower-case letters, digits, '_', '-' and '.'");
             return name + "." + domain;
         }

@@ -25,7 +25,7 @@ class LivenessTest {
     void oneLostPacketIsNoFailure() {
         Set<Target> lost = new HashSet<>();
         answer = target -> lost.add(target) || target.port() == 2 ? Answer.NONE : Answer.ACCEPTED;
-        assertThat(liveness.round(TestTables.of("tcp", 80, 1, 2)))
+        assertThat(liveness.round(TestTables.of("tcp", 80, 1, 2), any -> true))
                 .extracting(Target::port)
                 .containsExactly(2);
     }
@@ -34,25 +34,25 @@ class LivenessTest {
     void aUdpBackendIsDeadWhenItsMachineFallsSilent() {
         VipTable table = TestTables.of("udp", 53, 1, 2);
         answer = target -> Answer.NONE;
-        assertThat(liveness.round(table)).as("behind a firewall").isEmpty();
+        assertThat(liveness.round(table, any -> true)).as("behind a firewall").isEmpty();
         answer = target -> Answer.REFUSED;
-        assertThat(liveness.round(table)).isEmpty();
+        assertThat(liveness.round(table, any -> true)).isEmpty();
         answer = target -> Answer.NONE;
-        assertThat(liveness.round(table)).hasSize(2);
+        assertThat(liveness.round(table, any -> true)).hasSize(2);
     }
 
     @Test
     void manyBackendsTakeTurnsButAMachineGoesAndReturnsInOneRound() {
         VipTable table = TestTables.of(
                 "tcp", 80, IntStream.rangeClosed(1, 2 * Liveness.PER_ROUND).toArray());
-        liveness.round(table);
-        liveness.round(table);
+        liveness.round(table, any -> true);
+        liveness.round(table, any -> true);
         assertThat(asked).hasSize(2 * Liveness.PER_ROUND).doesNotHaveDuplicates();
 
         answer = target -> Answer.NONE;
-        assertThat(liveness.round(table)).hasSize(2 * Liveness.PER_ROUND);
+        assertThat(liveness.round(table, any -> true)).hasSize(2 * Liveness.PER_ROUND);
         answer = target -> Answer.ACCEPTED;
-        assertThat(liveness.round(table)).isEmpty();
+        assertThat(liveness.round(table, any -> true)).isEmpty();
     }
 
     @Test
