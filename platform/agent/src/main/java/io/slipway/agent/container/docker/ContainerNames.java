@@ -76,7 +76,9 @@ final class ContainerNames {
         }
         host.set("DnsSearch", Json.texts(names.searched()));
         // A program can listen at this address and connect to it, also before it is healthy.
+        // A name with a dot may be that of a server outside, as for the proxy /egress/api.example.com.
         names.own().stream()
+                .filter(name -> !name.contains(".") && !name.equals("localhost"))
                 .filter(name ->
                         ownNetwork && !name.equals(request.path("Hostname").asText()))
                 .filter(name -> host.path("ExtraHosts")

@@ -70,7 +70,36 @@ final class Claims {
             }
         }
         apps.values().forEach(app -> claims.addAll(FixedClaims.of(app, zone::addresses)));
-        return claims;
+        return outsideSubgroups(claims, apps.keySet());
+    }
+
+    /** The name {@code db.b} in {@code /org} would be {@code db} in {@code /org/b}, which may be another team's. */
+    static List<Claim> outsideSubgroups(List<Claim> claims, Set<PathId> apps) {
+        if (claims.stream()
+                .noneMatch(claim ->
+                        VipLabel.isInGroup(claim.label()) && claim.label().contains("."))) {
+            return claims;
+        }
+        Set<String> domains = apps.stream()
+                .map(id -> ShortNames.groupOf(id.toString()))
+                .distinct()
+                .flatMap(group -> ShortNames.domain(group).stream())
+                .collect(Collectors.toSet());
+        return claims.stream()
+                .map(claim -> VipLabel.isInGroup(claim.label()) && endsWithSubgroup(claim, domains)
+                        ? new Claim(claim.owner(), "", claim.label(), claim.protocol(), claim.backend())
+                        : claim)
+                .toList();
+    }
+
+    private static boolean endsWithSubgroup(Claim claim, Set<String> domains) {
+        String name = claim.label().substring(0, claim.label().lastIndexOf(':'));
+        for (int dot = name.indexOf('.'); dot >= 0; dot = name.indexOf('.', dot + 1)) {
+            if (domains.contains(name.substring(dot + 1) + "." + claim.framework())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** The task's port whose label {@value #GATE} has the port of this virtual IP; 0 if there is none. */
