@@ -73,7 +73,9 @@ final class Unsupported {
             add(path + "/networks", "a task can join one network; keep one of them");
         }
         volumes(container.path("volumes"), hasImage, path + "/container/volumes");
-        parameters(container.at("/docker/parameters"), path + "/container/docker/parameters");
+        if (app.path("instances").asInt(1) > 0) { // a suspended app must not hold up its group
+            parameters(container.at("/docker/parameters"), path + "/container/docker/parameters");
+        }
         secrets(app.path("env"), path + "/env");
         String executor = app.path("executor").asText("");
         if (!executor.isEmpty() && !executor.equals("//cmd")) {
@@ -148,6 +150,10 @@ final class Unsupported {
             if (!fields.path("container").hasNonNull("docker") && !isNothing(fields.at("/container/linuxInfo"))) {
                 warnings.add(withoutEffect("/container/linuxInfo", app));
             }
+            fields.at("/container/docker/parameters").findValuesAsText("key").stream()
+                    .filter(key -> !DockerParameters.KEYS.contains(key))
+                    .forEach(key -> warnings.add(
+                            "tasks of " + app.id() + " will fail: docker parameter '" + key + "' is not supported"));
         }
         return warnings;
     }

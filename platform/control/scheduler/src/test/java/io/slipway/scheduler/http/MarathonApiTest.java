@@ -464,4 +464,14 @@ class MarathonApiTest extends MarathonApiCalls {
                         .text())
                 .contains("parameters(0)/key", "'restart' is not supported");
     }
+
+    @Test
+    void onlyWarnsAboutSuchAParameterOfASuspendedApp() {
+        var response = post(
+                "/v2/apps",
+                "{'id':'/a','instances':0,'container':{'docker':{'image':'x',"
+                        + "'parameters':[{'key':'restart','value':'no'}]}}}");
+        assertThat(response.status()).isEqualTo(201);
+        assertThat(response.headers().all("X-Slipway-Warning").toString()).contains("will fail", "'restart'");
+    }
 }
