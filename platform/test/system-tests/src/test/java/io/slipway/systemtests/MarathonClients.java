@@ -13,7 +13,7 @@ import mesosphere.marathon.client.Marathon;
 import mesosphere.marathon.client.MarathonClient;
 import mesosphere.marathon.client.model.v2.App;
 
-/** Marathon's own clients create, update, scale, roll back and delete a container. For {@link ContainersSystemTest}. */
+/** Marathon's own clients create, update, scale, roll back and delete a container. For {@link ContainerApps}. */
 final class MarathonClients {
     private static final Duration SOON = Duration.ofMinutes(2);
 

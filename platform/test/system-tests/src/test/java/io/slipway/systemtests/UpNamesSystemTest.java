@@ -2,6 +2,8 @@ package io.slipway.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.json.Json;
 import io.slipway.testing.LongTest;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
@@ -14,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Containers and processes find each other on a plain {@code slipway up}. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES, Need.CURL})
-@LongTest(seconds = 90)
+@LongTest(seconds = 110)
 @SystemTest
 class UpNamesSystemTest {
     private static final String PAGE = "in the image";
@@ -104,6 +106,19 @@ class UpNamesSystemTest {
 
             laptop.send("DELETE", "/v2/groups/shop?force=true", "");
             laptop.await("[]", () -> holders().toString());
+            theWebServerOfDcosRunsAsWritten();
+        }
+    }
+
+    private void theWebServerOfDcosRunsAsWritten() {
+        laptop.engine.docker("tag", TestImages.NAME, "nginx:1.9.14");
+        laptop.send("POST", "/v2/apps", ContainerApps.WEBSERVER);
+        laptop.await("\"tasksRunning\":5", () -> laptop.get("/v2/apps/webserver"));
+        for (JsonNode task : Json.parse(laptop.get("/v2/apps/webserver/tasks")).path("tasks")) {
+            String address = task.path("host").asText() + ":" + task.at("/ports/0");
+            laptop.await(
+                    PAGE,
+                    () -> laptop.run("curl", "-s", "--noproxy", "*", address).out());
         }
     }
 
