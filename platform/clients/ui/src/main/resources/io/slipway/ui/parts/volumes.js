@@ -11,11 +11,19 @@ import { Table } from './table.js';
 
 const VOLUMES = '/slipway/v1/volumes';
 
+const isUnused = row => row.state !== 'in-use';
+
+// Measuring reads every folder of every volume, so it is only asked for if there is something to show.
+async function load(filter, signal) {
+  const found = await get(withQuery(VOLUMES, { ...filter, usage: false }), signal);
+  return found.volumes.some(isUnused) ? get(withQuery(VOLUMES, filter), signal) : found;
+}
+
 export function UnusedVolumes({ app, agentId }) {
   const path = withQuery(VOLUMES, { app, agentId });
   const [removals, setRemovals] = useState(0);
-  const { data } = useData(`${path} ${removals}`, { load: signal => get(path, signal), once: true });
-  const rows = (data?.volumes ?? []).filter(row => row.state !== 'in-use');
+  const { data } = useData(`${path} ${removals}`, { load: signal => load({ app, agentId }, signal), once: true });
+  const rows = (data?.volumes ?? []).filter(isUnused);
   const remove = async row => {
     await send('DELETE', withQuery(VOLUMES, { app: row.app, id: row.id, agentId: row.agentId }));
     setRemovals(removals + 1);
