@@ -48,13 +48,14 @@ public record Watch(String task, Set<ProxyKind> kinds, int weight, Purpose purpo
                 .toList();
     }
 
-    /** A virtual IP knows an instance of a pod by the task of the container that has its label. */
+    /** A virtual IP knows an instance of a pod by the task of the container that has its port. */
     private Stream<Watch> inPod(PodDefinition pod, Endpoint instance) {
         Set<ProxyKind> others = new HashSet<>(kinds);
         others.remove(ProxyKind.VIP);
         Stream<Watch> behindVips = pod.containers().stream()
                 .filter(container -> container.endpoints().stream()
-                        .anyMatch(port -> !VipLabel.in(port.labels()).isEmpty()))
+                        .anyMatch(port -> !VipLabel.of(pod, port.request(pod.usesHostNetwork()))
+                                .isEmpty()))
                 .flatMap(container -> Stream.ofNullable(instance.containers().get(container.name())))
                 .map(own -> new Watch(own, Set.of(ProxyKind.VIP), weight, purpose));
         return Stream.concat(Stream.of(new Watch(task, others, weight, purpose)), behindVips);

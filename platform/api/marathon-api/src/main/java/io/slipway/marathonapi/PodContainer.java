@@ -106,7 +106,7 @@ public record PodContainer(
         }
 
         /** On the host's network every endpoint needs a host port. */
-        PortRequest request(boolean hostNetwork) {
+        public PortRequest request(boolean hostNetwork) {
             Integer host = hostNetwork && hostPort == null ? Integer.valueOf(0) : hostPort;
             return new PortRequest(
                     host,
