@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(OrderAnnotation.class)
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.POSTGRESQL})
 @SystemTest(part = Part.SERVICES)
-@LongTest(seconds = 300)
+@LongTest(seconds = 200)
 class PostgresFailoverSystemTest {
     private PostgresHosts hosts;
 

@@ -20,12 +20,12 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A service under pgbench loses an agent, a machine, all its tasks, and then most of its data folders. */
+/** A service under pgbench loses an agent, a machine, all its tasks, and then two machines. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(OrderAnnotation.class)
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.POSTGRESQL})
 @SystemTest(part = Part.SERVICES)
-@LongTest(seconds = 300)
+@LongTest(seconds = 200)
 class PostgresLossSystemTest {
     private PostgresHosts hosts;
 
@@ -88,17 +88,7 @@ class PostgresLossSystemTest {
         List<Node> lost = List.of(hosts.node("primary"), hosts.node("replica"));
         lost.forEach(node -> node.host().powerOff());
         Stream.of("a5", "a6").forEach(hosts::addAgent);
-        for (Node node : lost) {
-            service("replace " + node.name() + " --yes");
-            hosts.await("a new " + node.name(), () -> {
-                List<String> running = hosts.service()
-                        .slipway()
-                        .json("/v2/apps/" + PostgresHosts.SERVICE + "/tasks")
-                        .findValuesAsText("host");
-                return running.size() == 3 && !running.contains(node.ip());
-            });
-            service("plan stop replace");
-        }
+        lost.forEach(node -> hosts.service().cli("node", "remove", node.ip(), "--force"));
         String advice = "plan start recover -p pod=" + last.name();
         hosts.await(
                 "the advice",

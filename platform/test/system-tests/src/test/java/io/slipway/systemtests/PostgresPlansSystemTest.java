@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(OrderAnnotation.class)
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.POSTGRESQL})
 @SystemTest(part = Part.SERVICES)
-@LongTest(seconds = 300)
+@LongTest(seconds = 220)
 class PostgresPlansSystemTest {
     private PostgresHosts hosts;
 
@@ -91,6 +91,22 @@ class PostgresPlansSystemTest {
 
     @Test
     @Order(5)
+    void itGrowsAgainAlthoughTheWalSinceThenIsGone() {
+        hosts.service()
+                .attempt(
+                        hosts.service().address(),
+                        "admin",
+                        "app",
+                        "INSERT INTO ledger DEFAULT VALUES; SELECT pg_switch_wal(); CHECKPOINT;\n".repeat(12))
+                .orFail();
+
+        hosts.service().update("node.count=3");
+
+        hosts.awaitComplete(3);
+    }
+
+    @Test
+    @Order(6)
     void uninstallingLeavesNoServer() {
         hosts.service().cli("package", "uninstall", "postgresql", "--wipe", "--wait");
 
