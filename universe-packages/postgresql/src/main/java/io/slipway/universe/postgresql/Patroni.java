@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
 
 /** This node's Patroni, which starts, promotes and demotes PostgreSQL. Thread-safe. */
 final class Patroni {
-    private static final Duration STOP_LIMIT = Duration.ofMinutes(2);
+    private static final Duration CALL_LIMIT = Duration.ofMinutes(2);
+
+    /** An agent that stops its tasks waits for a minute. A server that is stopped at once recovers from its WAL. */
+    private static final Duration STOP_LIMIT = Duration.ofSeconds(35);
 
     /** One that stays away from a working etcd for so long hangs. */
     private static final int SILENT_ROUNDS_MAX = 60;
@@ -148,6 +151,6 @@ final class Patroni {
     }
 
     private void call(String path, Json body) {
-        etcd.calls().post("https://" + node.address("patroni") + "/" + path, body, STOP_LIMIT);
+        etcd.calls().post("https://" + node.address("patroni") + "/" + path, body, CALL_LIMIT);
     }
 }
