@@ -1,0 +1,105 @@
+package io.slipway.systemtests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slipway.testing.Commands;
+import io.slipway.testing.LongTest;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
+import io.slipway.testing.Part;
+import io.slipway.testing.SystemTest;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Backups of one node in a folder. */
+@LongTest(seconds = 190)
+@SystemTest(part = Part.SERVICES)
+@Needs(Need.POSTGRESQL)
+class PostgresBackupsSystemTest {
+    @TempDir
+    Path folder;
+
+    @TempDir
+    Path location;
+
+    private Postgres db;
+    private PostgresBackups backups;
+
+    @Test
+    void restoresGoBackAndForthAndLoseNothingWhenTheyFail() {
+        Commands.run("chmod", "755", location.toString());
+        try (Slipway cluster = Slipway.up(folder.resolve("home"), "--resources", "cpus:2;mem:2048;disk:20000")) {
+            db = Postgres.install(cluster, "shop/db");
+            backups = new PostgresBackups(db);
+            db.sql("app", "CREATE TABLE t (n int PRIMARY KEY); INSERT INTO t VALUES (1)");
+            assertThat(backups.refused("backup")).contains("--set backup.location=");
+            db.update("backup.location=" + location, "postgresql.capture=app");
+            String first = backups.awaitHistories(1).get(0);
+            String task = cluster.running("shop/db").get(0).path("id").asText();
+
+            db.sql("app", "INSERT INTO t VALUES (2)");
+            String time = backups.now();
+            db.sql("app", "DELETE FROM t; INSERT INTO t VALUES (3)");
+            db.cli("service", "shop/db", "user", "password", "app");
+            backups.run("restore", time);
+            assertThat(backups.rows()).isEqualTo("{1,2}");
+            assertThat(db.sql("app", "SELECT slot_name FROM pg_replication_slots"))
+                    .isEqualTo("app_capture");
+            String second = backups.awaitHistories(2).get(1);
+
+            backups.run("restore", "history=" + first);
+            assertThat(backups.rows()).isEqualTo("{3}");
+            String third = backups.awaitHistories(3).get(2);
+
+            copiesIntoANewService();
+            damagedBackupsChangeNothing(first, time);
+            assertThat(backups.refused("delete-backups", "history=" + third)).contains("earlier histories");
+            backups.run("delete-backups", "history=" + first);
+            assertThat(backups.all("history")).containsOnly(second, third);
+            aFailedBackupIsAProblem();
+            assertThat(cluster.running("shop/db").get(0).path("id").asText()).isEqualTo(task);
+        }
+    }
+
+    private void copiesIntoANewService() {
+        String named = "backup=" + backups.all("backup").get(0);
+        db.sql("app", "INSERT INTO t VALUES (4)");
+        String idle = backups.now();
+        backups.run("backup");
+        assertThat(backups.all("type")).startsWith("full").endsWith("differential");
+
+        PostgresBackups copy =
+                new PostgresBackups(Postgres.install(db.slipway(), "copy", "backup.location=" + location));
+        copy.run("restore", "from=shop/db", idle);
+        assertThat(copy.rows()).isEqualTo("{3,4}");
+        assertThat(copy.db().password("app")).isNotEqualTo(db.password("app"));
+        copy.run("restore", "from=shop/db", named);
+        assertThat(copy.rows()).isEqualTo("{1}");
+        db.cli("package", "uninstall", "postgresql", "--app-id=copy", "--wipe");
+    }
+
+    private void damagedBackupsChangeNothing(String history, String time) {
+        String cut = "find \"$0\" -type f \\( -name '*.lz4' -o -path '*/bundle/*' \\) -exec truncate -s 100 {} +";
+        Commands.run("sh", "-c", cut, location + "/shop/db/archive/" + history);
+        assertThat(backups.refused("restore", time)).contains("nothing was changed");
+        Commands.run("sh", "-c", cut, location + "/shop/db/backup/" + history);
+        assertThat(backups.refused("restore", time)).contains("pgbackrest failed");
+        assertThat(backups.rows()).isEqualTo("{3,4}");
+    }
+
+    private void aFailedBackupIsAProblem() {
+        Commands.run("chmod", "0", location + "/shop/db");
+        try {
+            assertThat(backups.refused("backup")).contains("Permission denied");
+            db.await(
+                    "the problem",
+                    () -> db.slipway().json("/slipway/v1/problems").toString().contains("the last backup has failed"));
+        } finally {
+            Commands.run("chmod", "755", location + "/shop/db");
+        }
+        backups.run("backup", "type=full");
+        assertThat(backups.all("type")).endsWith("full");
+        db.await("no warnings", () -> db.show("warnings").isEmpty());
+    }
+}
