@@ -87,6 +87,8 @@ class ConfigFilesSystemTest {
         assertThat(inWeb("stat -c '%a %u:%g' /etc/web/* /run/secrets/db; cat /etc/web/* $MESOS_SANDBOX/conf/db"))
                 .contains("600 101:102\n644 0:0\n440 101:7\n/web=firstlisten 80\nworkers 1\nfirst");
 
+        assertThat(cli("app", "show", "/web")).contains("/etc/web/web.conf, /run/secrets/db");
+
         write("web.conf", "listen 80\nworkers 2\n");
         assertThat(cli("app", "diff", app))
                 .contains("files ~/etc/web/web.conf", " listen 80\n-workers 1\n+workers 2\n");
@@ -109,6 +111,20 @@ class ConfigFilesSystemTest {
         assertThat(cluster.slipway.cli("secret", "delete", "web/db").err()).contains("is needed by app /web");
         cluster.slipway.send("DELETE", "/v2/apps/web?force=true", "");
         cli("secret", "delete", "web/db");
+    }
+
+    @Test
+    void manyTasksWithTheLargestFilesStartAtOnce() throws IOException {
+        write("large", "x".repeat(1 << 20));
+        String app = write("large.json", """
+                {'id':'/large','instances':20,'cpus':0.01,'mem':8,'portDefinitions':[],
+                 'cmd':'test -s large && exec sleep 1000','files':[{'path':'large','from':'large'}]}""");
+        cli("app", "add", app, "--wait", "--timeout", "2m");
+        assertThat(cluster.slipway
+                        .json("/v2/apps/large?embed=app.lastTaskFailure")
+                        .at("/app/lastTaskFailure"))
+                .isEmpty();
+        cli("app", "remove", "/large", "--wait");
     }
 
     @Test

@@ -5,10 +5,9 @@ import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Format;
 import io.slipway.cli.terminal.Terminal;
 import io.slipway.client.App;
-import io.slipway.client.json.Json;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -47,7 +46,8 @@ final class AppShow extends ApiCommand {
                         + Format.mebibytes(app.json().get("disk").decimal(0)) + " disk");
         fact("Version", app.version());
         app.servicePath().ifPresent(path -> fact("Address", url().split(",")[0] + path));
-        fact("Fetches", fetches(app));
+        fact("Fetches", listed(app, "fetch", "uri"));
+        fact("Files", listed(app, "files", "path"));
         fact("Labels", String.join(", ", labels(app)));
         fact("Environment", String.join(", ", app.json().get("env").fields().keySet()));
         new AppReport(client(), now()).lines(app).forEach(out::line);
@@ -59,12 +59,10 @@ final class AppShow extends ApiCommand {
         }
     }
 
-    private static String fetches(App app) {
-        List<String> uris = new ArrayList<>();
-        for (Json fetch : app.json().get("fetch").items()) {
-            uris.add(fetch.get("uri").text(""));
-        }
-        return String.join(", ", uris);
+    private static String listed(App app, String list, String field) {
+        return app.json().get(list).items().stream()
+                .map(item -> item.get(field).text(""))
+                .collect(Collectors.joining(", "));
     }
 
     private static List<String> labels(App app) {
