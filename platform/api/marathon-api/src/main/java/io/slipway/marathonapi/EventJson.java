@@ -32,7 +32,8 @@ public final class EventJson {
             json.put("remoteAddress", detached.remoteAddress());
         } else if (event instanceof ApiEvent.ApiPost post) {
             json.put("clientIp", post.clientIp()).put("uri", post.uri());
-            json.set("appDefinition", AppJson.write(post.app()));
+            // Config files would fill the queue of a listener, which is then disconnected.
+            json.set("appDefinition", AppJson.write(post.app()).without(ConfigFile.FIELD));
         } else {
             return false;
         }

@@ -8,6 +8,7 @@ import io.slipway.marathonapi.DeploymentInfo.Step;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -131,5 +132,17 @@ class EventJsonTest {
                 Arguments.of(
                         new ApiEvent.SchedulerReregistered("m", AT), "scheduler_reregistered_event", ",'master':'m'"),
                 Arguments.of(new ApiEvent.SchedulerDisconnected(AT), "scheduler_disconnected_event", ""));
+    }
+
+    @Test
+    void leavesConfigFilesOut() {
+        AppDefinition app = AppDefinition.of(PathId.absolute("/web"))
+                .cmd("serve")
+                .files(List.of(new ConfigFile("a", ConfigFile.Source.CONTENT, "workers", null, null)))
+                .build();
+        assertThat(EventJson.write(new ApiEvent.ApiPost("h", "/v2/apps", app, AT))
+                        .toString())
+                .contains("serve")
+                .doesNotContain("workers");
     }
 }

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 
 /**
  * The current and earlier definitions of each app. At most {@link #MAX} earlier ones are kept per app, and at most
@@ -20,6 +21,9 @@ final class AppVersions {
 
     /** The maximum total size of all earlier versions, measured by {@link TreeHistory#size}. */
     static final long SIZE_MAX = 64 * 1024 * 1024;
+
+    /** The most characters of config files in all versions of one app, so that it does not push out those of others. */
+    private static final long FILES_MAX = 8 * 1024 * 1024;
 
     private PersistentMap<PathId, List<RunSpec>> lists = PersistentMap.of();
     /** The size of each earlier version. */
@@ -58,7 +62,10 @@ final class AppVersions {
         }
         newer.add(0, app);
         if (newer.size() > MAX) {
-            forget(newer.remove(leastUseful(newer)));
+            forget(newer.remove(leastUseful(newer, AppVersions::isAutoscaling)));
+        }
+        while (filesSize(newer) > FILES_MAX) {
+            forget(newer.remove(leastUseful(newer, RunSpec::hasSameConfigAs)));
         }
         lists = lists.with(app.id(), List.copyOf(newer));
         while (size > SIZE_MAX) {
@@ -67,18 +74,27 @@ final class AppVersions {
     }
 
     /**
-     * The oldest version that an autoscaled app left by scaling, else the oldest of all. Otherwise the autoscaler would
-     * push out the versions that a rollback needs.
+     * The oldest version that was left by scaling, else the oldest of all. Otherwise scaling would push out the
+     * versions that a rollback needs.
      */
-    private static int leastUseful(List<RunSpec> newestFirst) {
+    private static int leastUseful(List<RunSpec> newestFirst, BiPredicate<RunSpec, RunSpec> scaled) {
         for (int i = newestFirst.size() - 1; i > 0; i--) {
-            RunSpec old = newestFirst.get(i);
-            RunSpec next = newestFirst.get(i - 1);
-            if (old.autoscale() != null && old.autoscale().equals(next.autoscale()) && old.hasSameConfigAs(next)) {
+            if (scaled.test(newestFirst.get(i), newestFirst.get(i - 1))) {
                 return i;
             }
         }
         return newestFirst.size() - 1;
+    }
+
+    private static boolean isAutoscaling(RunSpec old, RunSpec next) {
+        return old.autoscale() != null && old.autoscale().equals(next.autoscale()) && old.hasSameConfigAs(next);
+    }
+
+    private static long filesSize(List<RunSpec> versions) {
+        return versions.stream()
+                .flatMap(version -> version.files().stream())
+                .mapToLong(file -> file.value().length())
+                .sum();
     }
 
     private void forget(RunSpec version) {

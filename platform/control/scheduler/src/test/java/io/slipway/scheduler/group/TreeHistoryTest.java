@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.Autoscale;
 import io.slipway.marathonapi.Autoscale.Pace;
+import io.slipway.marathonapi.ConfigFile;
 import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.GroupChanges;
 import io.slipway.marathonapi.PathId;
@@ -139,6 +140,29 @@ class TreeHistoryTest {
 
         history.apply(TreeDiff.between(history.root(), history.root().withoutGroup(id("/shop"), NOW), NOW));
         assertThat(history.versions()).isEmpty();
+    }
+
+    @Test
+    void scalingAppsWithLargeFilesPushesOutNothingThatARollbackNeeds() {
+        List<ConfigFile> files = List.of(
+                new ConfigFile("site", ConfigFile.Source.CONTENT, "x".repeat(ConfigFile.MAX_BYTES), null, null));
+        define(app("old"), 1);
+        define(app("new"), 2);
+        for (int i = 3; i <= 80; i++) {
+            define(
+                    app(i < 5 ? "old" : "new")
+                            .with()
+                            .id(id("/site" + i % 2))
+                            .files(files)
+                            .instances(i)
+                            .build(),
+                    i);
+        }
+        assertThat(history.versions(APP)).hasSize(2);
+        assertThat(history.versions(id("/site0"))).hasSize(8);
+        assertThat(((AppDefinition) history.versions(id("/site0")).get(7)).cmd())
+                .isEqualTo("old");
+        same(restored(), history);
     }
 
     /** Otherwise, fifty trees of a large cluster would take fifty times the memory of one. */
