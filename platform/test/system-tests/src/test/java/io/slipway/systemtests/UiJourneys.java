@@ -347,6 +347,11 @@ abstract class UiJourneys extends UiPart {
         ui.open("/ui/service/ini/-/configuration");
         ui.sees("+ workers=2");
         ui.picture("file-changes");
+        ui.open("/ui/service/ini/-/edit");
+        ui.page().locator("summary:has-text('Config files')").click();
+        ui.field("Or a template").scrollIntoViewIfNeeded();
+        assertThat(ui.field("Or a template").boundingBox().width).isGreaterThan(300);
+        ui.picture("file-form");
 
         ui.open("/ui/secrets");
         ui.ask("Roll back");

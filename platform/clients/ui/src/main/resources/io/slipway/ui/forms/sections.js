@@ -44,7 +44,7 @@ function ports(app) {
 
 const configFiles = path => items('Config files', path, { path: '' }, [
   text('Path of the file', 'path'), long('Content', 'content'), long('Or a template', 'template'),
-  text('Mode', 'mode'), text('Owner', 'owner'),
+  text('Or a secret', 'secret'), text('Mode', 'mode'), text('Owner', 'owner'),
 ], { help: 'An absolute path needs an image. A template can have {{secret.NAME}} and {{env.NAME}}.' });
 
 export const appSections = (app, isNew) => [

@@ -2,7 +2,7 @@
 import { html } from 'htm/preact';
 import { ApiError, get, send } from '../core/api.js';
 import { useData } from '../core/data.js';
-import { count, duration, mebibytes, millis, sentence } from '../core/format.js';
+import { count, duration, mebibytes, millis, moment, sentence } from '../core/format.js';
 import { same } from '../core/json.js';
 import { go, links } from '../core/router.js';
 import { may, ownFolder } from '../core/session.js';
@@ -83,13 +83,14 @@ function RunActions({ job, run }) {
     </span>`;
 }
 
+const interval = run => run.intervalEnd && html`<small>For ${moment(run.intervalEnd)}</small>`;
+
 function Details({ job }) {
   const runs = runsOf(job);
   const measured = runs.filter(run => run.status === 'succeeded' || run.status === 'failed').reverse();
   const columns = [
-    { name: 'Started', cell: run => html`<${Time} at=${run.createdAt} />` },
+    { name: 'Started', cell: run => html`<${Time} at=${run.createdAt} />${interval(run)}` },
     { name: 'Result', cell: run => html`<${Status} is=${run.status} /><small>${sentence(run.reason ?? '')}</small>` },
-    { name: 'Interval ends', minor: true, cell: run => run.intervalEnd && html`<${Time} at=${run.intervalEnd} />` },
     { name: 'Took', numeric: true, cell: run => run.finishedAt && duration(seconds(run)) },
     { name: 'Actions', unnamed: true, cell: run => html`<${RunActions} job=${job.id} run=${run} />` },
   ];
