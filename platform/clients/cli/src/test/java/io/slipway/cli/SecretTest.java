@@ -82,4 +82,11 @@ class SecretTest {
         assertThat(run.exitCode()).isEqualTo(1);
         assertThat(run.err()).contains("Restarting pod /b", "/a: not yours").doesNotContain("sum");
     }
+
+    @Test
+    void aRestartIsNotCalledDoneWithoutWaiting() {
+        door.on("GET " + ONE, 200, """
+                {"secrets":[{"path":"shop/db","users":[{"kind":"app","id":"/a","instances":1}]}]}""").on("POST /v2/apps/a/restart", 200, "{}");
+        assertThat(CommandRun.of(door, "secret", "restart", "shop/db").out()).isEqualTo("Began to restart /a.\n");
+    }
 }

@@ -39,6 +39,11 @@ final class Restarts {
         }
     }
 
+    /** The last line, for the result of {@link #run}. */
+    String summary(List<String> ids) {
+        return (wait ? "Restarted " : "Began to restart ") + String.join(", ", ids) + ".";
+    }
+
     /** After a new value: restarts the users if that is wanted, and otherwise names those that keep the old one. */
     List<String> afterChange(Context context, SlipwayClient client, String path, boolean restart) {
         if (restart) {
@@ -74,7 +79,9 @@ final class Restarts {
                 }
             } catch (ClientException e) {
                 refused.add(user.id() + ": " + e.getMessage()
-                        + (e.status() == 409 && !force ? " ('slipway secret restart " + path + " --force')" : ""));
+                        + (e.body().get("deployments").isArray() && !force
+                                ? " ('slipway secret restart " + path + " --force')"
+                                : ""));
             }
         }
         if (!refused.isEmpty()) {

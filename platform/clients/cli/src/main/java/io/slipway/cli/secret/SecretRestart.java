@@ -37,7 +37,7 @@ final class SecretRestart extends ApiCommand {
                     .line(
                             restarted.isEmpty()
                                     ? "No running app or pod uses " + path + "."
-                                    : "Restarted " + String.join(", ", restarted) + ".");
+                                    : restarts.summary(restarted));
         }
     }
 }
