@@ -9,12 +9,14 @@ import io.slipway.agent.checkpoint.Checkpoints;
 import io.slipway.http.Headers;
 import io.slipway.json.Json;
 import io.slipway.marathonapi.AppDefinition;
+import io.slipway.marathonapi.AppRequests;
 import io.slipway.marathonapi.DeploymentInfo;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.Task;
 import io.slipway.master.view.MasterView;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.replication.FormatLevelException;
+import io.slipway.scheduler.http.SchedulerApi;
 import io.slipway.scheduler.http.Snapshot;
 import io.slipway.testing.Await;
 import io.slipway.vips.copy.VipFile;
@@ -22,6 +24,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -347,6 +350,31 @@ class StateFormatTest {
                             .change(state -> new Policies.Changed<>(state.withSwitches(true, false), true))::join)
                     .hasCauseInstanceOf(FormatLevelException.class);
         }
+    }
+
+    @Test
+    void anUpgradedClusterReleasesOnlyWhatThePreviousVersionCanTakeOver() throws Exception {
+        Map<String, String> refused = Map.of(
+                "a release of a pod",
+                        "{'id':'/p','containers':[{'name':'a','resources':{'cpus':1,'mem':32},'exec':{'command':{'shell':'a'}}}]}",
+                "a config file", "{'id':'/f','cmd':'work','files':[{'path':'a','content':'a'}]}");
+        EarlierHome.unpack("state-2.zip", home);
+        try (EarlierHome today = EarlierHome.lead(home, SECOND)) {
+            refused.forEach((feature, definition) -> assertThatThrownBy(() -> release(today, definition))
+                    .hasCauseInstanceOf(FormatLevelException.class)
+                    .hasMessageContaining(feature));
+            assertThat(release(today, "{'id':'/plain','cmd':'work'}").release()).isNotNull();
+        }
+    }
+
+    private static SchedulerApi.StartedRelease release(EarlierHome today, String definition) {
+        String body = "{'strategy':'canary','apps':[" + definition + "]}";
+        return today.scheduler()
+                .api()
+                .release(
+                        new AppRequests().release(Json.parse(body.replace('\'', '"'))),
+                        new SchedulerApi.Options(false, false))
+                .join();
     }
 
     private static AppDefinition app(Snapshot apps, String id) {

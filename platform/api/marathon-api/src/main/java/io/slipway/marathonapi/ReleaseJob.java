@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +47,9 @@ public record ReleaseJob(
             "version",
             "versionInfo");
 
+    /** The variables with the ports of apps and pods. */
+    private static final Pattern PORT = Pattern.compile("PORT(S|[0-9]*)|(PORT|ENDPOINT|EP_HOST|EP_CONTAINER)_\\w+");
+
     /** Copies the lists. */
     public ReleaseJob {
         dependencies = List.copyOf(dependencies);
@@ -55,6 +59,12 @@ public record ReleaseJob(
     /** Its path, by which permissions and policies apply. */
     public PathId id() {
         return given.id();
+    }
+
+    /** The app or pod that it copies; for a container, its pod. */
+    public Optional<PathId> source(Group root) {
+        return Optional.ofNullable(from)
+                .map(id -> !id.isRoot() && root.pod(id.parent()).isPresent() ? id.parent() : id);
     }
 
     /** The id in the API of jobs: {@code shop.migrate} for {@code /shop/migrate}. */
@@ -133,7 +143,8 @@ public record ReleaseJob(
             container.remove("portMappings");
         }
         if (json.get("labels") instanceof ObjectNode labels) {
-            labels.retain(AppDefinition.JDK_LABEL); // others would claim the names and requests of the app
+            // Others would claim the names and requests of the app.
+            labels.retain(AppDefinition.JDK_LABEL, AppDefinition.PORT_VARIABLES_LABEL);
         }
         AppDefinition app = AppSpecs.apply(new AppUpdate(id(), json), null, false);
         if (app.isResident()) {
@@ -157,6 +168,11 @@ public record ReleaseJob(
                         json.textNode(PathId.absolute(json.path("id").asText())
                                 .parent()
                                 .toString()));
+        // A template that names a port has to be filled in, although a job has none.
+        ConfigFile.in(json).stream()
+                .flatMap(file -> file.placeholders("env").stream())
+                .filter(PORT.asMatchPredicate())
+                .forEach(name -> json.withObjectProperty("env").putIfAbsent(name, json.textNode("0")));
         if (json.at("/container/volumes") instanceof ArrayNode volumes) {
             Set<JsonNode> persistent = volumes.valueStream()
                     .filter(volume -> volume.has("persistent"))

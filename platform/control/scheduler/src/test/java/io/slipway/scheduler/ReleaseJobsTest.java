@@ -12,6 +12,7 @@ import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.AppRequests;
 import io.slipway.marathonapi.ChangeReview;
+import io.slipway.marathonapi.EnvValue;
 import io.slipway.marathonapi.JobRunner;
 import io.slipway.marathonapi.PathId;
 import io.slipway.scheduler.http.SchedulerApi.AppMode;
@@ -214,11 +215,52 @@ class ReleaseJobsTest {
     }
 
     @Test
+    void aJobFromAContainerHasTheDependenciesOfItsPod() {
+        begin(
+                "rolling",
+                "{'id':'/db','cmd':'db'," + APP + ",{'id':'/pod','dependencies':['/db'],'containers':[{'name':'api',"
+                        + "'resources':{'cpus':0.1,'mem':32},'exec':{'command':{'shell':'api'}}}]}",
+                "{'from':'/pod/api','cmd':'migrate'}");
+        cluster.until(() -> !runner.started.isEmpty());
+        assertThat(commands("db")).hasSize(2);
+        assertThat(commands("pod")).isEmpty();
+    }
+
+    @Test
+    void aJobCanFillInThePortsOfTemplatesAndKeepsTheChoiceOfVariables() {
+        begin(
+                "rolling",
+                "{'id':'/web','cmd':'new','env':{'PORT_DB':'5432'},'labels':{'" + AppDefinition.PORT_VARIABLES_LABEL
+                        + "':'false','HAPROXY_GROUP':'external'},"
+                        + "'files':[{'path':'a','template':'{{env.HOST}} {{env.PORT0}} {{env.PORT_DB}}'}]," + APP,
+                JOB);
+        cluster.until(() -> !runner.started.isEmpty());
+        AppDefinition job = runner.started.get(0);
+        assertThat(job.env())
+                .containsEntry("PORT0", new EnvValue.Text("0"))
+                .containsEntry("PORT_DB", new EnvValue.Text("5432"))
+                .doesNotContainKey("HOST");
+        assertThat(job.labels()).containsOnlyKeys(AppDefinition.PORT_VARIABLES_LABEL);
+    }
+
+    @Test
     void aJobWhoseDependencyNeverServesIsSkipped() {
         begin("rolling", WEB + ",{'id':'/db','cmd':'db','cpus':99}", "{'from':'/web','dependencies':['/db']}");
         assertEnds(State.ROLLED_BACK, "old");
         assertThat(last().status().problem().message()).endsWith("had not started after 30 s: /db has to serve first");
         assertThat(runner.started).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"rolling", "canary"})
+    void neitherARestartNorScalingStartsTheVersionThatWaits(String strategy) {
+        begin(strategy, WEB, JOB);
+        pass();
+        assertThatThrownBy(() -> cluster.await(cluster.api().restartApp(id("/web"), FORCE)))
+                .hasMessageContaining("waits for a job");
+        cluster.await(cluster.api().updateApps(List.of(update("/web", "{'instances':3}")), AppMode.PATCH, FORCE));
+        pass();
+        assertThat(commands("web")).containsOnly("old");
     }
 
     @Test

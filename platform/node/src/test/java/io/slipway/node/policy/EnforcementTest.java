@@ -474,4 +474,17 @@ class EnforcementTest {
         assertThat(cluster.refusal("bank", "POST", "/v1/jobs/shop.given/backfill", "{'from':'2020-01-01T00:00Z'}"))
                 .contains("given");
     }
+
+    @Test
+    void jobsThatWaitInReleasesCountForTheBudget() {
+        String path = "/slipway/v1/releases";
+        String release = "{'apps':[{'id':'/bank/#','cmd':'work','instances':0}],'jobs':[{'from':'/bank/#',"
+                + "'dependencies':['/bank/nowhere'],'files':[{'path':'a','content':'" + "x".repeat(600_000) + "'}]}]}";
+        cluster.ok("bank", "POST", "/v2/apps", app("/bank/nowhere", ",'constraints':[['hostname','IS','none']]"));
+        cluster.admin("slipway policy set /bank --storage 1");
+
+        cluster.ok("bank", "POST", path, release.replace("#", "first"));
+        assertThat(cluster.refusal("bank", "POST", path, release.replace("#", "second")))
+                .contains("jobs of active releases");
+    }
 }

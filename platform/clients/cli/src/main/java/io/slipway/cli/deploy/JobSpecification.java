@@ -33,9 +33,8 @@ final class JobSpecification {
         boolean group = !desired.ids().contains(desired.id());
         List<Json> jobs = new ArrayList<>();
         for (Json job : written.items()) {
-            boolean implied = !group
-                    && definition.get("containers").isMissing()
-                    && job.get("from").isMissing();
+            boolean implied = !group && job.get("from").isMissing();
+
             jobs.add(absolute(implied ? job.with("from", desired.id()) : job, desired.id() + (group ? "" : "/..")));
         }
         if (command != null) {

@@ -87,4 +87,16 @@ class SpecificationTest {
         assertThat(pod.get("dependencies").texts()).containsExactly("/shop/db");
         assertThat(shop.written("/apps(1)/containers")).isEqualTo("/pods(0)/containers");
     }
+
+    @Test
+    void theJobInTheFileOfAPodCopiesThatPod() {
+        Json pod = Json.parse("""
+            {"id":"/shop/web","containers":[{"name":"api"}],"releaseJobs":[{"cmd":"migrate"}]}""");
+
+        assertThat(JobSpecification.of(pod, Specification.of(pod), null)
+                        .get(0)
+                        .get("from")
+                        .text())
+                .contains("/shop/web");
+    }
 }

@@ -144,7 +144,6 @@ final class PodRoutes {
                 "Marathon-Deployment-Id",
                 String.valueOf(deployment.id()));
         return response.withWarnings(deployment.remarks())
-                .withWarnings(UnsupportedPods.withoutEffect(parsed.pod()))
                 .withWarnings(parsed.unknown().stream()
                         .map(field -> "the field " + field.path() + " is unknown and was ignored")
                         .toList());

@@ -85,8 +85,11 @@ final class Warnings {
 
     /** @param root the tree before the change */
     static List<String> of(PodDefinition pod, Group root) {
-        return Stream.concat(
-                        AutoscaledInstances.warning(pod, root).stream(), ServiceNameOwners.warnings(root, pod).stream())
+        return Stream.of(
+                        AutoscaledInstances.warning(pod, root).stream().toList(),
+                        ServiceNameOwners.warnings(root, pod),
+                        UnsupportedPods.withoutEffect(pod))
+                .flatMap(List::stream)
                 .toList();
     }
 

@@ -144,6 +144,7 @@ public sealed interface Entry {
      *
      * @param apps the apps of the release
      * @param at the time when it started
+     * @param pods those of {@code apps} that are pods, whose requests a master of an earlier level would not divide
      */
     record ReleaseStarted(
             String id,
@@ -153,12 +154,16 @@ public sealed interface Entry {
             Instant at,
 
             @Since(level = 2, feature = "a job in a release") @JsonInclude(JsonInclude.Include.NON_EMPTY)
-            List<PlannedJob> jobs)
+            List<PlannedJob> jobs,
+
+            @Since(level = 2, feature = "a release of a pod") @JsonInclude(JsonInclude.Include.NON_EMPTY)
+            List<PathId> pods)
             implements Entry {
         /** Copies the lists. */
         public ReleaseStarted {
             apps = List.copyOf(apps);
             jobs = List.copyOf(jobs);
+            pods = List.copyOf(pods);
         }
     }
 

@@ -327,6 +327,9 @@ public final class Operations {
     /** Replaces all instances of an app. */
     public Decision<Entry, Effect, SchedulerApi.Deployment> restartApp(PathId id, Options options) {
         RunSpec app = core.runSpec(id).orElseThrow(() -> ApiError.unknownApp(id));
+        if (core.withholding(id).isPresent()) { // also with force: it would start the version that waits for a job
+            StagedRequests.refuseDuringRelease(id, core);
+        }
         Group root = core.root().withRunSpec(Versions.restarted(app, version), version);
         return deploy(root, options, new ChangeScope(id.parent(), Set.of(), Set.of(id)));
     }

@@ -2,6 +2,7 @@ package io.slipway.scheduler.operations;
 
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.ApiEvent;
+import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.JobRunner;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.ReleaseJob;
@@ -31,11 +32,10 @@ public final class ReleaseJobs {
     private ReleaseJobs() {}
 
     /** A job shows the definition that it copies, so the caller has to own that. */
-    static void checkSources(List<ReleaseJob> jobs, Options options) {
+    static void checkSources(List<ReleaseJob> jobs, Group root, Options options) {
         options.review()
-                .checkEnding(jobs.stream()
-                        .flatMap(job -> Stream.ofNullable(job.from()))
-                        .collect(Collectors.toSet()));
+                .checkEnding(
+                        jobs.stream().flatMap(job -> job.source(root).stream()).collect(Collectors.toSet()));
     }
 
     /** @throws ApiError if the jobs of a new release cannot run, or the caller may not run them */
@@ -45,6 +45,7 @@ public final class ReleaseJobs {
         }
         runner.check(jobs.stream().map(PlannedJob::app).toList(), options.review(), options.dryRun());
         for (PlannedJob job : jobs) {
+            options.review().checkGrowth(job.id(), "jobs of active releases", () -> sizeInTeam(job.id(), jobs, core));
             for (Release other : core.releases().active()) {
                 if (!options.dryRun()
                         && other.status().awaitsJobs()
@@ -63,6 +64,17 @@ public final class ReleaseJobs {
                                 + job.id() + ". Name the waiting apps in 'before'.");
                     });
         }
+    }
+
+    /** A job that waits is stored in its release only. */
+    private static long sizeInTeam(PathId member, List<PlannedJob> added, SchedulerCore core) {
+        PathId team = PathId.ROOT.child(member.segments().get(0));
+        return Stream.concat(
+                        added.stream(),
+                        core.releases().active().stream().flatMap(other -> other.plan().jobs().stream()))
+                .filter(job -> job.id().isWithin(team))
+                .mapToLong(job -> job.definition().size())
+                .sum();
     }
 
     /** Updates the jobs of a release. Returns whether one has changed. */

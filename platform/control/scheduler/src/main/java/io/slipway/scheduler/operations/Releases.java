@@ -4,6 +4,7 @@ import io.slipway.json.Json;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.ApiEvent;
 import io.slipway.marathonapi.AppUpdate;
+import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.GroupChanges;
 import io.slipway.marathonapi.JobRunner;
 import io.slipway.marathonapi.PathId;
@@ -98,8 +99,9 @@ public final class Releases {
         List<PathId> apps = StagedRequests.apps(request, changes);
         List<PlannedJob> jobs = List.of();
         if (!request.jobs().isEmpty()) {
-            ReleaseJobs.checkSources(request.jobs(), options);
-            jobs = JobPlanner.plan(request.jobs(), operations.treeOf(request), apps, policy.timeout());
+            Group root = operations.treeOf(request);
+            ReleaseJobs.checkSources(request.jobs(), root, options);
+            jobs = JobPlanner.plan(request.jobs(), root, apps, policy.timeout());
             ReleaseJobs.check(jobs, core, options, runner);
         }
         SchedulerApi.Deployment deployment =
@@ -110,7 +112,11 @@ public final class Releases {
         }
         String id = ids.uuid().toString();
 
-        builder.record(new Entry.ReleaseStarted(id, policy, apps, deploymentId, deployment.version(), jobs));
+        List<PathId> pods = request.pods().stream()
+                .map(PodDefinition::id)
+                .filter(apps::contains)
+                .toList();
+        builder.record(new Entry.ReleaseStarted(id, policy, apps, deploymentId, deployment.version(), jobs, pods));
         builder.publish(new ApiEvent.ReleaseChanged(id, State.DEPLOYING.text(), false, apps, null, builder.now()));
         return builder.decide(new StartedRelease(id, deployment));
     }

@@ -68,9 +68,7 @@ public final class JobPlanner {
             throw ValidationFailure.notValid("/id", job.id() + " is taken; give the job an id that no app or pod has");
         }
         Set<PathId> all = named(job.dependencies(), "/dependencies");
-        if (job.from() != null) {
-            all.addAll(needs(job.from()));
-        }
+        job.source(root).ifPresent(source -> all.addAll(needs(source)));
         return all;
     }
 

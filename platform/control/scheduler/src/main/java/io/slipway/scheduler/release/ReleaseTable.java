@@ -24,6 +24,9 @@ public final class ReleaseTable {
     /** The maximum number of apps in all ended releases. The last one is always kept. */
     static final int APPS_MAX = 1_000;
 
+    /** The most text in the jobs that failed releases keep for a retry. */
+    private static final long JOBS_SIZE_MAX = 16 * 1024 * 1024;
+
     /** By id, oldest first. */
     private final Map<String, Release> releases = new LinkedHashMap<>();
 
@@ -73,13 +76,19 @@ public final class ReleaseTable {
         Collections.reverse(newestFirst);
         Map<PathId, Integer> countByApp = new HashMap<>();
         int apps = 0;
+        long jobsSize = 0;
         for (Release release : newestFirst) {
             if (!release.status().state().isEnd()) {
                 continue;
             }
             Set<PathId> releasedApps = release.plan().apps().keySet();
             boolean wanted = releasedApps.stream().anyMatch(app -> countByApp.getOrDefault(app, 0) < PER_APP_MAX);
-            if (wanted && (apps == 0 || apps + releasedApps.size() <= APPS_MAX)) {
+            long size = release.plan().jobs().stream()
+                    .mapToLong(job -> job.definition().size())
+                    .sum();
+            boolean fits = apps + releasedApps.size() <= APPS_MAX && (size == 0 || jobsSize + size <= JOBS_SIZE_MAX);
+            if (wanted && (apps == 0 || fits)) {
+                jobsSize += size;
                 apps += releasedApps.size();
                 releasedApps.forEach(app -> countByApp.merge(app, 1, Integer::sum));
             } else {

@@ -103,7 +103,7 @@ class EntryCodecTest {
                 new Entry.VolumeRemoved("shop_web#data#3"),
                 new Entry.FrameworkIdChanged(new FrameworkId("f1")),
                 new Entry.FrameworkIdChanged(null),
-                new Entry.ReleaseStarted("r1", OPTIONS, List.of(APP), "d1", NOW, List.of()),
+                new Entry.ReleaseStarted("r1", OPTIONS, List.of(APP), "d1", NOW, List.of(), List.of()),
                 new Entry.ReleaseStatusChanged("r1", status(null)),
                 new Entry.ReleasePut(release(new TreeMap<>(Map.of(APP, app())), status(null))),
                 new Entry.ReleasePut(release(new TreeMap<>(), status(new Problem(Problem.Kind.LATE, "too late")))),

@@ -2,10 +2,13 @@ package io.slipway.scheduler.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.ReleasePolicy;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -76,5 +79,25 @@ class ReleaseTableTest {
         end(release);
         table.failed(WEB, NOW);
         assertThat(table.get("r").orElseThrow().status().failures()).isZero();
+    }
+
+    @Test
+    void keepsFewerFailedReleasesWithLargeJobs() {
+        end(begin("plain", PathId.absolute("/other")));
+        PlannedJob job = new PlannedJob(
+                AppDefinition.of(WEB.child("job")).cmd("x".repeat(2_000_000)).build(), List.of(), List.of(), 1);
+        for (int i = 0; i < 5; i++) {
+            Release.Plan plan = new Release.Plan(
+                    OPTIONS,
+                    NOW,
+                    new TreeMap<>(Map.of(WEB, new Release.AppChange(null, NOW, NOW, 1))),
+                    new TreeMap<>(),
+                    List.of(job, job, job));
+            Release release = Release.started("r" + i, plan, "d" + i);
+            table.put(release);
+            table.updateStatus(release.id(), ReleaseMachine.aborted(release, false, NOW));
+        }
+
+        assertThat(table.all()).extracting(Release::id).containsExactly("plain", "r3", "r4");
     }
 }
