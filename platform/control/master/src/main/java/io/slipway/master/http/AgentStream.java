@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * An agent's session over HTTP: writes the master's messages as RecordIO while the agent reads. Messages wait here until
+ * An agent's session over HTTP: writes the master's messages as RecordIO while the agent reads. Messages wait until
  * the connection takes them: a few launches with config files would overflow the server's queue, and they share that
  * content until they are encoded. If too many wait, the session ends. Thread-safe.
  */

@@ -56,7 +56,7 @@ class ReleaseApiTest extends MarathonApiCalls {
     @Test
     void warnsOfFieldsOfAPodThatHaveNoEffect() {
         HttpResponse.Full response = post(RELEASES + "?dryRun=true", """
-                {'apps':[{'id':'/p','linuxInfo':{'seccomp':{'unconfined':true}},
+                {'apps':[{'id':'/web','cmd':'true'},{'id':'/p','linuxInfo':{'seccomp':{'unconfined':true}},
                  'containers':[{'name':'a','resources':{'cpus':1,'mem':32},'image':{'kind':'DOCKER','id':'a'}}]}]}""");
 
         assertThat(response.headers().all("X-Slipway-Warning").toString()).contains("no effect on an executor");
