@@ -23,13 +23,13 @@ class ComposeTest {
         door.close();
     }
 
-    private void refuse(String request, int status, String json) {
+    private void answer(String request, int status, String json) {
         door.on(request, any -> HttpResponse.json(status, json.replace('\'', '"')));
     }
 
     @Test
     void aRefusedYamlDefinitionHasItsLine(@TempDir Path folder) throws IOException {
-        refuse("POST /v2/apps", 422, "{'message':'no','details':[{'path':'/mem','errors':['too small']}]}");
+        answer("POST /v2/apps", 422, "{'message':'no','details':[{'path':'/mem','errors':['too small']}]}");
         Path file = Files.writeString(
                 folder.resolve("a.yml"), "id: a\r\nenv: {V: 1.10}\r\nmem: 1\r\n", StandardCharsets.UTF_16);
 
@@ -59,12 +59,39 @@ class ComposeTest {
         door.on("GET /acs/api/v1/auth/whoami", 200, "{\"grants\":[{\"role\":\"developer\",\"path\":\"/shop\"}]}");
         String refusal = "{'message':'the policy of /shop/store/web refuses container.docker.parameters[0],"
                 + " which wants NET_ADMIN. An admin allows that'}";
-        refuse("PUT /v2/apps", 403, refusal);
-        refuse("PUT /v2/apps/shop/store/web", 403, refusal);
+        answer("PUT /v2/apps", 403, refusal);
+        answer("PUT /v2/apps/shop/store/web", 403, refusal);
 
         assertThat(CommandRun.withInput(door, WEB + "    cap_add: [NET_ADMIN]", "deploy", "-f", "-")
                         .err())
                 .contains("standard input:5: wants NET_ADMIN");
+    }
+
+    private void edgeServes(String app, String labels) {
+        answer("GET /v2/apps/edge", 200, "{'app':{'id':'/edge','tasks':[{'host':'node-1'}]}}");
+        answer("GET /v2/apps", 200, "{'apps':[{'id':'" + app + "','labels':{" + labels + "}}]}");
+    }
+
+    @Test
+    void aPortOfEdgeIsNotPublishedTwice() {
+        String file = WEB + "    ports: ['8080:80']";
+        edgeServes("/blog/web", "'HAPROXY_0_PORT':'8080'");
+        assertThat(CommandRun.withInput(door, file, "deploy", "-f", "-").err())
+                .contains("input:5: node-1:8080 is in use by /blog/web");
+
+        edgeServes("/store/old", "'HAPROXY_0_PORT':'8080'");
+        assertThat(CommandRun.withInput(door, file, "deploy", "-f", "-").err())
+                .contains("by /store/old; add --remove-orphans");
+    }
+
+    @Test
+    void port80KeepsItsHostsButDoesNotTakeThoseOfAnotherService() {
+        String file = WEB + "    ports: ['80:80']";
+        edgeServes("/store/api", "'HAPROXY_0_VHOST':'api.example'");
+        assertThat(CommandRun.withInput(door, file, "import", "-").out()).contains("node-1");
+
+        edgeServes("/store/web", "'HAPROXY_0_VHOST':'www.example','HAPROXY_0_PORT':'0'");
+        assertThat(CommandRun.withInput(door, file, "import", "-").out()).contains("www.example");
     }
 
     @Test

@@ -53,6 +53,27 @@ class GroupTest {
     }
 
     @Test
+    void removesTheJobsOfItsReleasesAndNamesWhatStays() {
+        String secrets = "/secrets/v1/secret/default/shop";
+        door.on("GET /v1/jobs", 200, """
+                [{"id":"shop.migrate","labels":{"SLIPWAY_RELEASE_JOB":"true"}}, {"id":"shop.report"},
+                 {"id":"shopping.migrate","labels":{"SLIPWAY_RELEASE_JOB":"true"}}]""")
+                .on("DELETE /v1/jobs/shop.migrate", 200, "{}")
+                .on("GET " + secrets, 200, "{\"array\":[\"a\",\"b\"]}")
+                .on("DELETE " + secrets + "/a", 409, "{\"message\":\"a job uses it\"}")
+                .on("DELETE " + secrets + "/b", 200, "{}");
+
+        assertThat(CommandRun.of(door, "group", "remove", "shop", "--wipe", "--yes")
+                        .err())
+                .contains("Deleted the job shop.migrate", "secrets stay: shop/a, shop/b", "jobs stay: shop.report.")
+                .doesNotContain("shopping");
+        assertThat(door.bodies("DELETE " + secrets + "/b")).isEmpty();
+        assertThat(CommandRun.of(door, "group", "remove", "shop", "--secrets", "--yes")
+                        .err())
+                .contains("Kept the secret shop/a: a job uses it", "Deleted the secret shop/b");
+    }
+
+    @Test
     void deletesNothingWithoutConsent() {
         assertThat(CommandRun.of(door, "group", "remove", "shop").exitCode()).isNotZero();
         assertThat(CommandRun.of(door, "group", "remove", "/", "--yes").err()).contains("is the root");

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The life of a Compose application on a laptop, and its published ports on a cluster. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES, Need.CURL, Need.HAPROXY})
-@LongTest(seconds = 120)
+@LongTest(seconds = 160)
 @SystemTest
 class ComposeSystemTest {
     private static final String SHOP = """
@@ -28,21 +28,26 @@ class ComposeSystemTest {
             services:
               the_db:
                 <<: *quick
-                image: test-web
+                image: mysql
                 volumes: ["data:/www"]
-                healthcheck: {test: wget -qO- 127.0.0.1, interval: 3s}
+              hello:
+                <<: *quick
+                image: test-web
+                entrypoint: [""]
+                command: [sh, -c, "exit 0"]
+                x-slipway: {job: true}
               migrate:
                 <<: *quick
                 build: api
                 entrypoint: wget -qO- http://the_db
-                depends_on: {the_db: {condition: service_healthy}}
+                depends_on: [the_db]
               api:
                 <<: *quick
                 build: api
                 ports: ["8080:80"]
                 deploy: {replicas: 2}
                 secrets: [{source: word, target: /www/word}]
-                volumes: ["./note:/www/note:ro"]
+                volumes: ["./note:/www/note:ro", "./.env:/www/.env:ro"]
                 healthcheck: {test: [CMD, ash, -c, "[ -z $$HOST$$PORT ] && wget -qO- '127.0.0.1'"], interval: 3s}
                 depends_on: {migrate: {condition: service_completed_successfully}}
               files:
@@ -69,10 +74,7 @@ class ComposeSystemTest {
 
     /** Runs a command as the laptop's user. */
     private String slipway(String arguments) {
-        String command = "--reuid=%1$d --regid=%1$d --clear-groups env JAVA_HOME=/run/jdk HOME=%2$s/home"
-                + " DOCKER_HOST=unix://%3$s /run/slipway/bin/slipway "
-                        .formatted(Laptop.NOBODY, laptop.engine.folder(), laptop.engine.socket());
-        return laptop.run((command + arguments).split(" ")).orFail();
+        return laptop.shell("slipway " + arguments + " 2>&1").orFail();
     }
 
     private static void run(ContainerCluster cluster, String arguments) {
@@ -108,6 +110,7 @@ class ComposeSystemTest {
         try (Laptop started = new Laptop(folder, Laptop.NOBODY)) {
             laptop = started;
             laptop.up();
+            laptop.engine.docker("tag", "test-web", "mysql");
             project = laptop.engine.folder().resolve("project");
             write("compose.yaml", SHOP);
             write(".env", "WORD=sesame");
@@ -115,23 +118,42 @@ class ComposeSystemTest {
             write("api/Dockerfile", "FROM test-web\nRUN rm /bin/sh\nCOPY index.html /www/");
             write("api/index.html", "first version");
 
+            write("ends.yaml", "name: shop\nservices: {hello: {image: test-web, entrypoint: 'true'}}");
+            assertThat(laptop.shell("slipway deploy -f " + project + "/ends.yaml --max-failures 1 2>&1")
+                            .out())
+                    .contains("/shop/hello has ended without an error");
+            assertThat(laptop.shell("slipway deploy -f " + project).err()).contains("app remove /shop/hello --force");
+            slipway("app remove /shop/hello --force --wait");
             assertThat(deploy("--profile files --commit a")).contains("/shop/api is at 127.0.0.1:8080");
             answers("8080", "first version");
             answers("8080/word", "sesame");
             answers("8080/note", "a mounted file");
+            answers("8080/.env", "WORD=sesame");
             answers("81", "first version");
+            laptop.await("[]", () -> tasks("hello").toString());
             List<String> all = tasks("");
             deploy("--profile files --commit b --strategy blue-green");
             assertThat(tasks("")).hasSize(4).isEqualTo(all);
 
             write("api/index.html", "second version");
-            deploy("--var WORD=barley --commit c --remove-orphans --strategy canary --steps 50:1s --keep-old 0");
+            deploy("--var WORD=barley --commit c --strategy canary --steps 50:1s --keep-old 0");
             answers("8080", "second version");
             answers("8080/word", "barley");
             assertThat(tasks("the-db")).hasSize(1).isSubsetOf(all);
-            laptop.await("[]", () -> tasks("files").toString());
 
-            slipway("group remove /shop --wipe --yes --force --wait");
+            write(
+                    "compose.yaml",
+                    SHOP.replace("  api:", "  front:")
+                            .replace("the_db:", "the_db:\n    x-slipway: {id: the-db}")
+                            .replace("the_db", "store"));
+            assertThat(deploy("--remove-orphans")).contains("removing /shop/api");
+            laptop.await("[]", () -> tasks("api").toString());
+            answers("8080/word", "sesame");
+            assertThat(tasks("files")).hasSize(1);
+
+            assertThat(slipway("group remove /shop --wipe --secrets --yes --force --wait"))
+                    .contains("Deleted the job shop.migrate", "Deleted the secret shop/word.2")
+                    .doesNotContain("Kept");
             laptop.await("[]", () -> tasks("").toString());
         }
     }

@@ -10,9 +10,11 @@ import io.slipway.client.json.Json;
 import io.slipway.compose.file.Project;
 import io.slipway.compose.group.Target;
 import io.slipway.compose.group.Translation;
+import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -30,7 +32,7 @@ record ClusterFacts(
         List<App> present,
         Optional<Target.Edge> edge,
         Optional<String> registry,
-        Optional<String> sharedNode) {
+        List<Node> nodes) {
     private static final String LOOPBACK = "localhost|127(\\.[0-9]+){3}";
 
     /** Those of an installed cluster with edge and without policies. */
@@ -42,7 +44,7 @@ record ClusterFacts(
                 List.of(),
                 Optional.of(edge(Json.object(), options.hosts())),
                 Optional.empty(),
-                Optional.empty());
+                List.of());
     }
 
     static ClusterFacts of(SlipwayClient client, Project project, ComposeOptions options) {
@@ -67,7 +69,7 @@ record ClusterFacts(
                                 .filter(task -> !task.ports().isEmpty())
                                 .map(task -> task.host() + ":" + task.ports().get(0))
                                 .findFirst()),
-                sharedNode(present, nodes));
+                nodes);
     }
 
     /** A cluster without logins has no users and no policies, and one with them may hide things. */
@@ -122,8 +124,10 @@ record ClusterFacts(
         return !options.hosts().isEmpty()
                 ? options.hosts()
                 : present.stream()
-                        .flatMap(app -> app.labels().entrySet().stream())
-                        .filter(label -> label.getKey().matches("HAPROXY_[0-9]+_VHOST"))
+                        .flatMap(app -> app.labels().entrySet().stream()
+                                .filter(label -> label.getKey().matches("HAPROXY_[0-9]+_VHOST"))
+                                .filter(label -> "0"
+                                        .equals(app.labels().get(label.getKey().replace("VHOST", "PORT")))))
                         .map(label -> List.of(label.getValue().split(",")))
                         .findFirst()
                         .orElseGet(() -> edge.tasks().stream()
@@ -133,9 +137,11 @@ record ClusterFacts(
                                 .toList());
     }
 
-    /** The node that has the data, or at first the one with the most free memory. */
-    private static Optional<String> sharedNode(List<App> present, List<Node> nodes) {
+    /** The node that has the data. The first choice ignores the load, so a group that was removed finds it again. */
+    Optional<String> sharedNode() {
         return present.stream()
+                .filter(app -> app.json().at("container", "volumes").items().stream()
+                        .anyMatch(volume -> volume.get("external").isObject()))
                 .flatMap(app -> app.json().get("constraints").items().stream())
                 .map(Json::texts)
                 .filter(rule -> rule.size() == 3 && rule.subList(0, 2).equals(List.of("hostname", "IS")))
@@ -145,7 +151,9 @@ record ClusterFacts(
                         .filter(node -> node.state().equals("active")
                                 && node.attributes().containsKey("container-engine"))
                         .max(Comparator.comparing((Node node) -> !node.isPublic())
-                                .thenComparingDouble(node -> node.total("mem") - node.used("mem")))
+                                .thenComparingDouble(node -> Math.rint(node.total("mem") / 1024))
+                                .thenComparing(node -> UUID.nameUUIDFromBytes(
+                                        (group + node.hostname()).getBytes(StandardCharsets.UTF_8))))
                         .map(Node::hostname));
     }
 }

@@ -1,5 +1,7 @@
 package io.slipway.cli.compose;
 
+import io.slipway.client.App;
+import io.slipway.client.json.Json;
 import io.slipway.compose.file.Notes;
 import io.slipway.compose.file.Project;
 import io.slipway.compose.group.Build;
@@ -9,6 +11,7 @@ import io.slipway.compose.group.Translation;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -57,6 +60,16 @@ record ClusterTarget(
         return port >= FIRST_UNPRIVILEGED
                 || obstacleAt(port).isEmpty()
                 || obstacleAt(Math.max(1, port - 1)).isEmpty();
+    }
+
+    @Override
+    public List<Json> present() {
+        return facts.present().stream().map(App::json).toList();
+    }
+
+    @Override
+    public double total(String resource) {
+        return facts.nodes().stream().mapToDouble(node -> node.total(resource)).sum();
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.slipway.compose.group.ImageFacts;
 import io.slipway.compose.group.PublishedPort;
 import io.slipway.compose.group.Translation;
 import io.slipway.runtime.text.SourceText;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +33,7 @@ public final class ComposeDeployment {
     private final SlipwayClient client;
     private final ClusterFacts facts;
     private final Translation translation;
+    private final Request request;
 
     /**
      * What the user has asked for.
@@ -44,6 +46,7 @@ public final class ComposeDeployment {
             Map<String, String> variables,
             ComposeOptions options,
             Optional<String> registry,
+            boolean removeOrphans,
             boolean dryRun) {}
 
     /** Repeats a request while no master answers. */
@@ -55,6 +58,7 @@ public final class ComposeDeployment {
     public ComposeDeployment(Context context, SlipwayClient client, Request request, Patience patience) {
         this.context = context;
         this.client = client;
+        this.request = request;
         Notes notes = new Notes();
         Project project = request.options.read(context, request.files, request.variables, notes);
         facts = patience.retry(() -> ClusterFacts.of(client, project, request.options));
@@ -68,8 +72,10 @@ public final class ComposeDeployment {
         Optional<String> registry = request.registry.or(facts::registry);
         Function<Build, ImageFacts> unbuilt = build -> unbuilt(build, registry);
         // Errors should not have to wait for the builds.
-        requireFreePorts(new ClusterTarget(facts, unbuilt, ImageFacts::byName, (path, value) -> path)
-                .translate(project, new Notes()));
+        Translation planned = new ClusterTarget(facts, unbuilt, ImageFacts::byName, (path, value) -> path)
+                .translate(project, new Notes());
+        requireFreePorts(planned);
+        requireFreeJobPaths(planned);
 
         LocalEngine engine = new LocalEngine(context);
         ProjectSecrets secrets = new ProjectSecrets(client);
@@ -101,28 +107,50 @@ public final class ComposeDeployment {
                         .flatMap(app -> app.json().at("container", "docker", "image").text().stream())
                         .findFirst()
                         .orElse(registry.orElse("localhost") + "/" + build.repository()),
-                build.ports(),
-                List.of());
+                build.ports());
     }
 
     private void requireFreePorts(Translation planned) {
-        if (!facts.local() || planned.published().isEmpty()) {
+        if (planned.published().isEmpty()) {
             return;
         }
-        List<Vips.Vip> vips = client.vips().table().vips();
+        Map<String, String> owners = facts.local() ? ownersAtLoopback() : ownersAtEdge();
         for (PublishedPort port : planned.published()) {
-            Optional<String> owner = vips.stream()
-                    .filter(vip -> vip.key().equals(port.address() + "/" + port.protocol()))
-                    .map(Vips.Vip::owner)
-                    .findFirst();
-            boolean taken = owner.map(id -> !id.matches(Pattern.quote(facts.group()) + "/[^/]+"))
-                    .orElseGet(() -> port.protocol().equals("tcp")
+            Optional<String> owner = Optional.ofNullable(
+                    owners.get((facts.local() ? port.address() : String.valueOf(port.port())) + "/" + port.protocol()));
+            boolean orphan = owner.filter(planned.orphans()::contains).isPresent();
+            boolean taken = owner.map(id -> orphan ? !request.removeOrphans : !isInGroup(id))
+                    .orElseGet(() -> facts.local()
+                            && port.protocol().equals("tcp")
                             && ClusterTarget.obstacleAt(port.port()).orElse("").contains("in use"));
             if (taken) {
-                throw CommandException.usage(port.place() + ": " + port.address() + " is in use by "
-                        + owner.orElse("another program") + "; stop that, or publish another port.");
+                throw CommandException.usage(
+                        port.place() + ": " + port.address() + " is in use by " + owner.orElse("another program")
+                                + (orphan ? "; add --remove-orphans" : "; stop that") + ", or publish another port.");
             }
         }
+    }
+
+    private boolean isInGroup(String id) {
+        return id.matches(Pattern.quote(facts.group()) + "/[^/]+");
+    }
+
+    private Map<String, String> ownersAtLoopback() {
+        return client.vips().table().vips().stream()
+                .collect(Collectors.toMap(Vips.Vip::key, Vips.Vip::owner, (one, other) -> one));
+    }
+
+    /** A later claim of another app does not keep this group from being deployed again. */
+    private Map<String, String> ownersAtEdge() {
+        Map<String, String> owners = new HashMap<>();
+        for (App app : client.apps().withLabels(Translation.SERVICE_LABEL)) {
+            app.labels().forEach((label, port) -> {
+                if (label.matches("HAPROXY_[0-9]+_PORT")) {
+                    owners.merge(port + "/tcp", app.id(), (one, other) -> isInGroup(one) ? one : other);
+                }
+            });
+        }
+        return owners;
     }
 
     /** Whether the cluster has none of its services yet. */
@@ -154,23 +182,56 @@ public final class ComposeDeployment {
         return lines.isEmpty() ? refusal : new CommandException(message + lines);
     }
 
-    /** Names or removes the apps whose services are gone. Their data stays. */
-    public void handleOrphans(boolean remove) {
-        List<String> wanted = translation.group().get("apps").items().stream()
-                .map(app -> app.get("id").text(""))
+    /** After a failed release, names the services that have ended without an error. */
+    public void reportEnded() {
+        for (String id : ids(translation, "apps")) {
+            try {
+                client.apps()
+                        .find(id)
+                        .filter(app -> app.lastFailure()
+                                .filter(end -> end.state().equals("TASK_FINISHED")
+                                        && end.version().equals(app.version()))
+                                .isPresent())
+                        .ifPresent(app -> context.terminal()
+                                .note(id + " has ended without an error, and is restarted. If it is meant to run once,"
+                                        + " give it 'x-slipway: {job: true}'."));
+            } catch (ClientException e) {
+                return; // the failure of the release is what the user has to see
+            }
+        }
+    }
+
+    private static List<String> ids(Translation translation, String list) {
+        return translation.group().get(list).items().stream()
+                .map(one -> one.get("id").text(""))
                 .toList();
-        facts.present().stream().map(App::id).filter(id -> !wanted.contains(id)).forEach(id -> {
-            if (remove) {
+    }
+
+    /** Names or removes the apps whose services are gone. Their data stays. */
+    public void handleOrphans() {
+        for (String id : translation.orphans()) {
+            if (!request.removeOrphans) {
+                context.terminal()
+                        .note("slipway: warning: " + id
+                                + " is not among the services; a deployment with --remove-orphans removes it.");
+                continue;
+            }
+            if (!request.dryRun) {
                 client.apps().remove(id, false, false);
             }
             context.terminal()
-                    .note(
-                            remove
-                                    ? "removing " + id + ", which is no longer in the file"
-                                    : "slipway: warning: " + id
-                                            + " is not among the services; a deployment with"
-                                            + " --remove-orphans removes it.");
-        });
+                    .note((request.dryRun ? "would remove " : "removing ") + id + ", which is no longer in the file");
+        }
+    }
+
+    /** A job cannot have the path of an app. */
+    private void requireFreeJobPaths(Translation planned) {
+        for (App app : facts.present()) {
+            if (ids(planned, "releaseJobs").contains(app.id())) {
+                throw CommandException.usage(app.id() + " is a job in the file, but still runs as an app; first run"
+                        + " 'slipway app remove " + app.id() + " --force --wait'.");
+            }
+        }
     }
 
     /** Says where the application answers. */

@@ -69,7 +69,7 @@ public final class ImportCommand extends ApiCommand {
                                     .findFirst()
                                     .orElse(facts.registry().orElse("localhost") + "/" + build.repository());
                             needs.add("the image " + name + " from the build in " + build.place());
-                            return new ImageFacts(name, build.ports(), List.of());
+                            return new ImageFacts(name, build.ports());
                         },
                         ImageFacts::byName,
                         (path, value) -> {

@@ -42,7 +42,7 @@ record LocalEngine(Context context) {
                 "",
                 name + " cannot be pushed. A registry with users needs"
                         + " 'docker login', and one without TLS must be in the engine's insecure-registries"));
-        return inspect(name).orElse(new ImageFacts(name, build.ports(), List.of()));
+        return inspect(name).orElse(new ImageFacts(name, build.ports()));
     }
 
     private String imageId(Build build) {
@@ -89,7 +89,12 @@ record LocalEngine(Context context) {
                                         config.get("ExposedPorts").fields().keySet().stream(),
                                         ImageFacts.byName(name).ports().stream())
                                 .toList(),
-                        config.at("Healthcheck", "Test").texts()));
+                        config.at("Healthcheck", "Test").texts(),
+                        Stream.concat(
+                                        config.get("Volumes").fields().keySet().stream(),
+                                        ImageFacts.byName(name).dataFolders().stream())
+                                .filter(folder -> !folder.matches("(/var)?/(tmp|run|log|cache)(/.*)?"))
+                                .toList()));
     }
 
     private void require(Build build, List<String> arguments, String input, String otherwise) {

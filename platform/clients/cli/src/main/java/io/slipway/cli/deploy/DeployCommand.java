@@ -148,7 +148,8 @@ public final class DeployCommand extends ApiCommand {
         ComposeDeployment deployment = new ComposeDeployment(
                 context(),
                 client(),
-                new ComposeDeployment.Request(texts, values, compose, Optional.ofNullable(registry), options.dryRun()),
+                new ComposeDeployment.Request(
+                        texts, values, compose, Optional.ofNullable(registry), removeOrphans, options.dryRun()),
                 options.outageRetry(context(), isClusterConfigured())::retry);
         if (deployment.isFirst()) {
             options.expectRestarts();
@@ -158,14 +159,14 @@ public final class DeployCommand extends ApiCommand {
         } catch (ClientException e) {
             throw deployment.explained(e);
         } catch (CommandException e) {
-            if (deployment.isFirst()
-                    && List.of(ReleaseRunner.FAILED, ReleaseRunner.TIMED_OUT, ReleaseRunner.ROLLED_BACK)
-                            .contains(e.exitCode())) {
+            if (List.of(ReleaseRunner.FAILED, ReleaseRunner.TIMED_OUT).contains(e.exitCode())) {
+                deployment.reportEnded();
+            } else if (e.exitCode() == ReleaseRunner.ROLLED_BACK && deployment.isFirst()) {
                 terminal().note("If a service is meant to run once and end, give it 'x-slipway: {job: true}'.");
             }
             throw e;
         }
-        deployment.handleOrphans(removeOrphans && !options.dryRun());
+        deployment.handleOrphans();
         if (!options.dryRun()) {
             deployment.reportPorts(json() ? terminal()::note : terminal()::line);
         }

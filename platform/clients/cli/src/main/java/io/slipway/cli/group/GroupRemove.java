@@ -4,7 +4,9 @@ import io.slipway.cli.app.ChangeCommand;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Consent;
 import io.slipway.cli.connection.Context;
+import io.slipway.client.Change;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -16,15 +18,22 @@ import picocli.CommandLine.Parameters;
         aliases = "rm",
         description = {
             "Stops and deletes a group with all apps and pods below it.",
-            "Their persistent data is kept unless --wipe is given."
+            "The jobs of its releases go with it. Persistent data is kept unless --wipe is given."
         },
-        footer = {"%nExamples:", "  slipway group remove /shop --wait", "  slipway group remove /staging --wipe --yes"})
+        footer = {
+            "%nExamples:",
+            "  slipway group remove /shop --wait",
+            "  slipway group remove /staging --wipe --secrets --yes"
+        })
 final class GroupRemove extends ChangeCommand {
     @Parameters(index = "0", paramLabel = "GROUP", description = "Id of the group.")
     private String id = "";
 
     @Option(names = "--wipe", description = "Delete their persistent data, too. This cannot be undone.")
     private boolean wipe;
+
+    @Option(names = "--secrets", description = "Delete the secrets below its path, too, unless others use them.")
+    private boolean secrets;
 
     @Option(names = "--force", description = "Cancel another deployment that is changing the group.")
     private boolean force;
@@ -44,15 +53,17 @@ final class GroupRemove extends ChangeCommand {
                     "GROUP '" + id + "' is the root, with everything in the cluster; name a group below it.");
         }
         List<String> members = group.members();
-        if (!members.isEmpty()) {
+        Belongings belongings = new Belongings(client(), group);
+        List<String> all = Stream.concat(members.stream(), belongings.removable(secrets).stream())
+                .toList();
+        if (!all.isEmpty()) {
             consent.require(
                     context(),
-                    () -> "Delete " + String.join(", ", members) + (wipe ? " with their data?" : "?"),
+                    () -> "Delete " + String.join(", ", all) + (wipe ? " with their data?" : "?"),
                     "nothing was deleted");
         }
-        report(
-                client().groups().remove(group.id(), force, wipe),
-                members,
-                "Deleted group " + group.id() + (wipe ? " and its data" : ""));
+        Change change = client().groups().remove(group.id(), force, wipe);
+        belongings.remove(secrets, terminal()::note);
+        report(change, members, "Deleted group " + group.id() + (wipe ? " and its data" : ""));
     }
 }

@@ -128,6 +128,9 @@ record LongSyntax(Path folder, Map<String, String> variables, Notes notes) {
     /** A name without a value has that of the variable. */
     private Yaml inherited(Yaml written) {
         return pairs(written).mapFields((name, value) -> {
+            if (name.contains(" ") || (value.isNull() && name.contains(":"))) {
+                notes.add(value, "the name of this variable has a space or a colon, as in Compose; write NAME=VALUE");
+            }
             String outer = variables.get(name);
             return value.isNull() && outer != null ? value.withText(outer) : asComposePassesIt(value);
         });
@@ -209,6 +212,10 @@ record LongSyntax(Path folder, Map<String, String> variables, Notes notes) {
         Yaml volume = written.isMap() ? written : shortVolume(written);
         if (volume.get("target").text().isEmpty()) {
             throw written.wrong("the volume has no 'target'");
+        }
+        if (!volume.get("target").text().startsWith("/")) {
+            notes.add(
+                    written, "the target '" + volume.get("target").text() + "' is not absolute, so it is taken from /");
         }
         volume = volume.change("target", new LongSyntax(Path.of("/"), Map.of("HOME", "/~"), notes)::path);
         if (!volume.get("type").text().equals("bind")) {

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -14,8 +15,9 @@ import java.util.stream.Stream;
  *
  * @param folder absolute; that of its first file
  * @param model in the long syntax, with absolute paths
+ * @param inactive the names of the services of other profiles
  */
-public record Project(String name, Path folder, Yaml model, Map<String, String> variables) {
+public record Project(String name, Path folder, Yaml model, Map<String, String> variables, Set<String> inactive) {
     /** The field of a bind mount that says whether its source is the user's, and not a path that each machine has. */
     public static final String OWN_PATH = "x-own-path";
 

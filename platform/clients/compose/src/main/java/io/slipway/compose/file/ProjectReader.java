@@ -7,11 +7,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Follows the references between the files of a project.
@@ -41,6 +44,10 @@ record ProjectReader(LongSyntax syntax, Map<String, String> variables, Notes not
         ProjectReader reader = new ProjectReader(new LongSyntax(folder, variables, notes), variables, notes, 0);
         Yaml model = reader.merged(documents);
         notes.others(model, "version name " + String.join(" ", SECTIONS));
+        if (sources.files().size() == 1
+                && variables.getOrDefault("COMPOSE_FILE", "").matches(".+[:;].+")) {
+            notes.add(model, "the variable COMPOSE_FILE has no effect; name each of its files with -f");
+        }
         List<String> profiles = sources.profiles().isEmpty()
                 ? List.of(variables.getOrDefault("COMPOSE_PROFILES", "").split(" *, *"))
                 : sources.profiles();
@@ -52,8 +59,14 @@ record ProjectReader(LongSyntax syntax, Map<String, String> variables, Notes not
         }
         active.replaceAll((any, service) ->
                 reader.withFiles(reader.withFiles(service, "env_file", "environment"), "label_file", "labels"));
+        Set<String> inactive = new HashSet<>(model.get("services").fields().keySet());
+        inactive.removeAll(active.keySet());
         return new Project(
-                name, folder, model.change("services", all -> all.withFields(active)), Map.copyOf(variables));
+                name,
+                folder,
+                model.change("services", all -> all.withFields(active)),
+                Map.copyOf(variables),
+                Set.copyOf(inactive));
     }
 
     private static boolean isActive(List<String> own, List<String> chosen) {
@@ -164,7 +177,13 @@ record ProjectReader(LongSyntax syntax, Map<String, String> variables, Notes not
 
     private static SourceText text(Yaml path) {
         if (!Files.exists(Path.of(path.text()))) {
-            throw path.wrong("the file " + path.text() + " does not exist");
+            throw path.wrong("the file " + path.text() + " does not exist"
+                    + Stream.of(".example", ".sample", ".template", ".dist")
+                            .map(ending -> Path.of(path.text() + ending))
+                            .filter(Files::isRegularFile)
+                            .findFirst()
+                            .map(sample -> "; copy " + sample.getFileName() + " to it, and fill it in")
+                            .orElse("; create it, or correct the path"));
         }
         return new TextReader().read(Path.of(path.text()));
     }

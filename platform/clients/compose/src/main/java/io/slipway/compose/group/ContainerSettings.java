@@ -20,7 +20,7 @@ record ContainerSettings(Service service, Draft draft, Notes notes) {
                     + " userns_mode cgroup cgroup_parent cpuset cpu_shares cpu_quota cpu_period"
                     + " pids_limit oom_score_adj"
                     + " memswap_limit mem_swappiness";
-    private static final String LISTS = "cap_add cap_drop dns dns_search dns_opt group_add security_opt tmpfs";
+    private static final String LISTS = "cap_add cap_drop dns_search dns_opt group_add security_opt tmpfs";
     private static final String FLAGS = "init read_only stdin_open oom_kill_disable";
     private static final String PAIRS = "labels sysctls storage_opt";
 
@@ -31,7 +31,7 @@ record ContainerSettings(Service service, Draft draft, Notes notes) {
             FLAGS,
             PAIRS,
             "command entrypoint environment privileged tty stop_grace_period ulimits devices"
-                    + " extra_hosts logging healthcheck");
+                    + " dns extra_hosts logging healthcheck");
 
     /** The options of {@code docker run} that have another name than their field. */
     private static final Map<String, String> OPTIONS = Map.of(
@@ -59,6 +59,13 @@ record ContainerSettings(Service service, Draft draft, Notes notes) {
     /** Compose never ends a container that is slow to start, and a database must not be ended while it initialises. */
     private static final int GRACE_SECONDS = 300;
 
+    /** One failed probe takes an instance out of service until the next, and a release waits for the first success. */
+    private static final int INTERVAL_MAX_SECONDS = 60;
+
+    /** Succeeds if a TCP socket listens at all addresses. It needs no program but the shell. */
+    private static final String LISTENS = "for f in /proc/net/tcp*; do while read -r _ at _ state _; do"
+            + " case $state$at in 0A*[!0]*:*) ;; 0A*) exit 0;; esac; done < $f; done; exit 1";
+
     void translate(ImageFacts image, boolean awaited) {
         command();
         service.get("environment").fields().forEach((name, value) -> {
@@ -80,6 +87,28 @@ record ContainerSettings(Service service, Draft draft, Notes notes) {
             health(service.get("healthcheck"), image, awaited);
         } else if (service.has("healthcheck")) {
             notes.add(service.get("healthcheck"), "'healthcheck' has no effect for a service that runs to its end");
+        }
+    }
+
+    /** Compose asks these only for names outside the project, but here they would be asked for all. */
+    void nameServers(boolean alone) {
+        for (Yaml server : service.get("dns").items()) {
+            if (alone) {
+                draft.parameter("dns", server.text(), server);
+            } else {
+                notes.add(service.get("dns"), "'dns' has no effect: only the cluster's name server knows the services");
+            }
+        }
+    }
+
+    /** A job has one attempt, and cannot wait for the port itself: a virtual IP may accept before its server does. */
+    void awaitDatabase(ImageFacts image) {
+        if (image.isDatabase()
+                && !service.isJob()
+                && !service.has("healthcheck")
+                && draft.get("healthChecks").isMissing()
+                && Service.commandLine(service.yaml()).matches("(?s)|(-|postgres|mysqld).*")) {
+            addCheck(LISTENS, service.get("healthcheck").with("interval", "5s").with("retries", "60"));
         }
     }
 
@@ -173,21 +202,28 @@ record ContainerSettings(Service service, Draft draft, Notes notes) {
         }
         String command =
                 test.get(0).equals("CMD") ? "exec " + ShellWords.join(test.subList(1, test.size())) : test.get(1);
+        addCheck(command, check);
+    }
+
+    private void addCheck(String command, Yaml check) {
+        long wanted = seconds(check, "interval");
+        long interval = Math.min(wanted, INTERVAL_MAX_SECONDS);
+        if (interval < wanted) {
+            notes.add(check.get("interval"), "it is checked every " + interval + " s, since connections wait for that");
+        }
+        int retries = Quantities.count(check.get("retries"), 0);
         draft.add(
                 "healthChecks",
                 Json.object()
                         .with("protocol", "COMMAND")
                         .with("command", Json.object().with("value", command))
-                        .with(
-                                "delaySeconds",
-                                Quantities.seconds(
-                                        check.get("start_interval"), Math.min(5, seconds(check, "interval"))))
-                        .with("intervalSeconds", seconds(check, "interval"))
+                        .with("delaySeconds", Quantities.seconds(check.get("start_interval"), Math.min(5, interval)))
+                        .with("intervalSeconds", interval)
                         .with("timeoutSeconds", seconds(check, "timeout"))
                         .with(
                                 "gracePeriodSeconds",
                                 Math.max(GRACE_SECONDS, Quantities.seconds(check.get("start_period"), 0)))
-                        .with("maxConsecutiveFailures", Quantities.count(check.get("retries"), 3)),
+                        .with("maxConsecutiveFailures", (retries == 0 ? 3 : retries) * wanted / interval),
                 check);
     }
 

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /** Puts the configs, secrets and mounted files of one service into its definition. */
 final class Copies {
@@ -24,16 +25,20 @@ final class Copies {
     static final String LIMIT =
             ConfigFile.MAX_FILES + " files and " + ConfigFile.MAX_BYTES / 1024 + " KiB for each service";
 
+    private static final Pattern PRIVATE_KEY = Pattern.compile("-----BEGIN [A-Z ]*PRIVATE KEY-----");
+
     private final Draft draft;
+    private final Target target;
     private final Notes notes;
     private int room = ConfigFile.MAX_BYTES;
 
-    Copies(Draft draft, Notes notes) {
+    Copies(Draft draft, Target target, Notes notes) {
+        this.target = target;
         this.draft = draft;
         this.notes = notes;
     }
 
-    void addGrants(Service service, Project project, Target target) {
+    void addGrants(Service service, Project project) {
         for (String section : FIELDS.split(" ")) {
             for (Yaml grant : service.get(section).items()) {
                 notes.others(grant, "source target uid gid mode");
@@ -42,16 +47,12 @@ final class Copies {
                 Json file = attributes(grant, source);
                 if (section.equals("secrets") || Mounts.isExternal(source)) {
                     String name = grant.get("source").text();
-                    draft.put(
-                            "secrets",
-                            name,
-                            Json.object().with("source", secret(name, source, project, target)),
-                            grant);
+                    draft.put("secrets", name, Json.object().with("source", secret(name, source, project)), grant);
                     draft.add("files", file.with("secret", name), grant);
                 } else {
                     byte[] content = content(source, project);
                     room -= content.length;
-                    draft.add("files", with(file, content), grant);
+                    add(with(file, content), grant);
                 }
             }
         }
@@ -72,7 +73,7 @@ final class Copies {
                 : file;
     }
 
-    private static String secret(String name, Yaml source, Project project, Target target) {
+    private String secret(String name, Yaml source, Project project) {
         String folder = target.group().substring(1) + "/";
         if (Mounts.isExternal(source)) {
             String given = Mounts.name(source, name);
@@ -142,11 +143,31 @@ final class Copies {
             return false;
         }
         room = free;
-        files.forEach(file -> draft.add("files", file, mount));
-        left.forEach(path -> notes.add(
-                mount,
-                path + " is not copied, since others can read definitions; mount it by its own name if it is needed"));
+        files.forEach(file -> add(file, mount));
+        left.forEach(path ->
+                notes.add(mount, path + " may be private and is not copied; mount it by its own name if it is needed"));
         return true;
+    }
+
+    /** Others can read a definition, so keys and passwords go into the secret store. */
+    private void add(Json file, Yaml from) {
+        String path = file.get("path").text("");
+        String text = file.get("content").text("");
+        if (text.isBlank()
+                || !(path.matches(".*/\\.env(\\.[^/]*)?")
+                        || PRIVATE_KEY.matcher(text).find())) {
+            draft.add("files", file, from);
+            return;
+        }
+        String name = "file-" + Ids.of(path.replaceFirst(".*/", "")) + "-" + Integer.toHexString(path.hashCode());
+        String stored = target.secret(draft.get("id").text("").substring(1) + "-" + name, text);
+        draft.put("secrets", name, Json.object().with("source", stored), from);
+        draft.add(
+                "files",
+                file.with("content", Json.MISSING)
+                        .with("secret", name)
+                        .with("mode", file.get("mode").text("0644")),
+                from);
     }
 
     /** A link that leaves the folder would not lead to this machine's file in a container, either. */

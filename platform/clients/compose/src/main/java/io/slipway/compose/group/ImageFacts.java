@@ -1,5 +1,6 @@
 package io.slipway.compose.group;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -8,8 +9,9 @@ import java.util.stream.Stream;
  *
  * @param ports those that it exposes, such as {@code 80} or {@code 53/udp}
  * @param healthTest its {@code HEALTHCHECK} in the form of {@code healthcheck.test}; empty if none is known
+ * @param dataFolders its {@code VOLUME}s
  */
-public record ImageFacts(String name, List<String> ports, List<String> healthTest) {
+public record ImageFacts(String name, List<String> ports, List<String> healthTest, List<String> dataFolders) {
     /** Clients of these servers have a default port, so no file of the project needs to name it. */
     private static final String USUAL_PORTS = """
             postgres postgresql postgis pgvector timescaledb timescaledb-ha=5432
@@ -34,18 +36,48 @@ public record ImageFacts(String name, List<String> ports, List<String> healthTes
             php wordpress nextcloud=80 9000
             """;
 
+    private static final String DATABASES = """
+            postgres postgis pgvector timescaledb=/var/lib/postgresql
+            mysql mysql-server mariadb percona percona-server=/var/lib/mysql
+            mongo mongodb-community-server=/data/db
+            mssql mssql-server-linux azure-sql-edge=/var/opt/mssql
+            elasticsearch=/usr/share/elasticsearch/data
+            rabbitmq=/var/lib/rabbitmq
+            """;
+
+    /** An image of which only the ports are known. */
+    public ImageFacts(String name, List<String> ports) {
+        this(name, ports, List.of(), List.of());
+    }
+
     /** What its name tells. */
     public static ImageFacts byName(String name) {
-        String last =
-                name.replace("mssql/server", "mssql").replaceFirst(".*/", "").replaceFirst("[:@].*", "");
         return new ImageFacts(
-                name,
-                USUAL_PORTS
-                        .lines()
-                        .map(line -> line.split("=", 2))
-                        .filter(row -> List.of(row[0].split(" ")).contains(last))
-                        .flatMap(row -> Stream.of(row[1].split(" ")))
-                        .toList(),
-                List.of());
+                name, row(USUAL_PORTS, name), List.of(), name.contains("bitnami") ? List.of() : row(DATABASES, name));
+    }
+
+    /** Whether its name is that of a server that initialises a folder with data before it listens. */
+    boolean isDatabase() {
+        return !byName(name).dataFolders.isEmpty();
+    }
+
+    /** Whether a mount at this path has some of its data. */
+    boolean hasDataAt(String path) {
+        return dataFolders.stream()
+                .map(Path::of)
+                .anyMatch(folder -> folder.startsWith(path) || Path.of(path).startsWith(folder));
+    }
+
+    /** Without registry, owner and tag. */
+    static String shortName(String name) {
+        return name.replace("mssql/server", "mssql").replaceFirst(".*/", "").replaceFirst("[:@].*", "");
+    }
+
+    private static List<String> row(String table, String name) {
+        return table.lines()
+                .map(line -> line.split("=", 2))
+                .filter(row -> List.of(row[0].split(" ")).contains(shortName(name)))
+                .flatMap(row -> Stream.of(row[1].split(" ")))
+                .toList();
     }
 }

@@ -27,6 +27,12 @@ final class Mentions {
                     + "|lock)|.*compose.*\\.ya?ml");
     private static final Pattern HOST_VARIABLE = Pattern.compile("(?i)(host(name)?|server|addr(ess)?)$");
 
+    private static final Pattern OWN_VARIABLE = Pattern.compile("((APP|HTTP|GRPC|SERVER|LISTEN)_)?PORT");
+    private static final Pattern OWN_PORT = Pattern.compile(
+            "(?:--port[= ]|(?:localhost|127\\.0\\.0\\.1|0\\.0\\.0\\.0|[ =]):)([1-9][0-9]{1,4})(?![\\w.])");
+    /** Other numbers below 80 are versions, as in postgres:16. A new port would restart the service. */
+    private static final Set<Integer> LOW_PORTS = Set.of(21, 22, 25, 53);
+
     private final Map<String, Set<Integer>> ports = new HashMap<>();
     private final Pattern address;
 
@@ -49,6 +55,7 @@ final class Mentions {
             });
             Stream.of("command", "entrypoint")
                     .forEach(field -> service.get(field).texts().forEach(this::search));
+            service.get("build", "args").fields().values().forEach(value -> search(value.text()));
             sources.add(service.get("build", "context").text());
             service.get("volumes").items().stream()
                     .filter(mount -> Quantities.flag(mount.get(Project.OWN_PATH)))
@@ -67,7 +74,6 @@ final class Mentions {
         Predicate<Path> skipped = path -> !Files.isReadable(path)
                 || Files.isSymbolicLink(path)
                 || path.getNameCount() > top.getNameCount() + 10
-                || String.valueOf(path.getFileName()).contains("Dockerfile")
                 || SKIPPED.matcher(String.valueOf(path.getFileName())).matches();
         if (Files.isReadable(top)) {
             LocalFiles.below(top, skipped, FILES_MAX).forEach(file -> search(LocalFiles.skim(file)));
@@ -83,17 +89,37 @@ final class Mentions {
                     int port = found.group(3) != null
                             ? Integer.parseInt(found.group(3))
                             : found.group(1).matches("(?i)https|wss") ? 443 : 80;
-                    if (port <= Character.MAX_VALUE) {
+                    if (isLikely(port)) {
                         ports.computeIfAbsent(found.group(2).toLowerCase(Locale.ROOT), any -> new HashSet<>())
                                 .add(port);
                     }
                 });
     }
 
+    private static boolean isLikely(int port) {
+        return LOW_PORTS.contains(port) || (port >= 80 && port <= Character.MAX_VALUE);
+    }
+
     List<String> of(Service service) {
-        return service.names().stream()
-                .flatMap(name -> ports.getOrDefault(name, Set.of()).stream())
+        return Stream.concat(
+                        service.names().stream().flatMap(name -> ports.getOrDefault(name, Set.of()).stream()),
+                        own(service))
                 .map(String::valueOf)
                 .toList();
+    }
+
+    /** Those that it is told to listen at, or is checked at. */
+    private static Stream<Integer> own(Service service) {
+        String commands = Service.commandLine(service.yaml()) + " "
+                + String.join(" ", service.get("healthcheck", "test").texts());
+        return Stream.concat(
+                        OWN_PORT.matcher(commands).results().map(found -> found.group(1)),
+                        service.get("environment").fields().entrySet().stream()
+                                .filter(variable ->
+                                        OWN_VARIABLE.matcher(variable.getKey()).matches())
+                                .map(variable -> variable.getValue().text()))
+                .filter(text -> text.matches("[0-9]{2,5}"))
+                .map(Integer::valueOf)
+                .filter(Mentions::isLikely);
     }
 }

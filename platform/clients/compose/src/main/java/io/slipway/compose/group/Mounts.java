@@ -16,7 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Chooses for each mount of a service among a persistent volume, the engine's volume, a host path and a copy. */
-record Mounts(Service service, Draft draft, Copies copies, Project project, Target target, Notes notes) {
+record Mounts(
+        Service service, ImageFacts image, Draft draft, Copies copies, Project project, Target target, Notes notes) {
     static final String FIELDS = "volumes";
 
     /** Only placement uses it. */
@@ -33,6 +34,7 @@ record Mounts(Service service, Draft draft, Copies copies, Project project, Targ
     }
 
     void translate() {
+        noteUnkeptData();
         for (Yaml mount : service.get("volumes").items()) {
             notes.others(mount, "type source target read_only consistency bind volume tmpfs");
             notes.others(mount.get("bind"), "create_host_path");
@@ -53,6 +55,31 @@ record Mounts(Service service, Draft draft, Copies copies, Project project, Targ
                                     + "' is not supported; expected volume, bind or tmpfs");
             }
         }
+    }
+
+    /** Compose restarts the same container and hands its anonymous volumes on, but each task begins afresh. */
+    private void noteUnkeptData() {
+        boolean mounted = Stream.concat(
+                        service.get("volumes").items().stream()
+                                .map(mount -> mount.get("target").text()),
+                        service.get("tmpfs").texts().stream().map(path -> path.split(":", 2)[0]))
+                .anyMatch(image::hasDataAt);
+        boolean cache = ImageFacts.shortName(image.name()).matches("redis|valkey")
+                && !Service.commandLine(service.yaml()).contains("--appendonly yes");
+        if (!mounted
+                && !cache
+                && !image.dataFolders().isEmpty()
+                && !service.isJob()
+                && !service.get("environment").has("PGDATA")) {
+            notes.add(
+                    service.yaml(),
+                    "its data below " + image.dataFolders().get(0)
+                            + " is lost whenever it restarts; a named volume keeps it");
+        }
+    }
+
+    private EarlierData earlier() {
+        return new EarlierData(target.present());
     }
 
     private void tmpfs(Yaml mount) {
@@ -85,10 +112,18 @@ record Mounts(Service service, Draft draft, Copies copies, Project project, Targ
         notes.others(declared.get(Service.EXTENSION), "size");
         Yaml size = declared.get(Service.EXTENSION, "size");
         String source = mount.get("source").text();
-        if (isExternal(declared) || declared.has("driver_opts") || !isLocalDriver(declared) || isShared(mount)) {
-            ofEngine(mount, name(declared, isExternal(declared) ? source : engineName(source)), declared);
+        String name = name(declared, isExternal(declared) ? source : engineName(source));
+        boolean ofEngine = isExternal(declared)
+                || declared.has("driver_opts")
+                || !isLocalDriver(declared)
+                || isShared(mount)
+                || earlier().isInEngine(name);
+        earlier().requireSameData(service, mount, ofEngine);
+        if (ofEngine) {
+            ofEngine(mount, name, declared);
             return;
         }
+        draft.label(EarlierData.LABEL + source, mount.get("target").text(), mount);
         if (declared.has("name")) {
             notes.add(
                     declared.get("name"),
@@ -110,6 +145,10 @@ record Mounts(Service service, Draft draft, Copies copies, Project project, Targ
 
     private String engineName(String volume) {
         return target.group().substring(1).replace('/', '_') + "_" + volume;
+    }
+
+    private String engineName(Path folder) {
+        return engineName(Ids.of(project.folder().relativize(folder).toString()));
     }
 
     private static boolean isLocalDriver(Yaml declared) {
@@ -163,7 +202,9 @@ record Mounts(Service service, Draft draft, Copies copies, Project project, Targ
         if (!create.isNull() && !Quantities.flag(create) && (own || target.isLocal()) && !Files.exists(source)) {
             throw mount.wrong(source + " does not exist, and create_host_path is false");
         }
-        if (!own) {
+        if (target.isConfined() && source.toString().matches("/etc/(localtime|timezone)")) {
+            notes.add(mount, source + " is not mounted under a policy; the variable TZ sets a time zone");
+        } else if (!own) {
             hostPath(mount);
             if (!target.isLocal()) {
                 notes.add(mount, source + " is the path on the node that runs the task, not on this machine");
@@ -172,18 +213,8 @@ record Mounts(Service service, Draft draft, Copies copies, Project project, Targ
             if (!isConfiguration(mount, source) || !copy(mount)) {
                 hostPath(mount);
             }
-        } else if (hasNoContent(source)) {
-            notes.add(mount, source + " is missing or empty, so a volume in the cluster takes its place");
-            if (uses(mount).allMatch(Mounts::isReadOnly)) {
-                tmpfs(mount);
-            } else if (isShared(mount)) {
-                ofEngine(
-                        mount,
-                        engineName(Ids.of(project.folder().relativize(source).toString())),
-                        Yaml.nothing(mount.place()));
-            } else {
-                persistent(mount, DEFAULT_MIB);
-            }
+        } else if (hasNoContent(source) || isData(mount, source)) {
+            insteadOfFolder(mount, source);
         } else if (!copy(mount)) {
             String cause = source + " cannot be copied: it is unreadable, or exceeds " + Copies.LIMIT;
             if (!service.has("build")
@@ -198,11 +229,37 @@ record Mounts(Service service, Draft draft, Copies copies, Project project, Targ
         }
     }
 
+    /** A run on the laptop fills such a folder, which must not replace the cluster's data. */
+    private boolean isData(Yaml mount, Path source) {
+        return Files.isDirectory(source)
+                && (earlier().isPersistent(service, mount)
+                        || earlier().isInEngine(engineName(source))
+                        || (image.isDatabase()
+                                && !isReadOnly(mount)
+                                && image.hasDataAt(mount.get("target").text())));
+    }
+
+    private void insteadOfFolder(Yaml mount, Path source) {
+        notes.add(
+                mount,
+                source + (hasNoContent(source) ? " is missing or empty" : " has data that is not copied")
+                        + ", so a volume in the cluster takes its place");
+        if (earlier().isInEngine(engineName(source))) {
+            ofEngine(mount, engineName(source), Yaml.nothing(mount.place()));
+        } else if (uses(mount).allMatch(Mounts::isReadOnly)) {
+            tmpfs(mount);
+        } else if (isShared(mount)) {
+            ofEngine(mount, engineName(source), Yaml.nothing(mount.place()));
+        } else {
+            persistent(mount, DEFAULT_MIB);
+        }
+    }
+
     private boolean canMountOwnFiles() {
         return target.isLocal() && !target.isConfined();
     }
 
-    /** A copy is part of the version, so a change is released and can be rolled back. But nobody can write to it. */
+    /** A copy is part of the version, so a change is released and can be rolled back. But writes to it are lost. */
     private boolean isConfiguration(Yaml mount, Path source) {
         return uses(mount).allMatch(Mounts::isReadOnly) && Files.isRegularFile(source);
     }
@@ -228,7 +285,7 @@ record Mounts(Service service, Draft draft, Copies copies, Project project, Targ
             notes.add(
                     mount,
                     mount.get("target").text()
-                            + " gets a read-only copy, and nothing written there is kept; add :ro,"
+                            + " gets a copy, and nothing written there is kept; add :ro,"
                             + " or use a named volume for data");
         }
         return copied;

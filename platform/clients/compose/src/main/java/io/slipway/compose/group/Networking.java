@@ -152,6 +152,9 @@ record Networking(Service service, Draft draft, Target target, Notes notes, List
     }
 
     private void atEdge(Yaml port, int inside, int outside, Target.Edge edge) {
+        if (port.get("mode").text().equals("host")) {
+            notes.add(port.get("mode"), "the mode 'host' has no effect: the port is published at edge");
+        }
         String prefix = "HAPROXY_" + draft.get(MAPPINGS).items().size() + "_";
         draft.label(prefix + "GROUP", edge.group(), port);
         draft.label(prefix + "PORT", outside == edge.httpPort() ? "0" : String.valueOf(outside), port);

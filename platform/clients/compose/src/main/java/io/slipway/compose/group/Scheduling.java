@@ -16,6 +16,8 @@ record Scheduling(Service service, Draft draft, Target target, Notes notes) {
 
     private static final BigDecimal DEFAULT_CPUS = new BigDecimal("0.1");
     private static final long DEFAULT_MIB = 256;
+    private static final Map<String, BigDecimal> LEAST =
+            Map.of("cpus", new BigDecimal("0.01"), "mem", new BigDecimal(32));
     /** The baseline policy allows a limit of this many times what is booked. */
     private static final int BURST = 4;
 
@@ -44,6 +46,28 @@ record Scheduling(Service service, Draft draft, Target target, Notes notes) {
         } else if (Quantities.count(service.replicas(), 1) != 1) {
             notes.add(service.replicas(), "a service that runs to its end has one instance");
         }
+    }
+
+    /**
+     * Compose starts whatever a file reserves. So on a laptop the services book next to nothing if two versions of them
+     * would not fit. Their limits stay.
+     */
+    static void fitOnLaptop(List<Draft> drafts, Target target, Yaml at, Notes notes) {
+        LEAST.forEach((resource, least) -> {
+            double wanted = drafts.stream()
+                    .mapToDouble(draft -> draft.get(resource).decimal(0)
+                            * draft.get("instances").number(1))
+                    .sum();
+            if (2 * wanted > target.total(resource)) {
+                drafts.stream()
+                        .filter(draft -> draft.get(resource).decimal(0) > least.doubleValue())
+                        .forEach(draft -> draft.set(resource, Json.of(least), at));
+                notes.add(
+                        at,
+                        "they would book over half of this machine's " + resource + ", so each books only " + least
+                                + "; their limits stay");
+            }
+        });
     }
 
     private void instances(Yaml deploy) {

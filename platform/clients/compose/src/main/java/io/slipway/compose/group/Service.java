@@ -1,5 +1,6 @@
 package io.slipway.compose.group;
 
+import io.slipway.compose.file.Notes;
 import io.slipway.compose.file.Project;
 import io.slipway.compose.file.Quantities;
 import io.slipway.yaml.Yaml;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A service with what the rest of the project says about it.
@@ -24,18 +26,17 @@ import java.util.stream.Collectors;
 record Service(String name, String id, Yaml yaml, boolean isJob, Set<String> names, Set<String> needs) {
     static final String EXTENSION = "x-slipway";
     static final String HEALTHY = "service_healthy";
-    private static final String COMPLETED = "service_completed_successfully";
+    static final String COMPLETED = "service_completed_successfully";
 
     /** All services, each after those that it needs. */
-    static List<Service> allOf(Project project, String group) {
+    static List<Service> allOf(Project project, String group, Notes notes) {
+        Set<String> jobs = OneShots.of(project, notes);
         Map<String, Service> waiting = new LinkedHashMap<>();
         project.services().forEach((name, yaml) -> {
-            boolean isJob = Quantities.flag(yaml.get(EXTENSION, "job"))
-                    || isAwaited(project, name, COMPLETED)
-                    || yaml.get("deploy", "mode").text().equals("replicated-job");
-            String id = group + "/" + Ids.of(name);
+            String id = group + "/" + Ids.ofApp(yaml.get(EXTENSION, "id").text(name));
             Service other = waiting.put(
-                    id, new Service(name, id, yaml, isJob, names(project, name, yaml), needs(project, yaml)));
+                    id,
+                    new Service(name, id, yaml, jobs.contains(name), names(project, name, yaml), needs(project, yaml)));
             if (other != null || !name.matches("[\\w.-]+") || id.endsWith("/")) {
                 throw yaml.wrong(
                         other == null
@@ -67,6 +68,13 @@ record Service(String name, String id, Yaml yaml, boolean isJob, Set<String> nam
         return project.services().values().stream()
                 .anyMatch(other ->
                         other.get("depends_on", name, "condition").text().equals(condition));
+    }
+
+    /** Its entry point and command, to search them for hints. */
+    static String commandLine(Yaml service) {
+        return Stream.of("entrypoint", "command")
+                .flatMap(field -> service.get(field).texts().stream())
+                .collect(Collectors.joining(" "));
     }
 
     private static Set<String> names(Project project, String name, Yaml yaml) {

@@ -1,5 +1,6 @@
 package io.slipway.compose.group;
 
+import io.slipway.client.json.Json;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,6 +17,12 @@ public interface Target {
 
     /** Whether a local cluster has the right to listen at this port. */
     boolean mayListenAt(int port);
+
+    /** The definitions of the apps that earlier deployments have put into the group. */
+    List<Json> present();
+
+    /** How much {@code cpus} or {@code mem} all its agents have. */
+    double total(String resource);
 
     /** The load balancer, if there is one. */
     Optional<Edge> edge();

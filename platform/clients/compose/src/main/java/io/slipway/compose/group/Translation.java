@@ -46,7 +46,7 @@ public final class Translation {
         this.project = project;
         this.target = target;
         this.notes = notes;
-        this.services = Service.allOf(project, target.group());
+        this.services = Service.allOf(project, target.group(), notes);
         this.mentions = new Mentions(services);
     }
 
@@ -66,6 +66,17 @@ public final class Translation {
     public Json group() {
         Json group = Json.object().with("id", target.group()).with("apps", Json.array(apps));
         return jobs.isEmpty() ? group : group.with("releaseJobs", Json.array(jobs));
+    }
+
+    /** The apps of earlier deployments whose services have left the file. Those of other profiles have not. */
+    public List<String> orphans() {
+        return target.present().stream()
+                .filter(app -> !project.inactive()
+                        .contains(app.at("labels", SERVICE_LABEL).text("")))
+                .map(app -> app.get("id").text(""))
+                .filter(id ->
+                        services.stream().noneMatch(service -> service.id().equals(id)))
+                .toList();
     }
 
     /** Where clients will reach the services. */
@@ -97,8 +108,14 @@ public final class Translation {
             build.tags().forEach(tag -> built.put(withoutLatest(tag), image));
             built.put(project.name() + "-" + service.name(), image);
         });
-        for (Service service : services) {
-            Draft draft = draft(service);
+        List<Draft> drafts = services.stream().map(this::draft).toList();
+        if (target.isLocal() && !target.isConfined()) {
+            Scheduling.fitOnLaptop(drafts, target, project.model().get("services"), notes);
+        }
+        for (int i = 0; i < services.size(); i++) {
+            Service service = services.get(i);
+            Draft draft = drafts.get(i);
+            new EarlierData(target.present()).requireOneWriter(service, draft, orphans());
             List<Json> list = service.isJob() ? jobs : apps;
             String prefix = (service.isJob() ? "/releaseJobs(" : "/apps(") + list.size() + ")";
             draft.places().forEach((path, place) -> places.put(prefix + path, place));
@@ -129,12 +146,17 @@ public final class Translation {
         draft.label(SERVICE_LABEL, service.name(), service.yaml());
         draft.label(AppDefinition.PORT_VARIABLES_LABEL, "false", service.yaml());
         ImageFacts image = image(service, draft);
-        new ContainerSettings(service, draft, notes)
-                .translate(image, Service.isAwaited(project, service.name(), Service.HEALTHY));
+        ContainerSettings settings = new ContainerSettings(service, draft, notes);
+        settings.translate(image, Service.isAwaited(project, service.name(), Service.HEALTHY));
+        settings.nameServers(
+                services.size() == 1 || service.get("network_mode").text().equals("host"));
+        if (services.stream().anyMatch(other -> other.isJob() && other.needs().contains(service.name()))) {
+            settings.awaitDatabase(image);
+        }
         new Scheduling(service, draft, target, notes).translate();
-        Copies copies = new Copies(draft, notes);
-        copies.addGrants(service, project, target);
-        new Mounts(service, draft, copies, project, target, notes).translate();
+        Copies copies = new Copies(draft, target, notes);
+        copies.addGrants(service, project);
+        new Mounts(service, image, draft, copies, project, target, notes).translate();
         new Networking(service, draft, target, notes, published)
                 .translate(Stream.concat(image.ports().stream(), mentions.of(service).stream())
                         .toList());
@@ -146,11 +168,9 @@ public final class Translation {
                     "no port of '" + service.name()
                             + "' is known, so others cannot reach it; if they do, add 'expose'");
         }
-        if (services.size() > 1 && service.has("dns")) {
-            notes.add(service.get("dns"), "with name servers of its own it does not find the other services by name");
-        }
+
         order(service, draft);
-        draft.overlay(service.get(Service.EXTENSION).without("job"));
+        draft.overlay(service.get(Service.EXTENSION).without("job").without("id"));
         return draft;
     }
 
@@ -176,6 +196,8 @@ public final class Translation {
             if (service.has("platform")) {
                 notes.add(service.get("platform"), "'platform' has no effect: each node pulls the image for its own");
             }
+        } else if (service.has("build") && !service.get("pull_policy").text().matches("|build|never")) {
+            notes.add(service.get("pull_policy"), "this pull_policy has no effect: the image is always built");
         }
         draft.set("container/docker/image", image.name(), service.get("image"));
         return image;

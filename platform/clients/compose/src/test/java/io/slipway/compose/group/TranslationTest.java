@@ -28,7 +28,16 @@ class TranslationTest {
 
     private final Notes notes = new Notes();
 
-    private record Cluster(boolean isLocal, boolean isConfined) implements Target {
+    private record Cluster(boolean isLocal, boolean isConfined, List<Json> present) implements Target {
+        Cluster(boolean isLocal, boolean isConfined) {
+            this(isLocal, isConfined, List.of());
+        }
+
+        @Override
+        public double total(String resource) {
+            return resource.equals("cpus") ? 2 : 8192;
+        }
+
         @Override
         public String group() {
             return "/shop";
@@ -51,7 +60,7 @@ class TranslationTest {
 
         @Override
         public ImageFacts image(Build build) {
-            return new ImageFacts(build.repository() + ":built", build.ports(), List.of());
+            return new ImageFacts(build.repository() + ":built", build.ports());
         }
 
         @Override
@@ -67,7 +76,8 @@ class TranslationTest {
 
     private Translation translate(Target target, String services) {
         SourceText text = new SourceText(
-                "c.yaml", "services:\n" + services.indent(2) + "volumes: {data: }\nsecrets: {pw: {environment: PW}}");
+                "c.yaml",
+                "services:\n" + services.indent(2) + "volumes: {data: , other: }\nsecrets: {pw: {environment: PW}}");
         return Translation.of(
                 Project.read(
                         new Project.Sources(List.of(text), folder, List.of(), Map.of("PW", "sesame"), List.of()),
@@ -99,7 +109,7 @@ class TranslationTest {
         Json group = translate(LAPTOP, """
                 api: {build: ., image: mine, depends_on: {migrate: {condition: service_completed_successfully}}}
                 migrate: {image: "mine:latest", depends_on: [My_DB], restart: "no"}
-                My_DB: {image: postgres, container_name: pg}
+                My_DB: {image: postgres, container_name: pg, volumes: ['data:/var/lib/postgresql/data']}
                 """).group();
 
         assertThat(plain(group.get("releaseJobs")))
@@ -181,7 +191,13 @@ class TranslationTest {
                         LAPTOP,
                         "entrypoint: sh -c, command: [a b], healthcheck: {test: [CMD, t, a b], interval: 1m30s},"
                                 + " secrets: [{source: pw, mode: 0400}], x-slipway: {labels: {A: 1}}"))
-                .contains("key:entrypoint,value:sh", "args:[-c,a b]", "exec t 'a b'", "intervalSeconds:90", ",A:1}")
+                .contains(
+                        "key:entrypoint,value:sh",
+                        "args:[-c,a b]",
+                        "exec t 'a b'",
+                        "intervalSeconds:60",
+                        "Failures:4",
+                        ",A:1}")
                 .contains("{path:/run/secrets/pw,mode:0400,secret:pw}", "source:shop/pw")
                 .doesNotContain("sesame");
     }
@@ -210,6 +226,158 @@ class TranslationTest {
                         ":9: the variable WHO");
         assertThat(translation.place("/apps(0)/container/docker/parameters(0)/key"))
                 .hasToString("c.yaml:10");
+    }
+
+    private Target after(String services) {
+        return new Cluster(false, false, apps(INSTALLED, services));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "pg: {image: i, volumes: ['data:/d']} | keeps it with 'x-slipway: {id: db}'",
+                "db: {image: i, volumes: ['data:/e']} | slipway volume restore",
+                "db: {image: i, volumes: ['data:/d'], scale: 2} | unpack it into the engine's volume",
+                "db: {image: i, volumes: ['other:/d']} | would get the data of 'data'",
+                "pg: {image: i, volumes: ['/srv:/s']} | /shop/db has left the file, but still writes"
+            })
+    void refusesAnEditThatWouldPartAVolumeFromItsData(String edited, String advice) {
+        Target deployed = after("db: {image: i, volumes: ['data:/d', '/srv:/s']}");
+
+        assertThatThrownBy(() -> apps(deployed, edited)).hasMessageContainingAll("c.yaml:2", advice);
+    }
+
+    @Test
+    void aRenamedServiceCanKeepItsApp() {
+        Translation renamed = translate(
+                after("db: {image: i, volumes: ['data:/d']}"),
+                "pg: {image: i, volumes: ['data:/d'], x-slipway: {id: db}}\na: {image: i, depends_on: [pg]}");
+
+        assertThat(plain(renamed.group())).contains("id:/shop/db", "SHORT_NAMES:pg", "dependencies:[/shop/db]");
+        assertThat(renamed.orphans()).isEmpty();
+    }
+
+    @Test
+    void dataStaysWhereItIsWhenAUserLeavesOrTheLocalFolderFills() throws IOException {
+        String first = "a: {image: i, volumes: ['data:/d', './own:/o', './both:/b']}\n";
+        Target deployed = after(first + "b: {image: i, volumes: ['data:/d', './both:/b']}");
+        write("own/file", "from a run on the laptop");
+        write("both/file", "from a run on the laptop");
+
+        assertThat(apps(deployed, first)).containsExactly(deployed.present().get(0));
+        assertThat(plain(apps(TEAM, "db: {image: mysql, volumes: ['./own:/var/lib/mysql']}")
+                        .get(0)))
+                .contains("persistent")
+                .doesNotContain("files");
+    }
+
+    @Test
+    void aServiceMayHaveANameThatNoAppMayHave() {
+        assertThat(plain(apps(LAPTOP, "tasks: {image: i}").get(0))).contains("id:/shop/tasks-service,", "NAMES:tasks}");
+    }
+
+    @Test
+    void aServiceOfAnotherProfileIsNoOrphan() {
+        Target deployed = after("a: {image: i}\nb: {image: i}\nc: {image: i}");
+
+        assertThat(translate(deployed, "a: {image: i}\nb: {image: i, profiles: [p]}")
+                        .orphans())
+                .containsExactly("/shop/c");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "db_init: {image: postgres, command: psql} | 1", "migrations: {image: i, restart: on-failure} | 1",
+                        "buckets: {image: minio/mc} | 1",
+                "cassandra-seed: {image: cassandra} | 0", "setup: {image: i, ports: [80]} | 0",
+                        "setup: {image: i, restart: always} | 0",
+                "setup: {image: i, command: tail -f /dev/null} | 0", "setup: {image: i, x-slipway: {job: false}} | 0",
+                        "worker: {image: i} | 0"
+            })
+    void takesAServiceThatLooksLikeOneForAJobAndSaysSo(String service, int jobs) {
+        assertThat(translate(LAPTOP, "a: {image: i}\n" + service)
+                        .group()
+                        .get("releaseJobs")
+                        .items())
+                .hasSize(jobs);
+        assertThat(notes.lines())
+                .filteredOn(line -> line.contains("looks like a service that ends"))
+                .hasSize(jobs);
+    }
+
+    @Test
+    void aJobWaitsUntilItsDatabaseListens() {
+        assertThat(apps(LAPTOP, "a: {image: mysql}\nb: {image: mysql}\nseed: {image: i, depends_on: [a]}"))
+                .map(app -> app.get("healthChecks").items().size())
+                .containsExactly(1, 0);
+    }
+
+    @Test
+    void reservationsNeverKeepServicesFromStartingOnALaptop() {
+        String large = "scale: 3, deploy: {resources: {reservations: {cpus: 1}, limits: {memory: 16g}}}";
+
+        assertThat(app(LAPTOP, large)).contains("cpus:0.01,", "mem:16384}", "mem:32");
+        assertThat(app(INSTALLED, large)).contains("cpus:1,", "mem:4096");
+        assertThat(app(LAPTOP, "mem_reservation: 1g")).contains("cpus:0.1,", "mem:1024");
+    }
+
+    @Test
+    void findsThePortsThatAServiceListensAtButTakesNoVersionForOne() {
+        Json app = apps(INSTALLED, """
+                a:
+                  image: i
+                  command: serve --port 7001 --bind 0.0.0.0:7002 --admin :7003
+                  environment: {PORT: 7004, DB_PORT: 7999, IMAGE: "a:16"}
+                  healthcheck: {test: "curl localhost:7005/up", retries: 0}
+                """).get(0);
+
+        assertThat(app.at("container", "portMappings").items())
+                .map(port -> (int) port.get("containerPort").number(0))
+                .containsExactly(7001, 7002, 7003, 7004, 7005);
+        assertThat(plain(app)).contains("maxConsecutiveFailures:3");
+    }
+
+    @Test
+    void mountedKeysAndPasswordsStayOutOfTheDefinition() throws IOException {
+        write("tls/key.pem", "-----BEGIN PRIVATE KEY-----\nsesame");
+        write(".env", "A=sesame");
+
+        assertThat(app(TEAM, "volumes: ['./tls:/tls:ro', './.env:/app/.env']"))
+                .contains("path:/tls/key.pem,secret:file-key-pem-", "source:shop/a-file-env-")
+                .doesNotContain("sesame");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "image: mysql | /var/lib/mysql is lost whenever it restarts",
+                        "image: i, dns: 192.0.2.1 | 'dns' has no effect",
+                "image: i, volumes: ['/etc/localtime:/etc/localtime:ro'] | the variable TZ",
+                        "image: i, volumes: ['data:ro'] | 'ro' is not absolute",
+                "image: i, environment: [A = b] | write NAME=VALUE",
+                        "image: i, ports: [{target: 1, published: 81, mode: host}] | 'host' has no effect",
+                "build: ., pull_policy: always | is always built"
+            })
+    void runsForATeamWithANote(String fields, String note) {
+        assertThat(plain(apps(TEAM, "a: {" + fields + "}\nb: {image: i}").get(0)))
+                .doesNotContain("hostPath", "key:dns");
+        assertThat(notes.lines()).anyMatch(line -> line.startsWith("c.yaml:2: ") && line.contains(note));
+    }
+
+    @Test
+    void pointsToTheSampleOfAMissingFileAndToFilesThatAreNotRead() throws IOException {
+        write("a.env.example", "");
+        write(".env", "COMPOSE_FILE=c.yaml:d.yaml");
+
+        assertThatThrownBy(() -> app(LAPTOP, "env_file: a.env")).hasMessageContaining("copy a.env.example");
+        assertThat(notes.lines()).singleElement().asString().contains("COMPOSE_FILE has no effect");
     }
 
     @ParameterizedTest
