@@ -184,7 +184,7 @@ class PackageSourcesTest {
         "kafka-connect, {'plugins':[{'name':'a'}]}, plugins",
         "kafka-connect, {'plugins':[{'name':'a';'maven':'debezium'}]}, group:artifact:version",
         "postgresql, {'backup':{'location':'s3://backups'}}, backup.credentials",
-        "postgresql, {'backup':{'mount':true}}, only with a folder",
+        "postgresql, {'backup':{'mount':true;'location':'s3://abc';'credentials':'k'}}, only with a folder",
         "postgresql, {'postgresql':{'databases':'shop;admin'}}, databases",
         "cassandra,  {'node':{'heap':2048}},     heap",
         "cassandra,  {'backup':{'location':'s3://B'}}, location",
