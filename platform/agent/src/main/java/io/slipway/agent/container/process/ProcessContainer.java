@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,6 +62,10 @@ final class ProcessContainer implements Container {
     private final Duration period;
     private final CompletableFuture<ContainerExit> exited = new CompletableFuture<>();
     private final AtomicBoolean checking = new AtomicBoolean();
+
+    /** Only the newest series of checks goes on. */
+    private final AtomicLong series = new AtomicLong();
+
     private volatile boolean unwatched;
     private final CompletableFuture<String> warning = new CompletableFuture<>();
 
@@ -149,7 +154,7 @@ final class ProcessContainer implements Container {
     public void stop(Duration grace) {
         runtime.run(() -> {
             stopNow(grace);
-            check();
+            checkSoon();
         });
         runtime.after(grace, this::check);
     }
@@ -225,24 +230,24 @@ final class ProcessContainer implements Container {
         return raised;
     }
 
-    /** Checks the container as soon as a thread is free. */
+    /** Checks the container as soon as a thread is free, and from then on as often as its state needs. */
     void checkSoon() {
-        runtime.run(this::check);
+        long own = series.incrementAndGet();
+        runtime.run(() -> keepChecking(own));
     }
 
-    /** Checks the container after {@code delay}, and from then on as often as its state needs. */
-    void checkAfter(Duration delay) {
-        runtime.after(delay, () -> {
-            if (unwatched || exited.isDone()) {
-                return;
-            }
-            checkAfter(check());
-        });
+    private void keepChecking(long own) {
+        if (!unwatched && !exited.isDone() && series.get() == own) {
+            runtime.after(check(), () -> keepChecking(own));
+        }
     }
 
     private Duration check() {
-        if (unwatched || exited.isDone() || !checking.compareAndSet(false, true)) {
+        if (unwatched || exited.isDone()) {
             return period;
+        }
+        if (!checking.compareAndSet(false, true)) {
+            return FAST; // the running check may have looked too early
         }
         try {
             return advance();

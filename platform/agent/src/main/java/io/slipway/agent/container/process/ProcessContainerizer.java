@@ -299,7 +299,7 @@ public final class ProcessContainerizer implements Containerizer {
     private void watch(ProcessContainer container) {
         watched.put(container.records(), container);
         container.exited().thenRun(() -> watched.remove(container.records(), container));
-        container.checkAfter(Duration.ZERO);
+        container.checkSoon();
     }
 
     /** The variables that may be written to disk. */

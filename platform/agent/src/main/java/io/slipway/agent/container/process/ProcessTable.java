@@ -26,6 +26,9 @@ final class ProcessTable {
 
     private final boolean hasProc = Files.isReadable(Path.of("/proc/self/stat"));
 
+    /** Each task that ends needs a scan, so a hundred that end together would read every process a hundred times. */
+    private final SharedResult<List<Seen>> scans = new SharedResult<>(this::scan);
+
     /** Some kernels for 64-bit ARM have pages of 16 or 64 KiB. */
     static long pageBytes(Path memoryMap) {
         try (Stream<String> lines = Files.lines(memoryMap)) {
@@ -87,8 +90,22 @@ final class ProcessTable {
 
     /** The processes of {@link #led}, and those with {@code marker} in their environment. */
     List<Entry> belonging(long leader, String marker) {
+        if (!hasProc) {
+            return led(leader);
+        }
         byte[] wanted = marker.getBytes(StandardCharsets.UTF_8);
-        return hasProc ? all(entry -> ledBy(entry, leader) || hasInEnvironment(entry, wanted)) : led(leader);
+        return scans.next().stream()
+                .filter(seen -> ledBy(seen.entry(), leader) || contains(seen.environ(), wanted))
+                .map(Seen::entry)
+                .toList();
+    }
+
+    private record Seen(Entry entry, byte[] environ) {}
+
+    private List<Seen> scan() {
+        return all(entry -> true).stream()
+                .map(entry -> new Seen(entry, environ(entry)))
+                .toList();
     }
 
     private static boolean ledBy(Entry entry, long leader) {
@@ -118,11 +135,11 @@ final class ProcessTable {
         return found;
     }
 
-    private static boolean hasInEnvironment(Entry entry, byte[] marker) {
+    private static byte[] environ(Entry entry) {
         try {
-            return contains(Files.readAllBytes(PROC.resolve(entry.pid() + "/environ")), marker);
+            return Files.readAllBytes(PROC.resolve(entry.pid() + "/environ"));
         } catch (IOException e) {
-            return false; // it has ended, or belongs to another user and is not ours
+            return new byte[0]; // it has ended, or belongs to another user and is not ours
         }
     }
 
