@@ -6,7 +6,7 @@ import { connection, refreshAll, startChanges } from './core/changes.js';
 import { paused, useData } from './core/data.js';
 import { startKeys } from './core/keys.js';
 import { route, startRouter } from './core/router.js';
-import { loadSession, may, session } from './core/session.js';
+import { clusterName, loadSession, may, session } from './core/session.js';
 import { drafts, settings } from './core/store.js';
 import { Dashboard } from './pages/dashboard.js';
 import { Heading, Loaded, Note, notice } from './parts/basics.js';
@@ -26,6 +26,7 @@ const PAGES = {
   builds: { name: 'Build agents', menu: 'Run', load: () => import('./pages/builds.js') },
   alerts: { name: 'Alerts', menu: 'Cluster', load: () => import('./pages/alerts.js') },
   nodes: { name: 'Nodes', menu: 'Cluster', load: () => import('./pages/nodes.js') },
+  topology: { name: 'Topology', menu: 'Cluster', load: () => import('./pages/topology.js') },
   capacity: { name: 'Capacity', menu: 'Cluster', load: () => import('./pages/capacity.js') },
   networking: { name: 'Networking', menu: 'Cluster', load: () => import('./pages/networking.js') },
   teams: { name: 'Teams', menu: 'Cluster', load: () => import('./pages/teams.js') },
@@ -128,6 +129,7 @@ function Frame() {
       <a class="skip" href="#main" onClick=${skip}>Skip to the content</a>
       <button type="button" class="menu" aria-expanded=${menu} onClick=${() => setMenu(!menu)}>Menu</button>
       <a class="brand" href="/ui/"><img src=${document.querySelector('link[rel=icon]').href} alt="" />Slipway</a>
+      <b class="cluster" title="This cluster; the setting cluster-name names it">${clusterName()}</b>
       <button type="button" class="find" data-key="/" onClick=${() => setDialog('search')}>
         Search <kbd aria-hidden="true">/</kbd>
       </button>

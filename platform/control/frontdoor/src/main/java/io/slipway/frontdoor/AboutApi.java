@@ -20,8 +20,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * {@code GET /system/v1/about}: the version, the id of the cluster, and which features are on. {@code cluster_id} is
- * missing as long as this master does not know it, and {@code certificate_expires} without TLS. Thread-safe.
+ * {@code GET /system/v1/about}: the version, the id and name of the cluster, and which features are on. {@code
+ * cluster_id} is missing as long as this master does not know it, and {@code certificate_expires} without TLS.
+ * Thread-safe.
  */
 public final class AboutApi implements HttpHandler {
     private static final String PATH = "/system/v1/about";
@@ -34,6 +35,7 @@ public final class AboutApi implements HttpHandler {
 
     private final Router router = new Router().on("GET", PATH, (request, path) -> answer());
     private final Supplier<String> cluster;
+    private final String name;
     private final boolean auth;
     private final boolean tls;
     private final BooleanSupplier severalMasters;
@@ -41,6 +43,7 @@ public final class AboutApi implements HttpHandler {
 
     /**
      * @param cluster the id of the cluster; empty when it is not known yet
+     * @param name its name for people
      * @param auth whether users must log in
      * @param tls whether the front door uses TLS
      * @param severalMasters whether the log has more than one member now
@@ -48,12 +51,14 @@ public final class AboutApi implements HttpHandler {
      */
     public AboutApi(
             Supplier<String> cluster,
+            String name,
             boolean auth,
             boolean tls,
             BooleanSupplier severalMasters,
             Supplier<Optional<Instant>> certificateEnd) {
         this.certificateEnd = certificateEnd;
         this.cluster = cluster;
+        this.name = name;
         this.auth = auth;
         this.tls = tls;
         this.severalMasters = severalMasters;
@@ -73,6 +78,7 @@ public final class AboutApi implements HttpHandler {
         if (!id.isEmpty()) {
             about.put("cluster_id", id);
         }
+        about.put("cluster_name", name);
         certificateEnd.get().ifPresent(end -> about.put("certificate_expires", end.toString()));
         try {
             about.putObject("features")

@@ -158,7 +158,8 @@ final class Lists {
         for (String name : List.of("cpus", "mem", "disk", "gpus")) {
             query.first(name).ifPresent(text -> free.put(name, amount(name, text)));
         }
-        return free.isEmpty() ? nodes.all() : nodes.withFree(free);
+        List<Row> rows = free.isEmpty() ? nodes.all() : nodes.withFree(free);
+        return query.flag("placed", false) ? nodes.withTasks(rows) : rows;
     }
 
     private static double amount(String name, String text) {

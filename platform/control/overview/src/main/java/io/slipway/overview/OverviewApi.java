@@ -52,7 +52,7 @@ public final class OverviewApi implements HttpHandler {
             .followers("GET HEAD", PATH + "/(services(/.*)?|instances|releases)", Follower.READ)
             .shows(PATH + "(/(services(/.*)?|instances|releases|jobs|events|routes|secrets|search|usage))?", Shows.OWN)
             .shows(
-                    PATH + "/(nodes(/.*)?|tasks|health|vips|roles|users|audit|tokens|changes|stream)",
+                    PATH + "/(nodes(/.*)?|tasks|health|vips|roles|users|audit|tokens|counts|changes|stream)",
                     Shows.NO_DEFINITIONS);
 
     private static final int PROBLEMS_MAX = 10;
@@ -82,6 +82,10 @@ public final class OverviewApi implements HttpHandler {
         on(
                 "/changes",
                 (request, path) -> log.after(request.query().first("since").orElse("")));
+        on(
+                "/counts",
+                (request, path) -> CompletableFuture.completedStage(
+                        new ServiceRows(sources.scheduler().get()).counts()));
         on("/search", (request, path) -> search(request));
         on("/usage", (request, path) -> lists.page("instances", request).thenCompose(page -> usage(request, page)));
         on("/{list}", (request, path) -> lists.page(path.get("list"), request).thenApply(Page::json));

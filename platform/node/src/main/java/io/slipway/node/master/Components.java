@@ -357,6 +357,7 @@ public final class Components {
         Optional<ControlPlane.Tls> tls = base.config().tls();
         return new AboutApi(
                 shared.auth()::cluster,
+                base.config().master().clusterName(),
                 shared.auth().isOn(),
                 tls.isPresent(),
                 () -> base.raft().members().size() > 1,

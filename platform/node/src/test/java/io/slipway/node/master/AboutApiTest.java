@@ -19,7 +19,7 @@ class AboutApiTest {
 
     private String cluster = "c-1";
     private boolean several = true;
-    private final AboutApi api = new AboutApi(() -> cluster, true, false, () -> several, Optional::empty);
+    private final AboutApi api = new AboutApi(() -> cluster, "staging", true, false, () -> several, Optional::empty);
 
     private static HttpResponse.Full ask(AboutApi api, HttpRequest request) {
         return (HttpResponse.Full) api.handle(request).toCompletableFuture().join();
@@ -28,7 +28,8 @@ class AboutApiTest {
     @Test
     void returnsVersionClusterAndFeatures() {
         assertThat(ask(api, ASKED).text())
-                .isEqualTo("{\"version\":\"" + Distribution.VERSION + "\",\"cluster_id\":\"c-1\",\"features\":"
+                .isEqualTo("{\"version\":\"" + Distribution.VERSION
+                        + "\",\"cluster_id\":\"c-1\",\"cluster_name\":\"staging\",\"features\":"
                         + "{\"auth\":true,\"tls\":false,\"several_masters\":true,\"packages\":true}}");
     }
 
@@ -42,7 +43,12 @@ class AboutApiTest {
     @Test
     void saysWhenItsCertificateExpires() {
         AboutApi secure = new AboutApi(
-                () -> cluster, true, true, () -> several, () -> Optional.of(Instant.parse("2027-03-01T12:00:00Z")));
+                () -> cluster,
+                "staging",
+                true,
+                true,
+                () -> several,
+                () -> Optional.of(Instant.parse("2027-03-01T12:00:00Z")));
         assertThat(ask(secure, ASKED).text()).contains("\"certificate_expires\":\"2027-03-01T12:00:00Z\"");
     }
 
@@ -56,6 +62,7 @@ class AboutApiTest {
     void reportsAClosedLog() {
         AboutApi closed = new AboutApi(
                 () -> cluster,
+                "staging",
                 true,
                 false,
                 () -> {

@@ -221,6 +221,34 @@ abstract class UiJourneys extends UiPart {
     }
 
     @Test
+    @Order(6)
+    void theEditorStartsACanaryThatIsPromotedFromItsService() {
+        send("POST", "/v2/apps", "{'id':'/beta','cmd':'sleep 3600','cpus':0.1,'mem':32,'instances':3}");
+        ui.open("/ui/service/beta");
+        ui.seesStatus("Running");
+        assertThat(ui.control("Why it waits").count()).isZero();
+
+        ui.click("Edit");
+        ui.fill("Command", "sleep 3601");
+        ui.page().locator(".release select").selectOption("canary");
+        ui.page().getByLabel("Compare error rates").uncheck();
+        ui.inspect("canary-form");
+        ui.click("Deploy");
+        ui.sees("gets 10 % of the requests");
+        ui.open("/ui/service/beta");
+        ui.sees("3 old, 1 new, waits for approval");
+        ui.inspect("service-canary");
+        ui.click("Promote");
+        ui.sees("3 old, 3 new");
+
+        ui.click("Follow the release");
+        ui.ask("Abort");
+        ui.confirm("Abort and roll back");
+        ui.seesStatus("Rolled back");
+        send("DELETE", "/v2/apps/beta", "");
+    }
+
+    @Test
     @Order(7)
     void jobsSecretsQuotasUsersAndTokensAreCreated() {
         ui.open("/ui/jobs");
@@ -235,6 +263,14 @@ abstract class UiJourneys extends UiPart {
         ui.sees("Succeeded");
         ui.sees(UiBrowser.TIME_ZONE);
         ui.inspect("job");
+        ui.click("Pause schedule");
+        ui.sees("Resume schedule");
+        assertThat(slipway.json("/v1/jobs/shop.report/schedules")
+                        .at("/0/enabled")
+                        .asBoolean())
+                .isFalse();
+        ui.click("Resume schedule");
+        ui.sees("Pause schedule");
         ui.click("Log");
         PlaywrightAssertions.assertThat(ui.page().locator(".log")).containsText("17 orders");
         ui.inspect("task");

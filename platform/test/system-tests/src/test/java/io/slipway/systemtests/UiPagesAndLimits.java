@@ -70,6 +70,7 @@ abstract class UiPagesAndLimits extends UiPart {
                 pipelines | pipelines | No pipeline is installed
                 builds | builds | No pool is installed
                 nodes | nodes | 127.0.0.3
+                topology | topology | /shop/cart × 2
                 node | nodes/127.0.0.1 | free on that disk
                 node-log | nodes/127.0.0.1/-/log | ready at
                 vips | networking | /shop/web

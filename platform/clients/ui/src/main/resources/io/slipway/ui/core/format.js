@@ -35,4 +35,5 @@ export const timeOfDay = milliseconds => clock.format(milliseconds);
 export const sentence = text => text.charAt(0).toUpperCase() + text.slice(1);
 
 /** `rolled-back` and `IN_PROGRESS` as words. */
-export const words = code => sentence(code.toLowerCase().replace(/[-_]/g, ' '));
+export const words = code => sentence(code.toLowerCase().replace(/[-_]/g, ' '))
+  .replace(/\b(ci|cpu|dns|tls|vip)\b/gi, short => short.toUpperCase());

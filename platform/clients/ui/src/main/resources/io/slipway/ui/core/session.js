@@ -16,6 +16,12 @@ export async function loadSession() {
   return next;
 }
 
+/** A cluster that nobody has named goes by its address. */
+export function clusterName() {
+  const name = session.get()?.about.cluster_name;
+  return name && name !== 'slipway' ? name : location.host;
+}
+
 const grants = () => session.get()?.grants ?? [];
 const has = role => grants().some(grant => grant.role === role);
 const hasAt = (role, path) => grants().some(grant => grant.role === role

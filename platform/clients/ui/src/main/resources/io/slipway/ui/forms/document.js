@@ -71,9 +71,10 @@ function Sections({ sections, form }) {
  * @param trial asks the server about a document, and returns what to show
  * @param save sends a document; it also gets `base`, `version` and `force`
  * @param current returns the `base` and `version` that the server has now, after it has refused with 412
+ * @param children more cards before the button
  * @param forcible whether a refusal with 409 can be overruled
  */
-export function DocumentEditor({ name, start, sections, trial, save, current, forcible, label, cancel }) {
+export function DocumentEditor({ name, start, sections, trial, save, current, forcible, label, cancel, children }) {
   const fresh = useMemo(() => ({ ...start, text: pretty(start.document ?? start.base) }), []);
   const [state, setState] = useState(() => {
     const draft = parse(drafts.read(name) ?? '').value;
@@ -132,6 +133,7 @@ export function DocumentEditor({ name, start, sections, trial, save, current, fo
       </div>
       ${current && html`
         <${Card} title="Your changes"><${Diff} before=${state.base} after=${document} none="None yet." /><//>`}
+      ${children}
       <div class="card submit">
         <div role="status">${error ? html`<${Problem} error=${error} />` : tried.data}</div>
         <a href=${cancel} onClick=${discard}>Cancel</a>

@@ -116,6 +116,18 @@ function Details({ job }) {
     </div>`;
 }
 
+function Pause({ job }) {
+  const enabled = !job.schedules.some(schedule => schedule.enabled);
+  const run = async () => {
+    for (const { nextRunAt, nextRuns, ...schedule } of job.schedules) {
+      await send('PUT', `${api(job.id)}/schedules/${encodeURIComponent(schedule.id)}`, { ...schedule, enabled });
+    }
+  };
+  return html`
+    <${Action} label=${enabled ? 'Resume schedule' : 'Pause schedule'} run=${run}
+      done=${enabled ? 'It runs by its schedule again.' : 'It only runs on request now.'} />`;
+}
+
 function Job({ id }) {
   const state = useData(`${api(id)}?embed=activeRuns,schedules,history`, { watch: { jobs: id }, every: 15000 });
   const remove = () => send('DELETE', `${api(id)}?stopCurrentJobRuns=true`).then(() => go('/ui/jobs'));
@@ -126,6 +138,7 @@ function Job({ id }) {
         <${Action} label="Delete" title="Delete ${id}" kind="danger" run=${remove} done="Deleted ${id}.">
           <p>Its active runs are stopped. Its schedules and history are removed.</p>
         <//>
+        ${state.data.schedules?.length > 0 && html`<${Pause} job=${state.data} />`}
         <a class="button" data-key="e" href="${links.job(id)}/-/edit">Edit</a><${RunNow} id=${id} kind="primary" />`}
     <//>
     <${Loaded} state=${state}>${job => html`<${Details} job=${job} />`}<//>`;

@@ -17,8 +17,11 @@ import { UnusedVolumes } from '../parts/volumes.js';
 
 const attributes = node => Object.entries(node.attributes).map(pair => pair.join(':')).join(' · ');
 
+const publicMark = node => node.public
+  && html` <span class="badge" title="Only for services with the role slave_public">Public</span>`;
+
 const meter = (resource, minor) => ({
-  name: RESOURCES[resource],
+  name: `${RESOURCES[resource]} booked`,
   sort: `-${resource}Used`,
   minor,
   cell: row => html`
@@ -30,7 +33,8 @@ const COLUMNS = [
   {
     name: 'Host',
     sort: 'host',
-    cell: node => html`<a href=${links.node(node.id)}>${node.host}</a><small class="minor">${attributes(node)}</small>`,
+    cell: node => html`
+      <a href=${links.node(node.id)}>${node.host}</a>${publicMark(node)}<small class="minor">${attributes(node)}</small>`,
   },
   { name: 'Status', sort: '-severity', cell: node => html`<${Status} is=${node.status} />` },
   { name: 'Tasks', sort: '-tasks', numeric: true, minor: true, cell: node => number(node.tasks) },
@@ -41,7 +45,7 @@ const grid = nodes => html`
   <div class="grid">
     ${nodes.map(node => html`
       <a key=${node.id} href=${links.node(node.id)}>
-        <b>${node.host}</b>${node.status !== 'active' && html`<${Status} is=${node.status} />`}
+        <b>${node.host}</b>${publicMark(node)}${node.status !== 'active' && html`<${Status} is=${node.status} />`}
         ${[['CPUs', node.cpusUsed], ['Memory', node.memUsed]].map(([name, share]) =>
           html`<small>${name} ${Math.round(100 * share)} %<${Bar} parts=${[[share, load(share)]]} total=${1} /></small>`)}
       </a>`)}

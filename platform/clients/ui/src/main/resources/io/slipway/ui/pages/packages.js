@@ -2,10 +2,11 @@
 import { html } from 'htm/preact';
 import { cosmos, withQuery } from '../core/api.js';
 import { useData } from '../core/data.js';
+import { words } from '../core/format.js';
 import { go, here, links } from '../core/router.js';
 import { may } from '../core/session.js';
 import { Action, Input } from '../parts/actions.js';
-import { Card, Empty, Facts, Folded, Heading, Loaded } from '../parts/basics.js';
+import { Card, Empty, Facts, Folded, Heading, Loaded, Tabs } from '../parts/basics.js';
 import { QueryInput, Table } from '../parts/table.js';
 import { Install, Needs } from './install.js';
 
@@ -47,12 +48,24 @@ function Installed({ name }) {
   return rows.length > 0 && html`<${Card} title="Installed"><${Table} label="Installed" columns=${columns} rows=${rows} /><//>`;
 }
 
+/** The tags that several packages have, the most common first. */
+function Categories({ chosen }) {
+  const all = useData('all packages', { load: () => cosmos('package/search', {}) }).data?.packages ?? [];
+  const tags = [...Map.groupBy(all.flatMap(one => one.tags), tag => tag)]
+    .filter(([, uses]) => uses.length > 1).sort((a, b) => b[1].length - a[1].length).slice(0, 8);
+  const tabs = [['', 'All'], ...tags.map(([tag]) => [tag, words(tag)])]
+    .map(([id, name]) => ({ id, name, to: here({ tag: id }) }));
+  return tags.length > 0 && html`<${Tabs} of=${tabs} current=${chosen} label="Categories" />`;
+}
+
 function Catalogue({ query }) {
-  const load = () => cosmos('package/search', query.q ? { query: query.q } : {});
-  const state = useData(`search ${query.q}`, { load, keep: true });
+  const load = () => cosmos('package/search', query.q ? { query: query.q } : {})
+    .then(({ packages }) => ({ packages: packages.filter(one => !query.tag || one.tags.includes(query.tag)) }));
+  const state = useData(`search ${query.q} ${query.tag}`, { load, keep: true });
   return html`
     <${Heading} title="Catalogue"><${QueryInput} name="q" label="Search packages" /><//>
     <${Installed} />
+    <${Categories} chosen=${query.tag ?? ''} />
     <${Loaded} state=${state}>${({ packages }) => (!packages.length ? html`<${Empty}>No package matches.<//>` : html`
       <div class="cards">
         ${packages.slice(0, CARDS_MAX).map(one => html`

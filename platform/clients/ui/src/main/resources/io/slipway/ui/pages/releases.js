@@ -9,6 +9,7 @@ import { Action } from '../parts/actions.js';
 import { Bar, Card, Facts, Folded, Heading, Loaded, Note, ServiceLinks, Status, Time } from '../parts/basics.js';
 import { ReleaseHistory } from '../parts/history.js';
 import { List, Table, useList } from '../parts/table.js';
+import { detailsPath } from '../service/operations.js';
 
 const PATH = '/slipway/v1/releases';
 
@@ -61,13 +62,27 @@ function Steering({ release }) {
       <${Action} label="Promote" kind="primary" run=${act('promote', { step })} done="Promoted to the next step." />`}`;
 }
 
+/** The button for a release that waits for a person, on other pages than its own. */
+export function Promote({ id }) {
+  const path = `${PATH}/${encodeURIComponent(id)}`;
+  const release = useData(path, { watch: { releases: id } }).data;
+  return release?.stage && release.apps.every(app => may.change(app.id)) && html`
+    <${Action} label="Promote" kind="primary small" done="Promoted to the next step."
+      run=${() => send('POST', withQuery(`${path}/promote`, { step: release.stage.step }))} />`;
+}
+
+function Counts({ id, named }) {
+  const progress = useData(detailsPath(id), { watch: { services: id } }).data?.progress;
+  return progress && html`<p><b>${named && `${id}: `}${progress}.</b></p>`;
+}
+
 const CHECKS = [
   { name: 'Check', cell: result => result.check },
   { name: 'Verdict', cell: result => html`<${Status} is=${result.verdict} />` },
   { name: 'Measured', cell: result => result.message },
 ];
 
-function Stage({ release: { stage, steps, state } }) {
+function Stage({ release: { stage, steps, state, apps } }) {
   const active = state === 'deploying';
   const present = steps[stage.step - 1];
   const left = active && stage.phase === 'measuring' && present
@@ -76,6 +91,7 @@ function Stage({ release: { stage, steps, state } }) {
   return html`
     <${Card} title="Steps">
       ${active && html`
+        ${apps.slice(0, 10).map(app => html`<${Counts} key=${app.id} id=${app.id} named=${apps.length > 1} />`)}
         <p>
           <b>The new version gets ${stage.weight} % of the requests.</b> ${words(stage.phase)}${stage.note && `: ${stage.note}`}.
           ${left > 0 && ` This step lasts another ${duration(Math.round(left))}.`}
@@ -87,6 +103,7 @@ function Stage({ release: { stage, steps, state } }) {
             <b>${step.weight} %</b>
             <small>${duration(step.holdSeconds)}${step.approval && ', then approval'}${kind(i + 1) === 'ok' && ' · done'}</small>
           </li>`)}
+        <li class=${kind(steps.length + 1)}><b>100 %</b><small>then the old instances stop</small></li>
       </ol>
       <${Table} label="Checks" columns=${CHECKS} rows=${stage.results} none="No check has a result yet." />
     <//>`;

@@ -7,7 +7,7 @@ import { count, mebibytes, number, sentence } from '../core/format.js';
 import { go, links } from '../core/router.js';
 import { may } from '../core/session.js';
 import { Action, Input } from '../parts/actions.js';
-import { Bar, Card, Folded, groupCrumbs, Heading, Status, Time } from '../parts/basics.js';
+import { Bar, Card, Folded, groupCrumbs, Heading, Status, Time, tone } from '../parts/basics.js';
 import { List, QueryInput, useList } from '../parts/table.js';
 import { restart, scale } from '../service/operations.js';
 
@@ -36,9 +36,8 @@ function Selected({ services, onDone }) {
         run=${all((service, values) => scale(service, Number(values.instances)))}>
         ${ids}<${Input} name="instances" label="Instances of each" type="number" min="0" required />
       <//>
-      ${services.every(service => service.kind === 'app') && html`
-        <${Action} label="Restart" title="Restart ${name}" done="Restarting ${name}."
-          run=${all(service => restart(service))}>${ids}<//>`}
+      <${Action} label="Restart" title="Restart ${name}" done="Restarting ${name}."
+        run=${all(service => restart(service))}>${ids}<//>
       <${Action} label="Stop" title="Stop ${name}" kind="danger" done="Stopping ${name}."
         run=${all(service => scale(service, 0))}>${ids}<//>
     </span>`;
@@ -47,12 +46,19 @@ function Selected({ services, onDone }) {
 function Name({ row, group }) {
   const name = row.id.slice(group === '/' ? 1 : group.length + 1);
   if (row.kind === 'group') {
-    return html`<a href=${links.group(row.id)}>${name}/</a><small>Group with ${count(row.services, 'service')}</small>`;
+    const member = (one, i) => html`${i > 0 ? ', ' : ': '}<a href=${links.service(one.id)} title=${sentence(one.status)}
+      class=${tone(one.status) === 'bad' && 'bad'}>${one.id.slice(row.id.length + 1)}</a>`;
+    const others = row.services - row.members.length;
+    return html`
+      <a href=${links.group(row.id)}>${name}/</a>
+      <small>
+        Group with ${count(row.services, 'service')}${row.members.map(member)}${others > 0 && ` and ${others} more`}
+      </small>`;
   }
   const about = [row.kind === 'pod' && 'Pod', row.source].filter(Boolean).join(' · ');
   return html`
     <a href=${links.service(row.id)}>${name}</a>
-    <small><${Folded} text=${sentence(row.reason) || about} length=${120} /></small>`;
+    <small><${Folded} text=${sentence(row.reason || row.progress || '') || about} length=${120} /></small>`;
 }
 
 function GroupActions({ group }) {

@@ -4,6 +4,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { now } from '../core/api.js';
 import { amount, duration, millis, moment, words } from '../core/format.js';
 import { links } from '../core/router.js';
+import { clusterName } from '../core/session.js';
 import { store } from '../core/store.js';
 
 /** The last result of an action, which is shown for some seconds and read out by screen readers. */
@@ -48,7 +49,7 @@ export function Time({ at }) {
 export function Heading({ title, crumbs = [], status, children }) {
   const heading = useRef();
   useEffect(() => {
-    document.title = `${title} · Slipway`;
+    document.title = `${title} · ${clusterName()} · Slipway`;
     if (!document.activeElement?.closest('main, dialog')) heading.current.focus({ preventScroll: true });
   }, [title]);
   return html`

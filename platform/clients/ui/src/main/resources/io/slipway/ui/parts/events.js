@@ -18,6 +18,12 @@ const OF_AGENTS = new Set(['task-taken', 'task-ended', 'session-opened', 'agent-
 function grouped(events) {
   const groups = new Map();
   for (const event of events) {
+    if (event.release) { // its latest state is enough, and who started it
+      const key = `${event.kind}\n${event.release}`;
+      const latest = groups.get(key) ?? { ...event, times: 1, first: event.time };
+      groups.set(key, { ...latest, who: latest.who ?? event.who });
+      continue;
+    }
     const key = event.task && event.app ? [event.kind, event.app, event.reason].join('\n') : event.id;
     const newest = groups.get(key) ?? { ...event, times: 0 };
     groups.set(key, { ...newest, times: newest.times + 1, first: event.time });
@@ -34,7 +40,8 @@ function Subject({ event }) {
 }
 
 function Line({ event }) {
-  const rest = Object.entries(event).filter(([name, value]) => value !== '' && !NOT_AS_TEXT.has(name));
+  const explained = event.reason && event.kind.includes('autoscal');
+  const rest = explained ? [] : Object.entries(event).filter(([name, value]) => value !== '' && !NOT_AS_TEXT.has(name));
   const facts = rest.filter(([name]) => name !== 'times' && name !== 'first').map(pair => pair.join(' '));
   const span = duration(Math.round((millis(event.time) - millis(event.first)) / 1000));
   const text = [event.times > 1 && `${event.times} times in ${span}`, event.reason, ...facts].filter(Boolean).join(' · ');

@@ -3,7 +3,7 @@ import { html } from 'htm/preact';
 import { escaped, get, send, withQuery } from '../core/api.js';
 import { useData } from '../core/data.js';
 import { sentence } from '../core/format.js';
-import { links } from '../core/router.js';
+import { go, links } from '../core/router.js';
 import { may } from '../core/session.js';
 import { ReleaseList } from '../pages/releases.js';
 import { Action } from '../parts/actions.js';
@@ -16,16 +16,21 @@ export function RunningDeployment({ service, deployment }) {
   const actions = service.release
     ? html`<a href=${links.release(service.release)}>Steer its release</a>`
     : deployment.services.every(may.change) && html`
-      <${Action} label="Roll back" title="Roll back the deployment" kind="small" run=${cancel()} done="Rolling back.">
-        <p>The definitions from before this deployment are deployed again. A service that it has created is deleted.</p>
-      <//>
+      ${deployment.creates ? html`
+        <${Action} label="Cancel and delete" title="Cancel the first deployment" kind="small danger" done="Rolling back."
+          run=${() => cancel()().then(() => go(links.group('/')))}>
+          <p>The services that it has created are deleted. Others get their earlier definitions.</p>
+        <//>` : html`
+        <${Action} label="Roll back" title="Roll back the deployment" kind="small" run=${cancel()} done="Rolling back.">
+          <p>The definitions from before this deployment are deployed again.</p>
+        <//>`}
       <${Action} label="Stop here" title="Stop the deployment here" kind="small" run=${cancel('true')}
         done="Stopped the deployment.">
         <p>The deployment ends. The new definition stays, and old instances that are left keep running.</p>
       <//>`;
   return html`
     <${Card} title="Deployment, step ${deployment.step} of ${deployment.steps}" aside=${actions}>
-      <${Bar} parts=${[[deployment.step - 1, 'ok'], [1, 'go']]} total=${deployment.steps} />
+      <${Bar} parts=${[[deployment.step - 1, 'ok']]} total=${deployment.steps} />
       <p>
         Started <${Time} at=${deployment.since} />
         ${deployment.serviceCount > 1 && html`, for <${ServiceLinks} ids=${deployment.services} total=${deployment.serviceCount} />`}

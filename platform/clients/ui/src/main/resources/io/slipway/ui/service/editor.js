@@ -1,7 +1,7 @@
 // Creates and edits apps and pods, with the same form.
 import { html } from 'htm/preact';
-import { useMemo } from 'preact/hooks';
-import { exchange, get, withQuery } from '../core/api.js';
+import { useMemo, useState } from 'preact/hooks';
+import { ApiError, exchange, get, withQuery } from '../core/api.js';
 import { useData } from '../core/data.js';
 import { sentence } from '../core/format.js';
 import { go, here, links } from '../core/router.js';
@@ -11,6 +11,7 @@ import { appSections, blankContainer, podSections } from '../forms/sections.js';
 import { announce, groupCrumbs, Heading, Loaded, Note, Tabs } from '../parts/basics.js';
 import { Fits, forecast } from '../parts/forecast.js';
 import { definition, detailsPath, replace, withInstances } from './operations.js';
+import { AT_ONCE, release, Strategy } from './strategy.js';
 
 /** A document with containers is a pod, also when it has been pasted into the form of an app. */
 const isPod = spec => 'containers' in spec;
@@ -52,6 +53,7 @@ export function Page({ query }) {
 /** @param from an earlier version to begin with */
 export function Edit({ service, from }) {
   const opened = useMemo(() => service, []);
+  const [strategy, setStrategy] = useState(AT_ONCE);
   const load = async signal => ({
     version: opened.version,
     base: await definition(opened, opened.version, signal),
@@ -63,6 +65,14 @@ export function Edit({ service, from }) {
   };
   const trial = async (spec, signal) =>
     verdict(spec, await replace(service, spec, { dryRun: 'true', force: true, signal }), signal);
+  const save = async (spec, how) => {
+    if (!strategy.kind) return deployed(service.id, await replace(service, spec, how));
+    // Releases take no expected version, so it is compared just before.
+    if ((await current()).version !== how.version) throw new ApiError(412, `${service.id} has been changed in the meantime.`);
+    const { data, warnings } = await release(spec, strategy, how);
+    announce(`Releasing ${service.id}. ${sentence(warnings)}`);
+    return go(links.release(data.id));
+  };
   const name = `edit ${service.id} ${from ?? ''}`;
   return html`
     <${Heading} title="Edit ${service.id}" crumbs=${groupCrumbs(service.id)} />
@@ -73,7 +83,8 @@ export function Edit({ service, from }) {
           ${' '}<a href=${links.package(start.base.labels.DCOS_PACKAGE_NAME)}>Change the options of the package</a> instead.
         <//>`}
       <${DocumentEditor} name=${name} start=${start} sections=${sections(false)} label="Deploy" forcible
-        trial=${trial} current=${current} cancel=${links.service(service.id)}
-        save=${(spec, how) => replace(service, spec, how).then(answer => deployed(service.id, answer))} />`}
+        trial=${trial} current=${current} cancel=${links.service(service.id)} save=${save}>
+        <${Strategy} how=${strategy} onChange=${setStrategy} />
+      <//>`}
     <//>`;
 }

@@ -41,9 +41,11 @@ export function Addresses({ service, spec }) {
     <//>`;
 }
 
+export const portsOf = spec => spec.containers?.flatMap(container => container.endpoints ?? [])
+  ?? spec.portDefinitions ?? spec.container?.portMappings ?? [];
+
 export function Endpoints({ service, spec }) {
-  const ports = spec.containers?.flatMap(container => container.endpoints ?? [])
-    ?? spec.portDefinitions ?? spec.container?.portMappings ?? [];
+  const ports = portsOf(spec);
   const addresses = row => row.ports?.map((port, i) => html`
     <div class="row">
       <span class="soft">${row.ports.length === ports.length && ports[i].name}</span>

@@ -76,12 +76,20 @@ function InstanceActions({ service, row }) {
     </span>`;
 }
 
-export function Instances({ service }) {
+/** The id of a pod's task ends with the name of its container and a number. */
+const containers = (service, row) => row.tasks.map((task, i) => {
+  const name = task.split('.').at(-2);
+  return html`${i > 0 && ', '}${may.readFiles(service.id)
+    ? html`<a href=${links.service(service.id, 'logs', { task })} title="Its log">${name}</a>` : name}`;
+});
+
+export function Instances({ service, spec }) {
   const list = useInstances(service);
   const usage = useUsage(list);
   const used = resource => row => html`<${Used} resource=${resource} row=${row} usage=${usage} />`;
   const columns = [
-    INDEX, STATUS, NODE,
+    { ...INDEX, cell: row => html`${INDEX.cell(row)}<small>${spec.containers && containers(service, row)}</small>` },
+    STATUS, NODE,
     { name: 'Ports', minor: true, cell: row => row.ports?.join(', ') },
     { name: 'CPUs', minor: true, cell: used('cpus') },
     { name: 'Memory', minor: true, cell: used('mem') },

@@ -60,8 +60,9 @@ export function withInstances(service, earlier) {
   return withValue(earlier, instancesPath(service), isOnEveryNode(earlier) ? Math.min(1, running) : running);
 }
 
+/** This route of apps takes pods too. */
 export const restart = (service, force) =>
-  send('POST', withQuery(`${path(service)}/restart`, { force: forced(service, force) }), {});
+  send('POST', withQuery(`/v2/apps${escaped(service.id)}/restart`, { force: forced(service, force) }), {});
 
 export const remove = (service, wipe, force) =>
   send('DELETE', withQuery(path(service), { wipe: String(wipe), force: forced(service, force) }));

@@ -1,10 +1,11 @@
 // The first tab of a service: its state in a sentence, and what explains it.
 import { html } from 'htm/preact';
-import { escaped } from '../core/api.js';
+import { escaped, withQuery } from '../core/api.js';
 import { useData } from '../core/data.js';
 import { count, mebibytes, number, sentence } from '../core/format.js';
 import { links } from '../core/router.js';
 import { may } from '../core/session.js';
+import { Promote } from '../pages/releases.js';
 import { Bar, Card, Facts, Folded, Note, Time, tone } from '../parts/basics.js';
 import { LastEvents } from '../parts/events.js';
 import { RunningDeployment } from './deployments.js';
@@ -22,21 +23,20 @@ const LABELS_MAX = 12;
 
 function Summary({ service }) {
   const { status, ready, instances, reason } = service;
-  const text = status === 'stopped' ? 'It is stopped.'
+  const text = status === 'stopped' ? 'It is stopped.' : service.progress ? `${service.progress}.`
     : `${number(ready)} of ${count(instances, 'instance')} ${ready === 1 || instances === 1 ? 'is' : 'are'} ready.`;
   const next = reason && cause(service);
-  const rest = Math.max(0, instances - ready - service.broken - service.waiting);
   return html`
     <${Note} kind=${tone(status)}>
       <div class="stack">
         <div class="row">
           <b>${text}</b>${reason && html`<span><${Folded} text="${sentence(reason)}." length=${400} /></span>`}
           ${next && html`<a href=${next.to}>${next.text}</a>`}
+          ${service.held && html`<${Promote} id=${service.release} />`}
           ${service.release && html`<a href=${links.release(service.release)}>Follow the release</a>`}
           <${RetryNow} service=${service} />
         </div>
-        <${Bar} parts=${[[ready, 'ok'], [service.broken, 'bad'], [service.waiting, 'wait'], [rest, 'go']]}
-          total=${Math.max(instances, ready + service.broken + service.waiting)} />
+        <${Bar} parts=${[[ready, 'ok'], [service.broken, 'bad']]} total=${Math.max(instances, ready + service.broken)} />
       </div>
     <//>`;
 }
@@ -91,11 +91,15 @@ function Autoscaling({ service, rule }) {
 function LastFailure({ service, failure }) {
   const log = may.readFiles(service.id) && failure.agent
     && html`<a href=${links.service(service.id, 'logs', { task: failure.task })}>Read its log</a>`;
+  const search = withQuery('/slipway/v1/logs', { app: service.id, task: failure.task, stream: 'stderr', limit: 5 });
+  const errors = useData(log && !failure.preempted ? search : null).data?.lines
+    .map(line => line.text.slice(0, 500)).join('\n');
   return html`
     <${Card} title=${failure.preempted ? 'Last preemption' : 'Last failure'} aside=${log}>
       <${Facts} of=${[
         ['What', html`<${Folded} text=${sentence(failure.message)} />`],
-        ['Exit code', failure.exitCode],
+        ['Exit code', !failure.message.includes(failure.exitCode) && failure.exitCode],
+        ['Standard error', errors && html`<pre class="stderr-tail">${errors}</pre>`],
         ['Node', failure.agent && html`<a href=${links.node(failure.agent)}>${failure.host}</a>`],
         ['When', html`<${Time} at=${failure.time} />`],
       ]} />
@@ -106,7 +110,8 @@ export const Overview = ({ service, spec }) => html`
   <${Summary} service=${service} />
   <div class="columns">
     <div class="stack">
-      ${service.deployments.map(one => html`<${RunningDeployment} key=${one.id} service=${service} deployment=${one} />`)}
+      ${!service.progress && service.deployments.map(one =>
+        html`<${RunningDeployment} key=${one.id} service=${service} deployment=${one} />`)}
       ${service.failures.length > 0 && html`<${LastFailure} service=${service} failure=${service.failures[0]} />`}
       <${Definition} service=${service} spec=${spec} />
     </div>

@@ -12,7 +12,7 @@ import { ServiceHistory } from '../parts/history.js';
 import { Configuration } from './configuration.js';
 import { Deployments } from './deployments.js';
 import { Edit } from './editor.js';
-import { Endpoints } from './endpoints.js';
+import { Endpoints, portsOf } from './endpoints.js';
 import { Instances, Volumes } from './instances.js';
 import { definition, detailsPath, isOnEveryNode, remove, restart, resume, scale } from './operations.js';
 import { Overview } from './overview.js';
@@ -21,20 +21,23 @@ import { Waiting } from './waiting.js';
 
 const Events = ({ service, query }) => html`<${Card}><${EventList} about=${service.id} older=${query.older} /><//>`;
 
-const tabsOf = service => [
+const hasNone = service => service.status === 'stopped';
+
+/** A tab that is `empty` is only shown while it is open. */
+const tabsOf = (service, spec, open) => [
   { id: '', name: 'Overview', View: Overview },
-  { id: 'instances', name: 'Instances', View: Instances },
+  { id: 'instances', name: 'Instances', View: Instances, empty: hasNone(service) },
   { id: 'history', name: 'History', View: ServiceHistory },
-  { id: 'waiting', name: 'Why it waits', View: Waiting, badge: service.waiting },
+  { id: 'waiting', name: 'Why it waits', View: Waiting, badge: service.waiting, empty: !service.queue && !service.waiting },
   { id: 'deployments', name: 'Deployments', View: Deployments, badge: service.deployments.length },
   { id: 'configuration', name: 'Configuration', View: Configuration },
   may.readFiles(service.id) && { id: 'logs', name: 'Logs', View: LogsTab, key: 'l' },
-  may.readFiles(service.id) && { id: 'files', name: 'Files', View: FilesTab },
-  may.change(service.id) && { id: 'terminal', name: 'Terminal', View: TerminalTab },
+  may.readFiles(service.id) && { id: 'files', name: 'Files', View: FilesTab, empty: hasNone(service) },
+  may.change(service.id) && { id: 'terminal', name: 'Terminal', View: TerminalTab, empty: hasNone(service) },
   { id: 'events', name: 'Events', View: Events },
-  { id: 'endpoints', name: 'Endpoints', View: Endpoints },
+  { id: 'endpoints', name: 'Endpoints', View: Endpoints, empty: !spec || portsOf(spec).length === 0 },
   service.resident && { id: 'volumes', name: 'Volumes', View: Volumes },
-].filter(Boolean).map(tab => ({ ...tab, to: links.service(service.id, tab.id) }));
+].filter(tab => tab && (!tab.empty || tab.id === open)).map(tab => ({ ...tab, to: links.service(service.id, tab.id) }));
 
 function Actions({ service, spec }) {
   const { id } = service;
@@ -46,10 +49,10 @@ function Actions({ service, spec }) {
       <${Input} name="instances" label="Instances" type="number" min="0" value=${service.instances} required
         help=${spec?.autoscale && `The autoscaler keeps it between ${spec.autoscale.min} and ${spec.autoscale.max}.`} />
     <//>`}
-    ${service.kind === 'app' && service.instances > 0 && html`
+    ${service.instances > 0 && html`
       <${Action} label="Restart" title="Restart ${id}" forcible done="Restarting ${id}."
         run=${values => restart(service, values.force)}>
-        <p>${count(service.instances, 'instance')} will be replaced, as the app's upgrade strategy says.</p>
+        <p>${count(service.instances, 'instance')} will be replaced, as its upgrade strategy says.</p>
       <//>`}
     ${stopped ? html`
       <${Action} key="resume" label="Resume" forcible done="Starting ${id}."
@@ -76,7 +79,7 @@ export function Page({ parts, query }) {
   const load = signal => definition(service, service.version, signal);
   const spec = useData(service ? `${id} ${service.version}` : null, { load, once: true, keep: true }).data;
   if (service && tab === 'edit' && may.change(id)) return html`<${Edit} service=${service} from=${query.from} />`;
-  const tabs = service ? tabsOf(service) : [];
+  const tabs = service ? tabsOf(service, spec, tab) : [];
   const shown = tabs.find(one => one.id === tab) ?? tabs[0];
   return html`
     <${Heading} title=${parts[end - 1] ?? '/'} crumbs=${groupCrumbs(id)} status=${service?.status}>

@@ -63,6 +63,10 @@ public final class InstanceRows {
                 .toList();
     }
 
+    static boolean isOutdated(RunSpec spec, Instance instance) {
+        return !instance.configVersion().equals(spec.versionInfo().lastConfigChangeAt());
+    }
+
     private static Row row(RunSpec spec, Instance instance) {
         State state = State.of(spec, instance);
         Run run = instance.run();
@@ -74,9 +78,7 @@ public final class InstanceRows {
                 "since", instance.since(),
                 "restarts", instance.incarnation() - 1);
         return new Row(instance.id().value(), state.name().toLowerCase(Locale.ROOT), host, columns, json -> {
-            json.put(
-                    "outdated",
-                    !instance.configVersion().equals(spec.versionInfo().lastConfigChangeAt()));
+            json.put("outdated", isOutdated(spec, instance));
             json.set("tasks", Json.texts(run == null ? List.of() : instance.taskIds()));
             if (run != null) {
                 write(json, run);

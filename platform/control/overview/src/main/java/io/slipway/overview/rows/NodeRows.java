@@ -14,6 +14,7 @@ import io.slipway.resources.Resources;
 import io.slipway.resources.Revocable;
 import io.slipway.scheduler.instance.InstanceId;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
@@ -32,6 +34,11 @@ public final class NodeRows {
 
     private static final List<String> RESOURCES =
             List.of(Resources.CPUS, Resources.MEM, Resources.DISK, Resources.GPUS);
+
+    private static final String PUBLIC_ROLE = "slave_public";
+
+    /** Smaller tasks would be too narrow to see. */
+    private static final int DRAWN_MAX = 150;
 
     private final MasterView view;
 
@@ -125,6 +132,7 @@ public final class NodeRows {
                         text.append(' ').append(name).append(':').append(value));
         return new Row(id, status, text.toString(), columns, json -> {
             json.put("reason", reason).put("version", info.release()).put("commit", info.commit());
+            json.put("public", total.roles().contains(PUBLIC_ROLE));
             ObjectNode attributes = json.putObject("attributes");
             info.attributes().values().forEach((name, value) -> attributes.put(name, value.toString()));
             json.set("total", amounts(total::amount));
@@ -155,7 +163,7 @@ public final class NodeRows {
         return json;
     }
 
-    /** The resources of all registered agents, and the most that one active agent has free. */
+    /** The resources of all registered agents, and the most that one active agent has free for ordinary apps. */
     public ObjectNode capacity() {
         long[] total = new long[RESOURCES.size()];
         long[] used = new long[total.length];
@@ -163,13 +171,14 @@ public final class NodeRows {
         long[] largestFree = new long[total.length];
         for (AgentView agent : view.agents()) {
             Resources kept = reserved(agent.info().resources());
+            boolean usable = agent.active() && !kept.roles().contains(PUBLIC_ROLE);
             for (int i = 0; i < total.length; i++) {
                 long all = agent.info().resources().milli(RESOURCES.get(i));
                 long taken = agent.used().milli(RESOURCES.get(i));
                 total[i] += all;
                 used[i] += taken;
                 reserved[i] += kept.milli(RESOURCES.get(i));
-                largestFree[i] = Math.max(largestFree[i], agent.active() ? all - taken : 0);
+                largestFree[i] = Math.max(largestFree[i], usable ? all - taken : 0);
             }
         }
         ObjectNode json = Json.object();
@@ -192,6 +201,38 @@ public final class NodeRows {
                     .forEach(task -> rows.add(task(framework, task)));
         }
         return rows;
+    }
+
+    /** These rows of agents, each with its largest tasks as {@code placed}. */
+    public List<Row> withTasks(List<Row> agents) {
+        Map<String, List<Supplier<Row>>> byAgent = new HashMap<>();
+        for (FrameworkView framework : view.frameworks()) {
+            framework.tasks().stream()
+                    .filter(task -> !task.state().terminal())
+                    .forEach(task -> byAgent.computeIfAbsent(task.agentId().value(), any -> new ArrayList<>())
+                            .add(() -> task(framework, task)));
+        }
+        return agents.stream()
+                .map(row -> new Row(
+                        row.id(),
+                        row.status(),
+                        row.text(),
+                        row.columns(),
+                        row.details()
+                                .andThen(json -> json.set(
+                                        "placed",
+                                        Json.array(largest(byAgent.getOrDefault(row.id(), List.of())), one -> one)))))
+                .toList();
+    }
+
+    private static List<ObjectNode> largest(List<Supplier<Row>> tasks) {
+        return tasks.stream()
+                .map(task -> task.get().json())
+                .sorted(Comparator.<ObjectNode>comparingDouble(
+                                task -> -task.path("mem").asDouble())
+                        .thenComparing(task -> task.path("id").asText()))
+                .limit(DRAWN_MAX)
+                .toList();
     }
 
     private static Row task(FrameworkView framework, Task task) {

@@ -15,6 +15,7 @@ import io.slipway.marathonapi.ServiceLabels;
 import io.slipway.marathonapi.Timestamps;
 import io.slipway.mesosapi.HealthReport;
 import io.slipway.overview.list.Row;
+import io.slipway.scheduler.instance.Condition;
 import io.slipway.scheduler.instance.Failure;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.release.Release;
@@ -26,6 +27,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -34,10 +36,13 @@ public final class ServiceRows {
     /** The most agents whose offers are explained. */
     private static final int OFFERS_MAX = 100;
 
+    /** The most services that the row of a group names. */
+    private static final int MEMBERS_MAX = 8;
+
     private final SchedulerSnapshot snapshot;
     private final Instant now;
     private final Map<PathId, ServiceStatus> changes = new HashMap<>();
-    private final Map<PathId, String> releases = new HashMap<>();
+    private final Map<PathId, Release> releases = new HashMap<>();
 
     /** The rows of this snapshot. */
     public ServiceRows(SchedulerSnapshot snapshot) {
@@ -49,7 +54,7 @@ public final class ServiceRows {
             if (!release.status().state().isEnd()) {
                 for (PathId id : release.plan().apps().keySet()) {
                     changes.put(id, ServiceStatus.RELEASING);
-                    releases.put(id, release.id());
+                    releases.put(id, release);
                 }
             }
         }
@@ -86,6 +91,16 @@ public final class ServiceRows {
         return rows;
     }
 
+    /** The number of apps, and of their running tasks. */
+    public ObjectNode counts() {
+        Set<PathId> apps = snapshot.root().allApps().keySet();
+        long running = apps.stream()
+                .flatMap(id -> snapshot.instances().getOrDefault(id, List.of()).stream())
+                .filter(instance -> instance.condition() == Condition.RUNNING)
+                .count();
+        return Json.object().put("apps", apps.size()).put("tasksRunning", running);
+    }
+
     /** The apps and pods of a group, and its groups with their totals. @throws ApiError 404 for an unknown group */
     public List<Row> children(PathId id) {
         Group group = group(id);
@@ -108,13 +123,29 @@ public final class ServiceRows {
                 worst.text(),
                 "",
                 columns(worst, services, group.version()),
-                json -> json.put("kind", "group")
+                json -> members(json, services)
+                        .put("kind", "group")
                         .put("services", services.size())
                         .put(
                                 "withStatus",
                                 services.stream()
                                         .filter(one -> one.status() == worst)
                                         .count()));
+    }
+
+    private static ObjectNode members(ObjectNode json, List<Service> services) {
+        List<Service> worst = services.stream()
+                .sorted(Comparator.comparing(Service::status)
+                        .thenComparing(one -> one.spec().id()))
+                .limit(MEMBERS_MAX)
+                .toList();
+        return json.set(
+                "members",
+                Json.array(
+                        worst,
+                        one -> Json.object()
+                                .put("id", one.spec().id().toString())
+                                .put("status", one.status().text())));
     }
 
     private static Map<String, Object> columns(ServiceStatus status, List<Service> services, Instant changed) {
@@ -124,7 +155,7 @@ public final class ServiceRows {
         double mem = 0;
         double disk = 0;
         for (Service service : services) {
-            ready += service.ready();
+            ready += Math.min(service.ready(), service.wanted()); // a canary must not hide a missing instance
             instances += service.wanted();
             Service.Needs each = service.needs();
             cpus += each.cpus() * service.wanted();
@@ -158,14 +189,25 @@ public final class ServiceRows {
                 service.status().text(),
                 source,
                 columns(service.status(), List.of(service), spec.version()),
-                json -> json.put("kind", spec instanceof PodDefinition ? "pod" : "app")
+                json -> release(json, spec)
+                        .put("kind", spec instanceof PodDefinition ? "pod" : "app")
                         .put("version", Timestamps.format(spec.version()))
                         .put("source", source)
                         .put("waiting", service.waiting())
                         .put("broken", service.broken())
                         .put("serviceName", ServiceLabels.name(spec.labels()))
-                        .put("release", releases.get(spec.id()))
                         .put("reason", reason(service)));
+    }
+
+    private ObjectNode release(ObjectNode json, RunSpec spec) {
+        Release release = releases.get(spec.id());
+        if (release == null) {
+            return json.putNull("release");
+        }
+        Progress progress = Progress.of(spec, snapshot.instances().getOrDefault(spec.id(), List.of()), release);
+        return json.put("release", release.id())
+                .put("progress", progress.text())
+                .put("held", progress.isHeld());
     }
 
     /** Why it has its status, if that is a problem. */
@@ -272,11 +314,19 @@ public final class ServiceRows {
                                     .sorted()
                                     .limit(5)
                                     .toList()));
+                    json.put("creates", creates(one));
                     json.set(
                             "reasons",
                             Json.texts(one.reasonsInWords().stream().limit(10).toList()));
                     return json;
                 })
                 .toList();
+    }
+
+    /** Whether it adds a service, which a rollback deletes. */
+    private static boolean creates(DeploymentInfo deployment) {
+        return deployment.steps().stream()
+                .flatMap(step -> step.actions().stream())
+                .anyMatch(action -> action.action().name().startsWith("Start"));
     }
 }
