@@ -15,9 +15,6 @@ import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.connection.ErrorMessages;
 import io.slipway.cli.demo.DemoCommand;
-import io.slipway.cli.deploy.AppDiff;
-import io.slipway.cli.deploy.AppHistory;
-import io.slipway.cli.deploy.AppRollback;
 import io.slipway.cli.deploy.DeployCommand;
 import io.slipway.cli.deployment.DeploymentCommand;
 import io.slipway.cli.diagnose.DiagnoseCommand;
@@ -69,7 +66,6 @@ public final class CommandTree {
 
     private static final String COMPLETION = "completion";
 
-    /** Its subcommands are in two packages. */
     private static final String APP = "app";
 
     private CommandTree() {}
@@ -81,9 +77,10 @@ public final class CommandTree {
             footer = {
                 "%nExamples:",
                 "  slipway up                      start a cluster on this machine",
-                "  slipway demo                    run a demo with Kafka and Cassandra",
+                "  slipway deploy -f app.yaml      run an app, or release its next version",
+                "  slipway app status /shop/api    show why it waits or crashes",
+                "  slipway app log /shop/api -f    follow its output; --grep searches it",
                 "  slipway package install kafka   install a package",
-                "  slipway app status /kafka       show why an app does not start",
                 "%nCommands connect to $SLIPWAY_URL, else to the cluster selected with 'slipway cluster use', else to",
                 "http://127.0.0.1:7070."
             })
@@ -148,8 +145,19 @@ public final class CommandTree {
         } else if (args.length > 0 && ALIASES.containsKey(args[0])) {
             all.remove(0);
             all.addAll(0, ALIASES.get(args[0]));
+        } else if (listsServices(all)) {
+            all.subList(0, 2).clear();
+            all.addAll(0, List.of(APP, "list", "--label", "SLIPWAY_SERVICE_PLANS"));
         }
         return all.toArray(String[]::new);
+    }
+
+    /** With a further verb, {@code list} is the name of a service. */
+    private static boolean listsServices(List<String> words) {
+        return words.size() >= 2
+                && words.get(0).equals("service")
+                && List.of("list", "ls").contains(words.get(1))
+                && (words.size() == 2 || words.get(2).startsWith("-"));
     }
 
     static int run(Context context, String[] given, Supplier<List<Object>> more) {
@@ -193,20 +201,26 @@ public final class CommandTree {
         }
         nouns.forEach((name, type) -> line.addSubcommand(name, new CommandLine(type, factory)));
         line.addSubcommand(COMPLETION, new CommandLine(CompletionCommand.class, factory));
-        CommandLine app = line.getSubcommands().get(APP);
-        if (app != null) {
-            app.addSubcommand("diff", new CommandLine(AppDiff.class, factory));
-            app.addSubcommand("history", new CommandLine(AppHistory.class, factory));
-            app.addSubcommand("rollback", new CommandLine(AppRollback.class, factory));
-        }
+        WorkloadVerbs.addTo(line, factory);
+        line.getSubcommands().values().forEach(Verbs::complete);
+        Headings.addTo(line);
         CommandLines.configure(
-                line, context.terminal(), PROGRAM, (failure, command, parsed) -> failed(context, failure, command));
+                line,
+                context.terminal(),
+                PROGRAM,
+                (failure, command, parsed) -> failed(context, failure, command, parsed));
         return line;
     }
 
-    private static int failed(Context context, Exception failure, CommandLine command) {
+    private static int failed(Context context, Exception failure, CommandLine command, CommandLine.ParseResult parsed) {
         String message = ErrorMessages.of(
                 failure, () -> command.getCommand() instanceof ApiCommand api ? api.url() : context.defaultUrl());
-        return CommandErrors.report(context.terminal(), context.environment(), PROGRAM, failure, message);
+        return CommandErrors.report(
+                context.terminal(),
+                context.environment(),
+                PROGRAM,
+                failure,
+                message,
+                CommandErrors.wantsJson(parsed.originalArgs()));
     }
 }

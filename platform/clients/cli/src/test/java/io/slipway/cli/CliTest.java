@@ -191,7 +191,7 @@ class CliTest {
     void listsPodsToo() {
         assertThat(CommandRun.of(withPod(), "app", "list").out())
                 .contains("/web        0.5   128 MiB  1/2      -       pod of 2 containers, not ready");
-        assertThat(CommandRun.of(door, "app", "show", "web").err()).contains("'/web' is a pod");
+        assertThat(CommandRun.of(door, "app", "show", "web").out()).startsWith("/web: 1 of 2 instances running");
         door.on("DELETE /v2/pods/web", 202, "{\"deploymentId\":\"d1\",\"version\":\"v\"}");
         assertThat(CommandRun.of(door, "app", "remove", "web").out()).isEqualTo("Deleted pod /web, deployment d1.\n");
     }

@@ -96,8 +96,5 @@ class PodTest {
         assertThat(CommandRun.of(door, "pod", "show", "card").err()).contains("Did you mean '/cart'?");
         assertThat(CommandRun.of(door, "pod", "log", "cart", "db").err())
                 .contains("no container 'db'; it has web, log");
-        assertThat(CommandRun.withInput(door, "{\"id\":\"a\",\"containers\":[]}", "app", "add", "-")
-                        .err())
-                .contains("slipway pod add");
     }
 }

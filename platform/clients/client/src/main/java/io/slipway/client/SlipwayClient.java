@@ -299,4 +299,9 @@ public final class SlipwayClient {
     public Volumes volumes() {
         return new Volumes(api);
     }
+
+    /** The states of apps and pods in words. */
+    public Overview overview() {
+        return new Overview(api);
+    }
 }

@@ -2,6 +2,7 @@ package io.slipway.node.command;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -25,6 +26,9 @@ final class CommandPage {
     private static final String DEFAULT = "Default: ";
 
     private final StringBuilder page = new StringBuilder();
+
+    /** The classes of the commands of apps, which pods and jobs use too. */
+    private final Set<Class<?>> ofApps = new HashSet<>();
 
     private CommandPage() {}
 
@@ -96,6 +100,13 @@ final class CommandPage {
     private void command(CommandLine line, String heading) {
         CommandSpec spec = line.getCommandSpec();
         page.append('\n').append(heading).append(' ').append(name(spec)).append("\n\n");
+        if (name(spec).startsWith("app ")) {
+            ofApps.add(spec.userObject().getClass());
+        } else if (spec.userObject() != null
+                && ofApps.contains(spec.userObject().getClass())) {
+            page.append("As [app " + spec.name() + "](#app-" + spec.name() + ").\n");
+            return;
+        }
         page.append(plain(String.join(" ", spec.usageMessage().description()))).append('\n');
         if (!spec.args().stream().allMatch(CommandPage::isCommon)) {
             page.append("\n`").append(synopsis(spec)).append("`\n");

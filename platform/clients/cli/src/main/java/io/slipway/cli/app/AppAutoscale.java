@@ -25,31 +25,31 @@ import picocli.CommandLine.Parameters;
         },
         footer = {
             "%nExamples:",
-            "  slipway app autoscale /shop/cart --min 2 --max 20 --cpu 70",
-            "  slipway app autoscale /shop/cart --requests 50 --without cpu",
-            "  slipway app autoscale /shop/cart --schedule 'mon-fri 08:00-18:00 UTC=10'",
-            "  slipway app autoscale /bill --max 12 --lag 1000 --topic orders --group bill",
-            "  slipway app autoscale /mail --max 8 --query 'sum(queued)' --per-instance 30",
-            "  slipway app autoscale /shop/cart",
-            "  slipway app autoscale /shop/cart --off"
+            "  slipway ${PARENT-COMMAND-NAME} autoscale /shop/cart --min 2 --max 20 --cpu 70",
+            "  slipway ${PARENT-COMMAND-NAME} autoscale /shop/cart --requests 50 --without cpu",
+            "  slipway ${PARENT-COMMAND-NAME} autoscale /shop/cart --schedule 'mon-fri 08:00-18:00 UTC=10'",
+            "  slipway ${PARENT-COMMAND-NAME} autoscale /bill --max 12 --lag 1000 --topic orders --group bill",
+            "  slipway ${PARENT-COMMAND-NAME} autoscale /mail --max 8 --query 'sum(queued)' --per-instance 30",
+            "  slipway ${PARENT-COMMAND-NAME} autoscale /shop/cart",
+            "  slipway ${PARENT-COMMAND-NAME} autoscale /shop/cart --off"
         })
-public class AppAutoscale extends ApiCommand {
+public final class AppAutoscale extends ApiCommand {
     @Parameters(
             arity = "0..1",
-            paramLabel = "APP",
-            description = "Id of the app or pod. Default: list all that are autoscaled.")
+            paramLabel = "ID",
+            description = "Id of the ${PARENT-COMMAND-NAME}. Default: list all that are autoscaled.")
     private @Nullable String id;
 
     @Mixin
     private AutoscaleOptions options = new AutoscaleOptions();
 
-    @Option(names = "--off", description = "End autoscaling. The app keeps its instances.")
+    @Option(names = "--off", description = "End autoscaling. The instances stay.")
     private boolean off;
 
-    @Option(names = "--force", description = "Cancel another deployment that is changing the app.")
+    @Option(names = "--force", description = "Cancel another deployment that is changing it.")
     private boolean force;
 
-    protected AppAutoscale(Context context) {
+    AppAutoscale(Context context) {
         super(context);
     }
 
@@ -170,8 +170,7 @@ public class AppAutoscale extends ApiCommand {
         }
     }
 
-    /** @throws CommandException if nothing has this id */
-    protected App find(String given) {
-        return Apps.getAppOrPod(client(), given);
+    private App find(String given) {
+        return Apps.get(client(), noun(), given);
     }
 }

@@ -2,26 +2,10 @@ package io.slipway.cli.app;
 
 import picocli.CommandLine.Command;
 
-/** The noun. */
+/** The noun. The command tree adds the commands that it shares with pods and jobs. */
 @Command(
         name = "app",
         description = "Deploys, scales, restarts and inspects apps.",
         mixinStandardHelpOptions = true,
-        subcommands = {
-            AppList.class,
-            AppShow.class,
-            AppStatus.class,
-            AppAdd.class,
-            AppUpdate.class,
-            AppScale.class,
-            AppAutoscale.class,
-            AppRestart.class,
-            AppRemove.class,
-            AppTasks.class,
-            AppTop.class,
-            AppLog.class,
-            AppExec.class,
-            AppFiles.class,
-            AppCopy.class
-        })
+        subcommands = AppList.class)
 public final class AppCommand {}

@@ -10,20 +10,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Copies a file from a sandbox to this machine. */
 @Command(
         name = "cp",
-        description = "Copies a file from the sandbox of an app's task to this machine.",
+        description = "Copies a file from the sandbox of the ${PARENT-COMMAND-NAME}'s task to this machine.",
         footer = {
             "%nExamples:",
-            "  slipway app cp /shop/cart heap.hprof",
-            "  slipway app cp /shop/cart logs/today.log /tmp/cart.log"
+            "  slipway ${PARENT-COMMAND-NAME} cp /shop/cart heap.hprof",
+            "  slipway ${PARENT-COMMAND-NAME} cp /shop/cart logs/today.log /tmp/cart.log"
         })
-final class AppCopy extends ApiCommand {
-    @Parameters(paramLabel = "APP", index = "0", description = "Id of the app.")
+public final class AppCopy extends ApiCommand {
+    @Parameters(paramLabel = "ID", index = "0", description = "Id of the ${PARENT-COMMAND-NAME}.")
     private String id = "";
 
     @Parameters(paramLabel = "FILE", index = "1", description = "File in the sandbox.")
@@ -36,8 +37,8 @@ final class AppCopy extends ApiCommand {
             description = "Target file. Default: a file of the same name in the current folder.")
     private @Nullable Path target;
 
-    @Option(names = "--task", paramLabel = "TASK", description = "Id of the task. The beginning is enough.")
-    private @Nullable String task;
+    @Mixin
+    private TaskChoice choice = new TaskChoice();
 
     @Option(names = "--force", description = "Overwrite the target if it exists.")
     private boolean force;
@@ -48,7 +49,7 @@ final class AppCopy extends ApiCommand {
 
     @Override
     protected void run() {
-        Sandbox sandbox = Sandbox.of(client(), id, task);
+        Sandbox sandbox = Sandbox.of(client(), choice.placed(Workload.get(client(), noun(), id)));
         String path = sandbox.path(file);
         Path name = Path.of(path.substring(path.lastIndexOf('/') + 1));
         Path to = target == null ? name : Files.isDirectory(target) ? target.resolve(name) : target;

@@ -4,15 +4,14 @@ import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Terminal;
-import io.slipway.client.App;
 import io.slipway.client.Task;
 import io.slipway.client.TaskCommand;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -25,16 +24,16 @@ import picocli.CommandLine.Parameters;
         },
         footer = {
             "%nExamples:",
-            "  slipway app exec /shop/cart                     a shell",
-            "  slipway app exec /shop/cart -- ls -l",
-            "  slipway app exec /db -i -- psql <schema.sql",
-            "  slipway app exec /db -- tar cz data >data.tar.gz"
+            "  slipway ${PARENT-COMMAND-NAME} exec /shop/cart                     a shell",
+            "  slipway ${PARENT-COMMAND-NAME} exec /shop/cart -- ls -l",
+            "  slipway ${PARENT-COMMAND-NAME} exec /db -i -- psql <schema.sql",
+            "  slipway ${PARENT-COMMAND-NAME} exec /db -- tar cz data >data.tar.gz"
         })
-final class AppExec extends ApiCommand {
+public final class AppExec extends ApiCommand {
     private static final List<String> SHELL =
             List.of("/bin/sh", "-c", "command -v bash >/dev/null && exec bash; exec sh");
 
-    @Parameters(index = "0", paramLabel = "APP", description = "Id of the app.")
+    @Parameters(index = "0", paramLabel = "ID", description = "Id of the ${PARENT-COMMAND-NAME}.")
     private String id = "";
 
     @Parameters(
@@ -44,11 +43,8 @@ final class AppExec extends ApiCommand {
                     "The program and its arguments, after --. Default: a shell, with -i, and with -t at a terminal.")
     private List<String> command = new ArrayList<>();
 
-    @Option(
-            names = "--task",
-            paramLabel = "TASK",
-            description = "The task. The beginning of its id is enough. Default: the first that runs.")
-    private @Nullable String task;
+    @Mixin
+    private TaskChoice choice = new TaskChoice();
 
     @Option(
             names = {"-i", "--interactive"},
@@ -80,7 +76,7 @@ final class AppExec extends ApiCommand {
         if (tty && !Terminal.inputIsTyped()) {
             throw CommandException.usage("-t needs a terminal, and standard input is none; use -i.");
         }
-        Task chosen = choose(Apps.get(client(), id));
+        Task chosen = choice.running(Workload.get(client(), noun(), id));
         boolean terminal = tty || (command.isEmpty() && Terminal.inputIsTyped());
         exitCode = new CommandStreams(context())
                 .run(size -> start(chosen, size), terminal, interactive || command.isEmpty());
@@ -89,14 +85,6 @@ final class AppExec extends ApiCommand {
     @Override
     protected int exitCode() {
         return exitCode;
-    }
-
-    private Task choose(App app) {
-        return app.tasks().stream()
-                .filter(one -> one.running() && (task == null || one.id().startsWith(task)))
-                .min(Comparator.comparingInt(Task::instanceIndex))
-                .orElseThrow(() -> new CommandException("no task" + (task == null ? "" : " '" + task + "'") + " of "
-                        + app.id() + " is running; 'slipway app tasks " + app.id() + "' lists its tasks."));
     }
 
     private TaskCommand start(Task in, Optional<TaskCommand.Terminal> size) {

@@ -7,32 +7,31 @@ import io.slipway.cli.terminal.Table;
 import io.slipway.client.Files;
 import io.slipway.client.json.Json;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Lists the files in the sandbox of a task. */
 @Command(
         name = "files",
-        description = "Lists the files in the sandbox of an app's task.",
+        description = "Lists the files in the sandbox of the ${PARENT-COMMAND-NAME}'s task.",
         footer = {
             "%nExamples:",
-            "  slipway app files /shop/cart",
-            "  slipway app files /shop/cart logs",
-            "  slipway app cp /shop/cart logs/today.log"
+            "  slipway ${PARENT-COMMAND-NAME} files /shop/cart",
+            "  slipway ${PARENT-COMMAND-NAME} files /shop/cart logs",
+            "  slipway ${PARENT-COMMAND-NAME} cp /shop/cart logs/today.log"
         })
-final class AppFiles extends ApiCommand {
+public final class AppFiles extends ApiCommand {
     private static final double MEBI = 1 << 20;
 
-    @Parameters(paramLabel = "APP", index = "0", description = "Id of the app.")
+    @Parameters(paramLabel = "ID", index = "0", description = "Id of the ${PARENT-COMMAND-NAME}.")
     private String id = "";
 
     @Parameters(paramLabel = "FOLDER", index = "1", arity = "0..1", description = "Folder in the sandbox.")
     private String folder = "";
 
-    @Option(names = "--task", paramLabel = "TASK", description = "Id of the task. The beginning is enough.")
-    private @Nullable String task;
+    @Mixin
+    private TaskChoice choice = new TaskChoice();
 
     AppFiles(Context context) {
         super(context);
@@ -40,7 +39,7 @@ final class AppFiles extends ApiCommand {
 
     @Override
     protected void run() {
-        Sandbox sandbox = Sandbox.of(client(), id, task);
+        Sandbox sandbox = Sandbox.of(client(), choice.placed(Workload.get(client(), noun(), id)));
         String path = sandbox.path(folder);
         List<Files.Entry> entries = client().files().browse(sandbox.agentId(), path);
         if (json()) {

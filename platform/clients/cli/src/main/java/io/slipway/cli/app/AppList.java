@@ -6,6 +6,7 @@ import io.slipway.cli.terminal.Format;
 import io.slipway.cli.terminal.State;
 import io.slipway.cli.terminal.Table;
 import io.slipway.client.App;
+import io.slipway.client.Overview;
 import io.slipway.client.Pod;
 import io.slipway.client.QueueEntry;
 import io.slipway.client.json.Json;
@@ -13,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** Lists all apps and pods. */
 @Command(
@@ -23,14 +24,21 @@ import picocli.CommandLine.Command;
         description = "Lists all apps and pods.",
         footer = {"%nExamples:", "  slipway app list", "  slipway app list --json"})
 final class AppList extends ApiCommand {
+    @Option(
+            names = "--label",
+            paramLabel = "SELECTOR",
+            description = "Only apps with these labels, such as team==shop.")
+    private String label = "";
+
     AppList(Context context) {
         super(context);
     }
 
     @Override
     protected void run() {
-        List<App> apps = client().apps().list();
-        List<Pod> pods = client().pods().list();
+        List<App> apps =
+                label.isEmpty() ? client().apps().list() : client().apps().withLabels(label);
+        List<Pod> pods = label.isEmpty() ? client().pods().list() : List.of();
         if (json()) {
             terminal()
                     .json(Json.array(Stream.concat(
@@ -39,11 +47,16 @@ final class AppList extends ApiCommand {
             return;
         }
         if (apps.isEmpty() && pods.isEmpty()) {
-            terminal().line("There are no apps. Create one with 'slipway app add FILE'.");
+            terminal()
+                    .line(
+                            label.isEmpty()
+                                    ? "There are no apps. Create one with 'slipway app add FILE'."
+                                    : "No app has the label " + label + ".");
             return;
         }
         Map<String, QueueEntry> waiting = client().queue().list().stream()
                 .collect(Collectors.toMap(QueueEntry::appId, entry -> entry, (a, b) -> a));
+        Map<String, Overview.Service> named = client().overview().services();
         Table table = new Table("APP", "CPUS", "MEM", "RUNNING", "HEALTH", "STATE");
         for (App app : apps) {
             table.row(
@@ -52,7 +65,7 @@ final class AppList extends ApiCommand {
                     Format.mebibytes(app.memMib()),
                     app.running() + "/" + app.wanted(),
                     app.hasHealthChecks() ? app.healthy() + "/" + app.wanted() : "-",
-                    state(app, waiting.get(app.id())));
+                    States.of(named.get(app.id()), app, waiting.get(app.id())));
         }
         for (Pod pod : pods) {
             table.row(
@@ -61,26 +74,12 @@ final class AppList extends ApiCommand {
                     Format.mebibytes(pod.memMib()),
                     pod.running() + "/" + pod.wanted(),
                     "-",
-                    state(pod, waiting.get(pod.id())));
+                    ofPod(pod, States.of(named.get(pod.id()), pod, waiting.get(pod.id()))));
         }
         table.print(terminal());
     }
 
-    private static State state(Pod pod, @Nullable QueueEntry waiting) {
-        String what = "pod of " + Format.count(pod.containers(), "container") + ", ";
-        State state = PodReport.state(pod, waiting);
-        return new State(what + state.text(), state.level());
-    }
-
-    private static State state(App app, @Nullable QueueEntry waiting) {
-        if (waiting != null && waiting.count() > 0) {
-            return State.pending("waiting: " + WaitReasons.of(waiting).get(0));
-        }
-        if (!app.deployments().isEmpty()) {
-            return State.pending("deploying");
-        }
-        return app.instances() == 0
-                ? State.pending("stopped")
-                : app.ready() ? State.of(true, "running") : State.pending("not ready");
+    private static State ofPod(Pod pod, State state) {
+        return new State("pod of " + Format.count(pod.containers(), "container") + ", " + state.text(), state.level());
     }
 }

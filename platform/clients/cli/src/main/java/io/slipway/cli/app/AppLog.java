@@ -3,17 +3,13 @@ package io.slipway.cli.app;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
-import io.slipway.client.App;
 import io.slipway.client.Logs;
-import io.slipway.client.TaskFailure;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Shows the output of an app's tasks. */
@@ -21,26 +17,25 @@ import picocli.CommandLine.Parameters;
         name = "log",
         aliases = "logs",
         description = {
-            "Shows the latest output of an app's tasks, or of its last failed task if none is left.",
+            "Shows the latest output of its tasks, or of the last failed one if none is left.",
             "--since, --until and --grep search all its tasks, also ended ones, and their rotated files."
         },
         footer = {
             "%nExamples:",
-            "  slipway app log /shop/cart",
-            "  slipway app log /shop/cart -f --stderr",
-            "  slipway app log /shop/cart --since 2h --grep 'ERROR|timed out'",
-            "  slipway app log /shop/cart --task shop_cart.instance-5e5c... -n 200"
+            "  slipway ${PARENT-COMMAND-NAME} log /shop/cart",
+            "  slipway ${PARENT-COMMAND-NAME} log /shop/cart -f --stderr",
+            "  slipway ${PARENT-COMMAND-NAME} log /shop/cart --since 2h --grep 'ERROR|timed out'",
+            "  slipway ${PARENT-COMMAND-NAME} log /shop/cart --instance 0 -n 200"
         })
-final class AppLog extends ApiCommand {
-    @Parameters(paramLabel = "APP", description = "Id of the app.")
+public final class AppLog extends ApiCommand {
+    @Parameters(index = "0", paramLabel = "ID", description = "Id of the ${PARENT-COMMAND-NAME}.")
     private String id = "";
 
-    @Option(
-            names = "--task",
-            paramLabel = "TASK",
-            description =
-                    "Only show this task. The beginning of its id is enough, or its instance as the lines name it.")
-    private @Nullable String task;
+    @Parameters(index = "1", arity = "0..1", paramLabel = "CONTAINER", description = "The same as --container.")
+    private String container = "";
+
+    @Mixin
+    private TaskChoice choice = new TaskChoice();
 
     @Mixin
     private OutputOptions options = new OutputOptions();
@@ -51,54 +46,63 @@ final class AppLog extends ApiCommand {
 
     @Override
     protected void run() {
-        OutputView view = new OutputView(context(), client(), options, 20);
+        if (!container.isEmpty()) {
+            choice.chooseContainer(container);
+        }
+        OutputView view = new OutputView(context(), client(), options, noun().equals("pod") ? 50 : 20);
         if (options.searches()) {
-            view.search(Logs.Search.ofApp(id).with("task", idStart()), json(), () -> Apps.get(client(), id));
+            search(view);
             return;
         }
-        App app = Apps.get(client(), id);
-        List<OutputView.Source> sources = sources(app);
+        Deployed found = Deployed.get(client(), noun(), id);
+        Predicate<String> chosen = choice.of(found);
+        List<OutputView.Source> sources = sources(found, chosen);
         if (sources.isEmpty() && !options.follows()) {
-            String wanted = task == null ? "" : " '" + task + "'";
             throw new CommandException(
-                    "there is no task" + wanted + " of " + app.id() + " to show; 'slipway app status " + app.id()
-                            + "' shows its state, and --since 1d searches ended tasks.");
+                    "there is no task" + choice.quoted() + " of " + found.id() + " to show; 'slipway " + found.noun()
+                            + " status " + found.id() + "' shows its state, and --since 1d searches ended tasks.");
         }
         if (json()) {
             terminal().json(view.json(sources));
         } else {
             view.show(
                     sources,
-                    () -> client().apps().find(app.id()).map(this::sources).orElse(List.of()));
+                    () -> Deployed.find(client(), found.id())
+                            .map(now -> sources(now, chosen))
+                            .orElse(List.of()));
         }
     }
 
-    private String idStart() {
-        return task == null ? "" : OutputView.idStart(id, task);
+    /** It also finds the output of what has been removed. */
+    private void search(OutputView view) {
+        String start = choice.task().isEmpty()
+                ? ""
+                : Deployed.find(client(), id)
+                        .map(found -> found.taskIdStart(choice.task()))
+                        .orElseGet(() -> OutputView.idStart(id, choice.task()));
+        view.search(
+                Logs.Search.ofApp(id).with("task", start).with("container", choice.container()),
+                json(),
+                () -> choice.of(Deployed.get(client(), noun(), id)));
     }
 
-    /**
-     * The current tasks. Also the last failed one if there is none, or all failed ones that are known if one is
-     * selected.
-     */
-    private List<OutputView.Source> sources(App app) {
+    /** The present tasks. Also the last failed one if there is none, or all known failed ones if a task is chosen. */
+    private List<OutputView.Source> sources(Deployed found, Predicate<String> chosen) {
         Map<String, OutputView.Source> sources = new LinkedHashMap<>();
-        app.tasks().stream()
+        found.tasks().stream()
                 .filter(one -> !one.agentId().isEmpty())
                 .forEach(one -> sources.put(one.id(), new OutputView.Source(one.agentId(), one.id(), "", false)));
-        if (sources.isEmpty() || task != null) {
-            List<TaskFailure> failures = new ArrayList<>();
-            app.lastFailure().ifPresent(failures::add);
-            app.tasks().forEach(one -> failures.addAll(one.lastFailures()));
-            failures.stream()
+        boolean byId = !choice.task().matches("\\d{0,3}");
+        if (sources.isEmpty() || byId) {
+            found.failures().stream()
                     .filter(failure -> !failure.agentId().isEmpty())
-                    .limit(task == null ? 1 : Integer.MAX_VALUE)
+                    .limit(byId ? Integer.MAX_VALUE : 1)
                     .forEach(failure -> sources.putIfAbsent(
                             failure.taskId(),
                             new OutputView.Source(failure.agentId(), failure.taskId(), "", !options.follows())));
         }
         return sources.values().stream()
-                .filter(source -> source.taskId().startsWith(idStart()))
+                .filter(source -> chosen.test(source.taskId()))
                 .toList();
     }
 }

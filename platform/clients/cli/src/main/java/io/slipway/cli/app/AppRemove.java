@@ -1,11 +1,13 @@
 package io.slipway.cli.app;
 
+import io.slipway.cli.connection.Consent;
 import io.slipway.cli.connection.Context;
+import io.slipway.client.Change;
 import io.slipway.client.ClientException;
-import io.slipway.client.Pod;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -13,17 +15,27 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "remove",
         aliases = "rm",
-        description = {"Stops and deletes an app or a pod.", "Its persistent data is kept unless --wipe is given."},
-        footer = {"%nExamples:", "  slipway app remove /shop/cart --wait", "  slipway app remove /shop/cart --wipe"})
-final class AppRemove extends ChangeCommand {
-    @Parameters(paramLabel = "APP", description = "Id of the app or pod.")
+        description = {
+            "Stops and deletes the ${PARENT-COMMAND-NAME}.",
+            "Its persistent data is kept unless --wipe is given."
+        },
+        footer = {
+            "%nExamples:",
+            "  slipway ${PARENT-COMMAND-NAME} remove /shop/cart --wait",
+            "  slipway ${PARENT-COMMAND-NAME} remove /shop/cart --wipe"
+        })
+public final class AppRemove extends ChangeCommand {
+    @Parameters(paramLabel = "ID", description = "Id of the ${PARENT-COMMAND-NAME}.")
     private String id = "";
 
     @Option(names = "--wipe", description = "Delete its persistent data, too. This cannot be undone.")
     private boolean wipe;
 
-    @Option(names = "--force", description = "Cancel another deployment that is changing the app.")
+    @Option(names = "--force", description = "Cancel another deployment that is changing it.")
     private boolean force;
+
+    @Mixin
+    private Consent consent = new Consent();
 
     AppRemove(Context context) {
         super(context);
@@ -31,27 +43,24 @@ final class AppRemove extends ChangeCommand {
 
     @Override
     protected void run() {
-        Optional<String> app = client().apps().find(id).map(known -> known.id());
-        Optional<Pod> pod = app.isPresent() ? Optional.empty() : client().pods().find(id);
-        if (pod.isPresent()) {
-            String found = pod.get().id();
-            report(
-                    client().pods().remove(found, force, wipe),
-                    List.of(found),
-                    "Deleted pod " + found + (wipe ? " and its data" : ""));
-            return;
+        Optional<Deployed> found =
+                noun().equals("pod") ? Optional.of(Deployed.get(client(), noun(), id)) : Deployed.find(client(), id);
+        String known = found.map(Deployed::id).orElse(Apps.absolute(id));
+        if (wipe) {
+            consent.requireToDelete(context(), known + " with its data");
         }
+        report(
+                found.map(one -> one.remove(force, wipe)).orElseGet(() -> removeUndefined(known)),
+                List.of(known),
+                "Deleted " + found.map(Deployed::noun).orElse("app") + " " + known + (wipe ? " and its data" : ""));
+    }
+
+    /** After a restore, tasks can run without a definition. */
+    private Change removeUndefined(String app) {
         try {
-            removeApp(app.orElse(Apps.absolute(id))); // after a restore, tasks can run without a definition
+            return client().apps().remove(app, force, wipe);
         } catch (ClientException e) {
             throw e.status() == 404 ? Apps.unknown(client(), id) : e;
         }
-    }
-
-    private void removeApp(String app) {
-        report(
-                client().apps().remove(app, force, wipe),
-                List.of(app),
-                "Deleted app " + app + (wipe ? " and its data" : ""));
     }
 }

@@ -12,6 +12,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Describes the state of an app: its tasks, what it waits for, its last failure, and its deployments. */
@@ -114,11 +116,22 @@ public final class AppReport {
 
     /** The tasks as a table. */
     static List<String> tasks(List<Task> tasks, PortNames names, Instant now) {
-        Table table = new Table("TASK", "STATE", "HOST", "PORTS", "AGE", "");
+        boolean numbered = tasks.stream()
+                .noneMatch(task -> task.json().get("instanceIndex").isMissing());
+        Table table = new Table("TASK", "STATE", "HOST", "PORTS", "AGE", numbered ? "INSTANCE" : "", "");
+        Set<String> changing =
+                tasks.stream().filter(names::isOutdated).map(Task::appId).collect(Collectors.toSet());
         for (Task task : tasks) {
             String from = task.startedAt().isEmpty() ? task.stagedAt() : task.startedAt();
+            String version = !changing.contains(task.appId()) ? "" : names.isOutdated(task) ? " (old)" : " (new)";
             table.row(
-                    task.id(), stateOf(task), task.host(), names.describe(task), Format.since(from, now), detail(task));
+                    task.id(),
+                    stateOf(task),
+                    task.host(),
+                    names.describe(task),
+                    Format.since(from, now),
+                    numbered ? task.instanceIndex() + version : detail(task),
+                    numbered ? detail(task) : "");
         }
         return table.lines();
     }

@@ -9,13 +9,13 @@ import picocli.CommandLine.Parameters;
 /** Restarts the tasks of an app. */
 @Command(
         name = "restart",
-        description = "Restarts an app: replaces all tasks, following its upgrade strategy.",
-        footer = {"%nExamples:", "  slipway app restart /shop/cart --wait"})
-final class AppRestart extends ChangeCommand {
-    @Parameters(paramLabel = "APP", description = "Id of the app.")
+        description = "Restarts the ${PARENT-COMMAND-NAME}: replaces all tasks, following its upgrade strategy.",
+        footer = {"%nExamples:", "  slipway ${PARENT-COMMAND-NAME} restart /shop/cart --wait"})
+public final class AppRestart extends ChangeCommand {
+    @Parameters(paramLabel = "ID", description = "Id of the ${PARENT-COMMAND-NAME}.")
     private String id = "";
 
-    @Option(names = "--force", description = "Cancel another deployment that is changing the app.")
+    @Option(names = "--force", description = "Cancel another deployment that is changing it.")
     private boolean force;
 
     AppRestart(Context context) {
@@ -24,7 +24,10 @@ final class AppRestart extends ChangeCommand {
 
     @Override
     protected void run() {
-        String app = Apps.get(client(), id).id();
-        report(client().apps().restart(app, force), List.of(app), "Restarted app " + app);
+        Deployed found = Deployed.get(client(), noun(), id);
+        report(
+                client().apps().restart(found.id(), force),
+                List.of(found.id()),
+                "Restarted " + found.noun() + " " + found.id());
     }
 }

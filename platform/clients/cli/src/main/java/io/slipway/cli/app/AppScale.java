@@ -10,16 +10,20 @@ import picocli.CommandLine.Parameters;
 /** Changes the number of instances of an app. */
 @Command(
         name = "scale",
-        description = {"Changes the number of instances of an app.", "0 stops it."},
-        footer = {"%nExamples:", "  slipway app scale /shop/cart 3 --wait", "  slipway app scale /shop/cart 0"})
-final class AppScale extends ChangeCommand {
-    @Parameters(index = "0", paramLabel = "APP", description = "Id of the app.")
+        description = {"Changes the number of instances of the ${PARENT-COMMAND-NAME}.", "0 stops it."},
+        footer = {
+            "%nExamples:",
+            "  slipway ${PARENT-COMMAND-NAME} scale /shop/cart 3 --wait",
+            "  slipway ${PARENT-COMMAND-NAME} scale /shop/cart 0"
+        })
+public final class AppScale extends ChangeCommand {
+    @Parameters(index = "0", paramLabel = "ID", description = "Id of the ${PARENT-COMMAND-NAME}.")
     private String id = "";
 
     @Parameters(index = "1", paramLabel = "INSTANCES", description = "Number of instances, 0 or more.")
     private int instances;
 
-    @Option(names = "--force", description = "Cancel another deployment that is changing the app.")
+    @Option(names = "--force", description = "Cancel another deployment that is changing it.")
     private boolean force;
 
     AppScale(Context context) {
@@ -31,7 +35,10 @@ final class AppScale extends ChangeCommand {
         if (instances < 0) {
             throw CommandException.usage("INSTANCES " + instances + ": expected 0 or more");
         }
-        String app = Apps.get(client(), id).id();
-        report(client().apps().scale(app, instances, force), List.of(app), "Scaled app " + app + " to " + instances);
+        Deployed found = Deployed.get(client(), noun(), id);
+        report(
+                found.scale(instances, force),
+                List.of(found.id()),
+                "Scaled " + found.noun() + " " + found.id() + " to " + instances);
     }
 }

@@ -3,26 +3,34 @@ package io.slipway.cli.app;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Format;
-import io.slipway.cli.terminal.Terminal;
 import io.slipway.client.App;
+import io.slipway.client.json.Json;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Shows an app: its definition and its state. */
 @Command(
         name = "show",
-        description = "Shows an app: its definition, its tasks, and what it is waiting for.",
-        footer = {"%nExamples:", "  slipway app show /shop/cart", "  slipway app show cart --json"})
-final class AppShow extends ApiCommand {
+        description = "Shows the ${PARENT-COMMAND-NAME}: its definition, its tasks, and what it is waiting for.",
+        footer = {
+            "%nExamples:",
+            "  slipway ${PARENT-COMMAND-NAME} show /shop/cart",
+            "  slipway ${PARENT-COMMAND-NAME} show /shop/cart --definition >cart.json"
+        })
+public final class AppShow extends ApiCommand {
     /** Encoded packages, too long to be read. */
     private static final Set<String> LONG_LABELS =
             Set.of("DCOS_PACKAGE_DEFINITION", "DCOS_PACKAGE_OPTIONS", "DCOS_PACKAGE_METADATA");
 
-    @Parameters(paramLabel = "APP", description = "Id of the app.")
+    @Parameters(paramLabel = "ID", description = "Id of the ${PARENT-COMMAND-NAME}.")
     private String id = "";
+
+    @Option(names = "--definition", description = "Print only the definition, as JSON.")
+    private boolean definition;
 
     AppShow(Context context) {
         super(context);
@@ -30,12 +38,27 @@ final class AppShow extends ApiCommand {
 
     @Override
     protected void run() {
-        App app = Apps.get(client(), id);
-        if (json()) {
-            terminal().json(app.json());
+        Deployed found = Deployed.get(client(), noun(), id);
+        if (json() || definition) {
+            terminal().json(definition ? found.definition() : found.json());
             return;
         }
-        Terminal out = terminal();
+        if (found instanceof AppWorkload app) {
+            facts(app.app());
+        }
+        fact("Autoscaling", autoscaling(found instanceof PodWorkload ? found.definition() : found.json()));
+        States.report(client(), found, now()).forEach(terminal()::line);
+    }
+
+    private String autoscaling(Json spec) {
+        Json rule = spec.get("autoscale");
+        return !rule.isObject()
+                ? ""
+                : rule.get("min").number(0) + " to " + rule.get("max").number(0) + " instances; 'slipway " + noun()
+                        + " autoscale " + Apps.absolute(id) + "' explains its decisions";
+    }
+
+    private void facts(App app) {
         if (app.json().get("hidden").flag(false)) {
             fact("Definition", "hidden: the app belongs to another team");
         }
@@ -50,7 +73,6 @@ final class AppShow extends ApiCommand {
         fact("Files", listed(app, "files", "path"));
         fact("Labels", String.join(", ", labels(app)));
         fact("Environment", String.join(", ", app.json().get("env").fields().keySet()));
-        new AppReport(client(), now()).lines(app).forEach(out::line);
     }
 
     private void fact(String name, String value) {

@@ -4,6 +4,7 @@ import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.connection.UiLinks;
 import io.slipway.client.App;
+import io.slipway.client.Overview;
 import io.slipway.client.QueueEntry;
 import io.slipway.client.json.Json;
 import java.util.List;
@@ -13,11 +14,11 @@ import picocli.CommandLine.Parameters;
 /** Shows the state of an app, and why it does not start. */
 @Command(
         name = "status",
-        description = "Shows the state of an app: tasks with download progress, why instances are waiting, and"
-                + " the last failure.",
-        footer = {"%nExamples:", "  slipway app status /shop/cart"})
-final class AppStatus extends ApiCommand {
-    @Parameters(paramLabel = "APP", description = "Id of the app.")
+        description =
+                "Shows its state: tasks with download progress, why instances are waiting, and" + " the last failure.",
+        footer = {"%nExamples:", "  slipway ${PARENT-COMMAND-NAME} status /shop/cart"})
+public final class AppStatus extends ApiCommand {
+    @Parameters(paramLabel = "ID", description = "Id of the ${PARENT-COMMAND-NAME}.")
     private String id = "";
 
     AppStatus(Context context) {
@@ -26,13 +27,13 @@ final class AppStatus extends ApiCommand {
 
     @Override
     protected void run() {
-        App app = Apps.get(client(), id);
         if (json()) {
-            terminal().json(report(app));
+            terminal().json(report(Apps.get(client(), noun(), id)));
             return;
         }
-        new AppReport(client(), now()).lines(app).forEach(terminal()::line);
-        terminal().line("More: " + UiLinks.service(url(), app.id()));
+        Deployed found = Deployed.get(client(), noun(), id);
+        States.report(client(), found, now()).forEach(terminal()::line);
+        terminal().line("More: " + UiLinks.service(url(), found.id()));
     }
 
     private Json report(App app) {
@@ -41,6 +42,12 @@ final class AppStatus extends ApiCommand {
         int waiting = client().queue().find(app.id()).map(QueueEntry::count).orElse(0);
         return Json.object()
                 .with("id", app.id())
+                .with(
+                        "state",
+                        client().overview()
+                                .service(app.id())
+                                .map(Overview.Service::status)
+                                .orElse(""))
                 .with("ready", app.ready())
                 .with("instances", app.wanted())
                 .with("running", app.running())

@@ -31,15 +31,22 @@ import picocli.CommandLine.Parameters;
             "Shows the CPUs and the memory that running tasks really use, beside what they have asked for.",
             "It measures for one second. The busiest task comes first."
         },
-        footer = {"%nExamples:", "  slipway app top", "  slipway app top /shop/cart --json"})
-final class AppTop extends ApiCommand {
+        footer = {
+            "%nExamples:",
+            "  slipway ${PARENT-COMMAND-NAME} top",
+            "  slipway ${PARENT-COMMAND-NAME} top /shop/cart --json"
+        })
+public final class AppTop extends ApiCommand {
     private static final Duration MEASURING_TIME = Duration.ofSeconds(1);
     /** A task that uses more of its memory is about to be killed. */
     private static final double NEARLY_FULL = 0.9;
 
     private static final double MIB = 1 << 20;
 
-    @Parameters(arity = "0..1", paramLabel = "APP", description = "Id of the app. Default: all tasks of the cluster.")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "ID",
+            description = "Id of the ${PARENT-COMMAND-NAME}. Default: all tasks of the cluster.")
     private @Nullable String id;
 
     private record Measured(String host, double cpus, TaskUsage usage) {}
@@ -51,7 +58,7 @@ final class AppTop extends ApiCommand {
     @Override
     protected void run() {
         List<Measured> tasks =
-                measure(id == null ? null : Apps.get(client(), id).tasks());
+                measure(id == null ? null : Workload.get(client(), noun(), id).tasks());
         if (json()) {
             terminal().json(Json.array(tasks.stream().map(AppTop::json).toList()));
             return;

@@ -4,8 +4,8 @@ import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.Change;
 import io.slipway.client.json.Json;
+import java.io.File;
 import java.util.List;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -14,15 +14,18 @@ import picocli.CommandLine.Parameters;
 /** Changes fields of an app. */
 @Command(
         name = "update",
-        description = {"Changes fields of an app.", "Other fields keep their values."},
+        description = {
+            "Changes fields of the ${PARENT-COMMAND-NAME}.",
+            "Other fields keep their values. A file for a pod replaces its whole definition, except for the"
+                    + " number of instances."
+        },
         footer = {
             "%nExamples:",
-            "  slipway app update /shop/cart mem=512 --wait",
-            "  slipway app update /shop/cart 'env={\"LEVEL\":\"debug\"}'",
-            "  slipway app update /shop/cart -f changes.json"
+            "  slipway ${PARENT-COMMAND-NAME} update /shop/cart 'labels={\"tier\":\"web\"}' --wait",
+            "  slipway ${PARENT-COMMAND-NAME} update /shop/cart -f changes.json"
         })
-final class AppUpdate extends ChangeCommand {
-    @Parameters(index = "0", paramLabel = "APP", description = "Id of the app.")
+public final class AppUpdate extends ChangeCommand {
+    @Parameters(index = "0", paramLabel = "ID", description = "Id of the ${PARENT-COMMAND-NAME}.")
     private String id = "";
 
     @Parameters(index = "1..*", paramLabel = "NAME=VALUE", description = "Field to change. The value is JSON or text.")
@@ -34,7 +37,7 @@ final class AppUpdate extends ChangeCommand {
             description = "Fields as JSON or YAML. Use - for standard input.")
     private @Nullable String file;
 
-    @Option(names = "--force", description = "Cancel another deployment that is changing the app.")
+    @Option(names = "--force", description = "Cancel another deployment that is changing it.")
     private boolean force;
 
     AppUpdate(Context context) {
@@ -43,13 +46,23 @@ final class AppUpdate extends ChangeCommand {
 
     @Override
     protected void run() {
-        if ((file == null) == fields.isEmpty()) {
+        boolean fileAlone = file == null && fields.size() == 1 && isFile(fields.get(0));
+        String source = fileAlone ? fields.get(0) : file;
+        if (!fileAlone && (file == null) == fields.isEmpty()) {
             throw CommandException.usage("give the changes as NAME=VALUE or with -f FILE, but not both.");
         }
-        Definition written = file == null ? null : Definition.read(context(), file);
+        Definition written = source == null ? null : Definition.read(context(), source);
         Json changes = written == null ? Definition.fields(fields) : written.json();
-        String app = Apps.get(client(), id).id();
-        Function<Json, Change> update = json -> client().apps().update(app, json, force);
-        report(written == null ? update.apply(changes) : written.sent(update), List.of(app), "Updated app " + app);
+        Deployed found = Deployed.get(client(), noun(), id);
+        Change change = written == null
+                ? found.update(changes, force)
+                : written.sent(json ->
+                        found instanceof PodWorkload pod ? pod.replace(json, force) : found.update(json, force));
+        report(change, List.of(found.id()), "Updated " + found.noun() + " " + found.id());
+    }
+
+    /** Pods take their file without {@code -f} too. */
+    private boolean isFile(String word) {
+        return noun().equals("pod") && (!word.contains("=") || new File(word).exists());
     }
 }

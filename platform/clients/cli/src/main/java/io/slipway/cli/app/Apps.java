@@ -2,6 +2,7 @@ package io.slipway.cli.app;
 
 import io.slipway.cli.command.CommandException;
 import io.slipway.client.App;
+import io.slipway.client.Pod;
 import io.slipway.client.SlipwayClient;
 import io.slipway.runtime.words.Suggestions;
 import java.util.List;
@@ -11,14 +12,30 @@ import java.util.Optional;
 public final class Apps {
     private Apps() {}
 
-    /** @throws CommandException if there is no app with this id; the message suggests a similar one */
-    public static App get(SlipwayClient client, String id) {
-        return client.apps().find(id).orElseThrow(() -> unknown(client, id));
+    /**
+     * An app, or a pod in the form of one.
+     *
+     * @param noun {@code pod} finds only pods
+     * @throws CommandException if there is none with this id; the message suggests a similar one
+     */
+    public static App get(SlipwayClient client, String noun, String id) {
+        return findAppOrPod(client, noun.equals("pod") ? pod(client, id).id() : id)
+                .orElseThrow(() -> unknown(client, id));
     }
 
-    /** The same for commands that treat pods as apps. */
-    public static App getAppOrPod(SlipwayClient client, String id) {
-        return findAppOrPod(client, id).orElseThrow(() -> unknown(client, id));
+    static Pod pod(SlipwayClient client, String given) {
+        String id = absolute(given);
+        List<Pod> pods = client.pods().list();
+        return pods.stream().filter(pod -> pod.id().equals(id)).findFirst().orElseThrow(() -> {
+            if (client.apps().find(id).isPresent()) {
+                return new CommandException(
+                        "'" + id + "' is an app; 'slipway app --help' lists the commands for apps.");
+            }
+            return new CommandException("there is no pod '" + id + "'. "
+                    + Suggestions.nearest(id, pods.stream().map(Pod::id).toList())
+                            .map(near -> "Did you mean '" + near + "'?")
+                            .orElse("'slipway pod list' lists all pods."));
+        });
     }
 
     /** Empty if neither has this id. */
@@ -39,8 +56,8 @@ public final class Apps {
     /** The error for an id that no app has, with a hint. */
     public static CommandException unknown(SlipwayClient client, String id) {
         if (client.pods().find(id).isPresent()) {
-            return new CommandException("'" + absolute(id) + "' is a pod, which this command does not support."
-                    + " 'slipway pod --help' lists the commands for pods.");
+            return new CommandException(
+                    "'" + absolute(id) + "' is a pod; this command needs an upgraded cluster for pods.");
         }
         List<String> ids = client.apps().list().stream().map(App::id).toList();
         String hint = Suggestions.nearest(absolute(id), ids)

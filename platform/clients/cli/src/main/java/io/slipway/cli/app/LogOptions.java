@@ -8,7 +8,7 @@ import picocli.CommandLine.Option;
 /** Options for showing and following a log. */
 public final class LogOptions {
     @Option(
-            names = {"-n", "--lines"},
+            names = {"-n", "--lines", "--limit"},
             paramLabel = "N",
             defaultValue = "50",
             description = "Number of lines to start with. Default: ${DEFAULT-VALUE}.")

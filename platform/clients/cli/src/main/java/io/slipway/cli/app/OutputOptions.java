@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 /** The options with which apps, pods and jobs show and search their output. */
 public final class OutputOptions {
     @Option(
-            names = {"-n", "--lines"},
+            names = {"-n", "--lines", "--limit"},
             paramLabel = "N",
             description = "Number of lines to start with, for each task and stream. Default: 20 for apps, else 50."
                     + " For a search, of all together: 1000, at most 10000.")

@@ -1,29 +1,46 @@
 package io.slipway.cli.app;
 
+import io.slipway.cli.terminal.Format;
 import io.slipway.cli.terminal.State;
+import io.slipway.cli.terminal.Table;
 import io.slipway.client.Pod;
 import io.slipway.client.PodInstance;
-import io.slipway.client.QueueEntry;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.json.Json;
 import io.slipway.runtime.text.EscapedText;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The state of a pod in words. */
 public final class PodReport {
     private PodReport() {}
 
-    /** Its state in a table. */
-    public static State state(Pod pod, @Nullable QueueEntry waiting) {
-        if (waiting != null && waiting.count() > 0) {
-            return State.pending("waiting: " + WaitReasons.of(waiting).get(0));
+    /** Its containers, and what keeps it from running. */
+    static List<String> lines(SlipwayClient client, Pod pod, Instant now) {
+        List<String> lines = new ArrayList<>();
+        lines.add(pod.id() + ": " + pod.running() + " of " + Format.count(pod.wanted(), "instance") + " running");
+        Table table = new Table("INSTANCE", "HOST", "CONTAINER", "STATE", "FOR", "PORTS");
+        for (PodInstance instance : pod.instanceList()) {
+            for (Json container : instance.containers()) {
+                table.row(
+                        instance.id(),
+                        instance.host(),
+                        container.get("name").text(""),
+                        state(container),
+                        Format.since(container.get("statusSince").text(""), now),
+                        ports(container));
+            }
         }
-        if (pod.instances() == 0) {
-            return State.pending("stopped");
+        if (pod.instanceList().stream()
+                .anyMatch(instance -> !instance.containers().isEmpty())) {
+            lines.addAll(table.lines());
         }
-        return pod.running() >= pod.wanted() ? State.of(true, "running") : State.pending("not ready");
+        lines.addAll(obstacles(client, pod));
+        return lines;
     }
 
     /** What keeps it from running, the most telling first; nothing if all instances run. */
@@ -47,5 +64,31 @@ public final class PodReport {
                 .filter(entry -> entry.count() > 0)
                 .ifPresent(entry -> WaitReasons.of(entry).forEach(reason -> lines.add("waiting: " + reason)));
         return lines.stream().distinct().map(EscapedText::line).toList();
+    }
+
+    private static State state(Json container) {
+        String state = container.get("status").text("").replace("TASK_", "").toLowerCase(Locale.ROOT);
+        Optional<Boolean> healthy = container.get("conditions").items().stream()
+                .filter(condition -> condition.get("name").text("").equals("healthy"))
+                .map(condition -> condition.get("value").text("").equals("true"))
+                .findFirst();
+        return switch (state) {
+            case "running" ->
+                State.of(
+                        healthy.orElse(true),
+                        healthy.map(is -> is ? "healthy" : "unhealthy").orElse(state));
+            case "finished" -> State.of(true, state);
+            case "staging", "starting", "killing" -> State.pending(state);
+            default -> State.of(false, state);
+        };
+    }
+
+    private static String ports(Json container) {
+        String ports = container.get("endpoints").items().stream()
+                .filter(endpoint -> !endpoint.get("allocatedHostPort").isMissing())
+                .map(endpoint -> endpoint.get("name").text("") + " "
+                        + endpoint.get("allocatedHostPort").number(0))
+                .collect(Collectors.joining(", "));
+        return ports.isEmpty() ? "-" : ports;
     }
 }

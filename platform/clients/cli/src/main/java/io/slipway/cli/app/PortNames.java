@@ -28,15 +28,25 @@ final class PortNames {
     /** In the order of the task's ports; empty for ports without a name. */
     List<String> of(Task task) {
         App app = apps.get(task.appId());
-        if (app == null || task.ports().isEmpty()) {
+        if (app == null || app.isPod() || task.ports().isEmpty()) {
             return List.of();
         }
-        String changed = app.json().at("versionInfo", "lastConfigChangeAt").text("");
-        List<String> names =
-                task.version().compareTo(changed) >= 0 || task.version().isEmpty()
-                        ? names(app.json())
-                        : earlier.computeIfAbsent(task.appId() + " " + task.version(), key -> names(version(task)));
+        List<String> names = !isOutdated(task)
+                ? names(app.json())
+                : earlier.computeIfAbsent(task.appId() + " " + task.version(), key -> names(version(task)));
         return names.size() == task.ports().size() ? names : List.of();
+    }
+
+    /** Whether the definition has changed since the task was started, other than by scaling. */
+    boolean isOutdated(Task task) {
+        App app = apps.get(task.appId());
+        return app != null
+                && !task.version().isEmpty()
+                && task.version()
+                                .compareTo(app.json()
+                                        .at("versionInfo", "lastConfigChangeAt")
+                                        .text(""))
+                        < 0;
     }
 
     /** The ports with their names: {@code broker 31000, health 31002}. */

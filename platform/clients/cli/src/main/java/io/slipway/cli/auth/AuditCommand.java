@@ -42,7 +42,7 @@ public final class AuditCommand extends ApiCommand {
     private String until = "";
 
     @Option(
-            names = "--limit",
+            names = {"-n", "--limit"},
             paramLabel = "N",
             defaultValue = "50",
             description = "Number of entries, the newest; at most 1000. Default: ${DEFAULT-VALUE}.")

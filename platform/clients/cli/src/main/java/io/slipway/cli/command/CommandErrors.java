@@ -1,6 +1,9 @@
 package io.slipway.cli.command;
 
 import io.slipway.cli.terminal.Terminal;
+import io.slipway.client.ClientException;
+import io.slipway.client.json.Json;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -22,11 +25,41 @@ public final class CommandErrors {
      */
     public static int report(
             Terminal terminal, Map<String, String> environment, String program, Throwable failure, String message) {
+        return report(terminal, environment, program, failure, message, false);
+    }
+
+    /** The same; with {@code json} as {@link #json}. */
+    public static int report(
+            Terminal terminal,
+            Map<String, String> environment,
+            String program,
+            Throwable failure,
+            String message,
+            boolean json) {
         if (environment.containsKey(TRACE_VARIABLE)) {
             failure.printStackTrace(terminal.err());
         }
-        terminal.note(program + ": " + message);
-        return failure instanceof CommandException known ? known.exitCode() : 1;
+        int exitCode = failure instanceof CommandException known ? known.exitCode() : 1;
+        int status = failure instanceof ClientException refusal ? refusal.status() : 0;
+        terminal.note(json ? json(message, exitCode, status) : program + ": " + message);
+        return exitCode;
+    }
+
+    /** Whether a command line has {@code --json}. Words after {@code --} are for other programs. */
+    public static boolean wantsJson(List<String> arguments) {
+        return arguments.stream().takeWhile(word -> !word.equals("--")).anyMatch("--json"::equals);
+    }
+
+    /**
+     * An error as one line. It goes to standard error, since a command can print its result before it fails.
+     *
+     * @param status of the HTTP response that has caused it; 0 for none
+     */
+    static String json(String message, int exitCode, int status) {
+        Json error = Json.object().with("message", message).with("exitCode", exitCode);
+        return Json.object()
+                .with("error", status > 0 ? error.with("status", status) : error)
+                .toString();
     }
 
     /** The message for an error that no command expects. */

@@ -1,6 +1,7 @@
 package io.slipway.cli.command;
 
 import io.slipway.runtime.words.Suggestions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -11,21 +12,24 @@ record UsageErrors(String program) implements CommandLine.IParameterExceptionHan
     @Override
     public int handleParseException(CommandLine.ParameterException failure, String[] args) {
         CommandLine command = failure.getCommandLine();
-        if (isSubcommandMissing(failure)) {
+        boolean json = CommandErrors.wantsJson(List.of(args));
+        if (isSubcommandMissing(failure) && !json) {
             command.usage(command.getErr());
             return 2;
         }
-        command.getErr().println(program + ": " + message(failure) + ".");
+        List<String> lines = new ArrayList<>(List.of(message(failure) + "."));
         List<String> similar = similar(failure);
         if (!similar.isEmpty()) {
-            command.getErr().println("Did you mean " + String.join(" or ", similar) + "?");
+            lines.add("Did you mean " + String.join(" or ", similar) + "?");
         }
         if (failure instanceof CommandLine.UnmatchedArgumentException unmatched
                 && unmatched.isUnknownOption()
                 && command.getCommandName().equals("exec")) {
-            command.getErr().println("To pass options to the command in the task, put -- before that command.");
+            lines.add("To pass options to the command in the task, put -- before that command.");
         }
-        command.getErr().println("Run '" + command.getCommandSpec().qualifiedName() + " --help' for usage.");
+        lines.add("Run '" + command.getCommandSpec().qualifiedName() + " --help' for usage.");
+        String text = String.join("\n", lines);
+        command.getErr().println(json ? CommandErrors.json(text, 2, 0) : program + ": " + text);
         command.getErr().flush();
         return 2;
     }

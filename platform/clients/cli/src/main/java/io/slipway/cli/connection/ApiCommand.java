@@ -14,7 +14,9 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** A command that calls the API of a cluster. */
 @Command(mixinStandardHelpOptions = true, sortOptions = false, usageHelpAutoWidth = true)
@@ -38,6 +40,9 @@ public abstract class ApiCommand implements Callable<Integer> {
 
     @Option(names = "--json", description = "Print the result as JSON.")
     private boolean json;
+
+    @Spec
+    private @Nullable CommandSpec spec;
 
     /** @param context the environment of the command */
     protected ApiCommand(Context context) {
@@ -76,6 +81,11 @@ public abstract class ApiCommand implements Callable<Integer> {
     /** The environment of the command. */
     public final Context context() {
         return context;
+    }
+
+    /** The command above this one, such as {@code pod}: apps, pods and jobs share their commands. */
+    protected final String noun() {
+        return spec == null || spec.parent() == null ? "" : spec.parent().name();
     }
 
     /** The output of the command. */

@@ -29,4 +29,20 @@ public final class Consent {
             throw new CommandException(otherwise + ".");
         }
     }
+
+    /**
+     * The same for commands that did not ask in 0.1.0. Scripts that rely on that get a warning, and go on.
+     *
+     * @param what such as {@code /shop/db with its data}
+     */
+    public void requireToDelete(Context context, String what) {
+        Confirmation.Answer answer =
+                yes ? Confirmation.Answer.YES : new Confirmation(context).ask("Delete " + what + "?");
+        if (answer == Confirmation.Answer.NO) {
+            throw new CommandException("nothing was deleted.");
+        }
+        if (answer == Confirmation.Answer.NOBODY_THERE) {
+            context.terminal().note("slipway: warning: deleting " + what + " without confirmation; add --yes.");
+        }
+    }
 }

@@ -1,12 +1,15 @@
 package io.slipway.cli.deploy;
 
 import io.slipway.cli.app.Definition;
+import io.slipway.cli.app.FileArgument;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.ClientException;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Shows what a definition would change. */
@@ -16,10 +19,21 @@ import picocli.CommandLine.Parameters;
             "Shows what a definition of an app, a pod or a group would change, and the steps of its deployment.",
             "Nothing is changed. For files with variables, use 'slipway deploy --dry-run'."
         },
-        footer = {"%nExamples:", "  slipway app diff cart.json", "  slipway app diff shop.json --json"})
+        footer = {
+            "%nExamples:",
+            "  slipway ${PARENT-COMMAND-NAME} diff cart.json",
+            "  slipway ${PARENT-COMMAND-NAME} diff shop.json --json"
+        })
 public final class AppDiff extends ApiCommand {
-    @Parameters(index = "0", paramLabel = "FILE", description = "Definition as JSON or YAML. Use - for standard input.")
-    private String file = "";
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "FILE",
+            description = "Definition as JSON or YAML. Use - for standard input.")
+    private @Nullable String file;
+
+    @Mixin
+    private FileArgument source = new FileArgument();
 
     AppDiff(Context context) {
         super(context);
@@ -27,7 +41,7 @@ public final class AppDiff extends ApiCommand {
 
     @Override
     protected void run() {
-        Definition definition = Definition.read(context(), file);
+        Definition definition = source.read(context(), file);
         Specification desired = Specification.of(definition.json());
         ReleaseOptions options = new ReleaseOptions();
         ReleaseRunner.Request request = options.request(desired, BuildInfo.of(Map.of()), false, json());

@@ -1,7 +1,6 @@
 package io.slipway.cli.deploy;
 
 import io.slipway.cli.app.Apps;
-import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Format;
@@ -22,21 +21,21 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "history",
         description = {
-            "Lists the versions of an app, newest first: date, user, commit, build, changes, and which"
+            "Lists its versions, newest first: date, user, commit, build, changes, and which"
                     + " ones have running tasks.",
             "The users come from the audit log, and are shown only to those who may read it."
         },
         footer = {
             "%nExamples:",
-            "  slipway app history /shop/cart",
-            "  slipway app rollback /shop/cart --to 2026-01-31T12:00:00.000Z"
+            "  slipway ${PARENT-COMMAND-NAME} history /shop/cart",
+            "  slipway ${PARENT-COMMAND-NAME} rollback /shop/cart --to 2026-01-31T12:00:00.000Z"
         })
-public class AppHistory extends ApiCommand {
-    @Parameters(paramLabel = "APP", description = "Id of the app or pod.")
+public final class AppHistory extends ApiCommand {
+    @Parameters(paramLabel = "ID", description = "Id of the ${PARENT-COMMAND-NAME}.")
     private String id = "";
 
     @Option(
-            names = {"-n", "--last"},
+            names = {"-n", "--limit", "--last"},
             paramLabel = "N",
             defaultValue = "10",
             description = "Number of versions. Default: ${DEFAULT-VALUE}; the cluster keeps 50.")
@@ -45,8 +44,7 @@ public class AppHistory extends ApiCommand {
     @Option(names = "--files", description = "Also show the changed lines of config files.")
     private boolean files;
 
-    /** Created by the command tree. */
-    protected AppHistory(Context context) {
+    AppHistory(Context context) {
         super(context);
     }
 
@@ -154,8 +152,7 @@ public class AppHistory extends ApiCommand {
         return json;
     }
 
-    /** @throws CommandException if nothing has this id */
-    protected App find(String given) {
-        return Apps.getAppOrPod(client(), given);
+    private App find(String given) {
+        return Apps.get(client(), noun(), given);
     }
 }

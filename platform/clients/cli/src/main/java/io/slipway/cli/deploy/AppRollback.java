@@ -18,35 +18,34 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "rollback",
         description = {
-            "Deploys an earlier version of an app again and waits until it is live.",
+            "Deploys an earlier version of the ${PARENT-COMMAND-NAME} again and waits until it is live.",
             "The number of instances does not change. Without --to, this is the version before the current"
                     + " one; running the command twice goes back two versions."
         },
         footer = {
             "%nExit codes: as for 'slipway deploy'.",
             "%nExamples:",
-            "  slipway app rollback /shop/cart",
-            "  slipway app rollback /shop/cart --dry-run",
-            "  slipway app rollback /shop/cart --to 2026-01-31T12:00:00.000Z"
+            "  slipway ${PARENT-COMMAND-NAME} rollback /shop/cart",
+            "  slipway ${PARENT-COMMAND-NAME} rollback /shop/cart --dry-run",
+            "  slipway ${PARENT-COMMAND-NAME} rollback /shop/cart --to 2026-01-31T12:00:00.000Z"
         })
-public class AppRollback extends ApiCommand {
+public final class AppRollback extends ApiCommand {
     /** The number of versions that the scheduler keeps. */
     private static final int ALL = 50;
 
-    @Parameters(paramLabel = "APP", description = "Id of the app or pod.")
+    @Parameters(paramLabel = "ID", description = "Id of the ${PARENT-COMMAND-NAME}.")
     private String id = "";
 
     @Option(
             names = "--to",
             paramLabel = "VERSION",
-            description = "Version, as 'slipway app history' shows it. The beginning is enough.")
+            description = "Version, as 'slipway ${PARENT-COMMAND-NAME} history' shows it. The beginning is enough.")
     private @Nullable String to;
 
     @Mixin
     private ReleaseOptions options = new ReleaseOptions();
 
-    /** Created by the command tree. */
-    protected AppRollback(Context context) {
+    AppRollback(Context context) {
         super(context);
     }
 
@@ -84,8 +83,7 @@ public class AppRollback extends ApiCommand {
                 + shown.stream().limit(10).map(one -> new App(one).version()).collect(Collectors.joining(", ")) + ".");
     }
 
-    /** @throws CommandException if nothing has this id */
-    protected App find(String given) {
-        return Apps.getAppOrPod(client(), given);
+    private App find(String given) {
+        return Apps.get(client(), noun(), given);
     }
 }

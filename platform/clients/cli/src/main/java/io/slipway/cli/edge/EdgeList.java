@@ -19,7 +19,10 @@ import picocli.CommandLine.Option;
         description = "Lists routes with their backends, requests and errors, certificates, and what is left out.",
         footer = {"%nExamples:", "  slipway edge list", "  slipway edge list --name edge-internal --json"})
 final class EdgeList extends ApiCommand {
-    @Option(names = "--name", paramLabel = "NAME", description = "The name of the load balancer. Default: edge.")
+    @Option(
+            names = {"--service", "--name"},
+            paramLabel = "NAME",
+            description = "The name of the load balancer. Default: edge.")
     private String name = "edge";
 
     EdgeList(Context context) {

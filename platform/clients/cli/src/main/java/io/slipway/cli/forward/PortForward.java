@@ -1,9 +1,12 @@
 package io.slipway.cli.forward;
 
+import io.slipway.cli.app.TaskChoice;
+import io.slipway.cli.app.Workload;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.ClientException;
+import io.slipway.client.Task;
 import io.slipway.client.TaskCommand;
 import io.slipway.client.json.Json;
 import io.slipway.runtime.loop.Daemons;
@@ -26,6 +29,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -57,11 +61,8 @@ public final class PortForward extends ApiCommand {
                     + " same number if that is free; ':PORT' takes any.")
     private List<String> ports = new ArrayList<>();
 
-    @Option(
-            names = "--task",
-            paramLabel = "TASK",
-            description = "The task. The beginning of its id is enough. Default: the first that runs.")
-    private String prefix = "";
+    @Mixin
+    private TaskChoice choice = new TaskChoice();
 
     @Option(
             names = "--address",
@@ -82,7 +83,7 @@ public final class PortForward extends ApiCommand {
     protected void run() {
         List<Forward> wanted = ports.stream().map(PortForward::parse).toList();
         System.setProperty("http.maxConnections", "128"); // else most requests of many connections need a handshake
-        RunningTask task = RunningTask.of(client(), id, prefix);
+        Task task = choice.running(Workload.get(client(), noun(), id));
         wanted.forEach(forward -> check(task, forward.remote()));
         Runtime.getRuntime()
                 .addShutdownHook(new Thread(() -> open.forEach(ForwardedConnection::close), "close-forwards"));
@@ -112,7 +113,7 @@ public final class PortForward extends ApiCommand {
         return new Forward(parts.group(1) == null ? null : Integer.valueOf("0" + parts.group(1)), parts.group(2));
     }
 
-    private void check(RunningTask task, String port) {
+    private void check(Task task, String port) {
         try {
             client().checkPort(task.agentId(), task.id(), port);
         } catch (IOException e) {
@@ -125,7 +126,7 @@ public final class PortForward extends ApiCommand {
         }
     }
 
-    private void listen(Selector selector, Forward forward, RunningTask task) throws IOException {
+    private void listen(Selector selector, Forward forward, Task task) throws IOException {
         ServerSocketChannel server = ServerSocketChannel.open();
         server.configureBlocking(false).register(selector, SelectionKey.OP_ACCEPT, forward.remote());
         int same = forward.remote().matches("\\d{1,5}") ? Integer.parseInt(forward.remote()) : 0;
@@ -156,7 +157,7 @@ public final class PortForward extends ApiCommand {
         terminal().out().flush();
     }
 
-    private void accept(Selector selector, AtomicReference<RunningTask> task) throws IOException {
+    private void accept(Selector selector, AtomicReference<Task> task) throws IOException {
         while (!Thread.currentThread().isInterrupted()) {
             selector.select();
             for (SelectionKey key : selector.selectedKeys()) {
@@ -169,7 +170,7 @@ public final class PortForward extends ApiCommand {
         }
     }
 
-    private void serve(Socket local, AtomicReference<RunningTask> task, String port) {
+    private void serve(Socket local, AtomicReference<Task> task, String port) {
         try (local) {
             ForwardedConnection connection = new ForwardedConnection(context(), local, connect(task, port));
             open.add(connection);
@@ -187,12 +188,12 @@ public final class PortForward extends ApiCommand {
     }
 
     /** All connections go to one task; when that has ended, to the next. */
-    private TaskCommand connect(AtomicReference<RunningTask> task, String port) {
-        RunningTask known = Objects.requireNonNull(task.get());
+    private TaskCommand connect(AtomicReference<Task> task, String port) {
+        Task known = Objects.requireNonNull(task.get());
         try {
             return client().connect(known.agentId(), known.id(), port);
         } catch (ClientException e) {
-            RunningTask next = e.status() == 429 ? known : RunningTask.of(client(), id, prefix);
+            Task next = e.status() == 429 ? known : choice.running(Workload.get(client(), noun(), id));
             if (next.equals(known)) {
                 throw e;
             }

@@ -3,9 +3,12 @@ package io.slipway.cli.group;
 import io.slipway.cli.app.Apps;
 import io.slipway.cli.app.ChangeCommand;
 import io.slipway.cli.app.Definition;
+import io.slipway.cli.app.FileArgument;
 import io.slipway.cli.app.GroupMembers;
 import io.slipway.cli.connection.Context;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Creates a group. */
@@ -14,8 +17,15 @@ import picocli.CommandLine.Parameters;
         description = {"Creates a group with its apps, in the order of their dependencies."},
         footer = {"%nExamples:", "  slipway group add shop.json --wait"})
 final class GroupAdd extends ChangeCommand {
-    @Parameters(index = "0", paramLabel = "FILE", description = "Definition as JSON or YAML. Use - for standard input.")
-    private String file = "";
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "FILE",
+            description = "Definition as JSON or YAML. Use - for standard input.")
+    private @Nullable String file;
+
+    @Mixin
+    private FileArgument source = new FileArgument();
 
     GroupAdd(Context context) {
         super(context);
@@ -23,7 +33,7 @@ final class GroupAdd extends ChangeCommand {
 
     @Override
     protected void run() {
-        Definition written = Definition.read(context(), file);
+        Definition written = source.read(context(), file);
         String id = Apps.absolute(written.json().get("id").text(""));
         report(written.sent(client().groups()::create), GroupMembers.of(id, written.json()), "Created group " + id);
     }

@@ -2,11 +2,13 @@ package io.slipway.cli.group;
 
 import io.slipway.cli.app.ChangeCommand;
 import io.slipway.cli.app.Definition;
+import io.slipway.cli.app.FileArgument;
 import io.slipway.cli.app.GroupMembers;
 import io.slipway.cli.connection.Consent;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.Deployment;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -25,8 +27,15 @@ final class GroupUpdate extends ChangeCommand {
     @Parameters(index = "0", paramLabel = "GROUP", description = "Id of the group.")
     private String id = "";
 
-    @Parameters(index = "1", paramLabel = "FILE", description = "Definition as JSON or YAML. Use - for standard input.")
-    private String file = "";
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "FILE",
+            description = "Definition as JSON or YAML. Use - for standard input.")
+    private @Nullable String file;
+
+    @Mixin
+    private FileArgument source = new FileArgument();
 
     @Option(names = "--force", description = "Cancel another deployment that is changing the group.")
     private boolean force;
@@ -40,7 +49,7 @@ final class GroupUpdate extends ChangeCommand {
 
     @Override
     protected void run() {
-        Definition written = Definition.read(context(), file);
+        Definition written = source.read(context(), file);
         Group group = Group.get(client(), id);
         List<String> deleted = written.sent(json -> client().groups().plan(group.id(), json)).stream()
                 .flatMap(List::stream)

@@ -1,6 +1,7 @@
 package io.slipway.cli.job;
 
 import io.slipway.cli.app.Definition;
+import io.slipway.cli.app.JobId;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
@@ -24,6 +25,7 @@ import picocli.CommandLine.Parameters;
 final class JobAdd extends ApiCommand {
     @Parameters(
             paramLabel = "JOB",
+            converter = JobId.class,
             arity = "0..1",
             description = "Id of the job, such as reports.daily. Default: the one in the file.")
     private @Nullable String id;

@@ -1,5 +1,6 @@
 package io.slipway.cli.job;
 
+import io.slipway.cli.app.JobId;
 import io.slipway.cli.command.PastTime;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
@@ -24,7 +25,7 @@ import picocli.CommandLine.Parameters;
             "  slipway job backfill report --from 12h --schedule hourly"
         })
 final class JobBackfill extends ApiCommand {
-    @Parameters(paramLabel = "JOB", description = "Id of the job.")
+    @Parameters(paramLabel = "JOB", converter = JobId.class, description = "Id of the job.")
     private String id = "";
 
     @Option(

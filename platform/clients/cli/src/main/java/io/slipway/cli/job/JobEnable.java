@@ -6,6 +6,7 @@ import picocli.CommandLine.Command;
 /** Enables the schedules of a job. */
 @Command(
         name = "enable",
+        aliases = "resume",
         description = "Enables the schedules of a job. Runs that were due while they were disabled are left out.",
         footer = {"%nExamples:", "  slipway job enable report"})
 final class JobEnable extends ScheduleSwitch {

@@ -1,5 +1,6 @@
 package io.slipway.cli.job;
 
+import io.slipway.cli.app.JobId;
 import io.slipway.cli.app.OutputOptions;
 import io.slipway.cli.app.OutputView;
 import io.slipway.cli.command.CommandException;
@@ -31,7 +32,7 @@ import picocli.CommandLine.Parameters;
             "  slipway job log report --since 7d --grep ERROR"
         })
 final class JobLog extends ApiCommand {
-    @Parameters(index = "0", paramLabel = "JOB", description = "Id of the job.")
+    @Parameters(index = "0", paramLabel = "JOB", converter = JobId.class, description = "Id of the job.")
     private String id = "";
 
     @Parameters(

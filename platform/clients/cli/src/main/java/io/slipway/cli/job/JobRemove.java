@@ -1,5 +1,6 @@
 package io.slipway.cli.job;
 
+import io.slipway.cli.app.JobId;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.json.Json;
@@ -14,10 +15,12 @@ import picocli.CommandLine.Parameters;
         description = "Removes a job with its schedules and history.",
         footer = {"%nExamples:", "  slipway job remove report", "  slipway job remove report --stop-runs"})
 final class JobRemove extends ApiCommand {
-    @Parameters(paramLabel = "JOB", description = "Id of the job.")
+    @Parameters(paramLabel = "JOB", converter = JobId.class, description = "Id of the job.")
     private String id = "";
 
-    @Option(names = "--stop-runs", description = "Stop active runs. Without this option they prevent the removal.")
+    @Option(
+            names = {"--stop-runs", "--force"},
+            description = "Stop active runs. Without this option they prevent the removal.")
     private boolean stopRuns;
 
     JobRemove(Context context) {

@@ -1,5 +1,6 @@
 package io.slipway.cli.job;
 
+import io.slipway.cli.app.JobId;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
@@ -19,7 +20,7 @@ import picocli.CommandLine.Parameters;
         description = "Lists the runs of a job, also skipped ones: first the active ones, then the newest.",
         footer = {"%nExamples:", "  slipway job runs report", "  slipway job runs report -n 100"})
 final class JobRuns extends ApiCommand {
-    @Parameters(paramLabel = "JOB", description = "Id of the job.")
+    @Parameters(paramLabel = "JOB", converter = JobId.class, description = "Id of the job.")
     private String id = "";
 
     @Option(

@@ -1,5 +1,6 @@
 package io.slipway.cli.job;
 
+import io.slipway.cli.app.JobId;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Format;
@@ -15,12 +16,13 @@ import picocli.CommandLine.Parameters;
 /** Shows a job. */
 @Command(
         name = "show",
+        aliases = "status",
         description = "Shows a job: what it runs, its next runs and its latest ones.",
         footer = {"%nExamples:", "  slipway job show report", "  slipway job show report --json"})
 final class JobShow extends ApiCommand {
     private static final int RUNS = 10;
 
-    @Parameters(paramLabel = "JOB", description = "Id of the job.")
+    @Parameters(paramLabel = "JOB", converter = JobId.class, description = "Id of the job.")
     private String id = "";
 
     JobShow(Context context) {

@@ -1,6 +1,7 @@
 package io.slipway.cli.job;
 
 import io.slipway.cli.app.Definition;
+import io.slipway.cli.app.JobId;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.command.DurationConverter;
 import io.slipway.cli.command.PastTime;
@@ -29,7 +30,7 @@ import picocli.CommandLine.Parameters;
             "  slipway job run report --from 2026-06-01 --to 2026-06-02 --env REGION=eu"
         })
 final class JobStart extends ApiCommand {
-    @Parameters(paramLabel = "JOB", description = "Id of the job.")
+    @Parameters(paramLabel = "JOB", converter = JobId.class, description = "Id of the job.")
     private String id = "";
 
     @Option(names = "--wait", description = "Wait until the run has ended.")

@@ -1,5 +1,6 @@
 package io.slipway.cli.job;
 
+import io.slipway.cli.app.JobId;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
@@ -22,7 +23,7 @@ import picocli.CommandLine.Parameters;
             "  slipway job stop report nightly-202606010030     only this one"
         })
 final class JobStop extends ApiCommand {
-    @Parameters(index = "0", paramLabel = "JOB", description = "Id of the job.")
+    @Parameters(index = "0", paramLabel = "JOB", converter = JobId.class, description = "Id of the job.")
     private String id = "";
 
     @Parameters(

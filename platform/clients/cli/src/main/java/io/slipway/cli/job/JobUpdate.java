@@ -1,6 +1,7 @@
 package io.slipway.cli.job;
 
 import io.slipway.cli.app.Definition;
+import io.slipway.cli.app.JobId;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
@@ -26,7 +27,7 @@ import picocli.CommandLine.Parameters;
             "  slipway job update report -f report.json"
         })
 final class JobUpdate extends ApiCommand {
-    @Parameters(paramLabel = "JOB", description = "Id of the job.")
+    @Parameters(paramLabel = "JOB", converter = JobId.class, description = "Id of the job.")
     private String id = "";
 
     @Mixin

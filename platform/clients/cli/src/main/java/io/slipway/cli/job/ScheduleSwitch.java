@@ -1,5 +1,6 @@
 package io.slipway.cli.job;
 
+import io.slipway.cli.app.JobId;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
@@ -11,7 +12,7 @@ import picocli.CommandLine.Parameters;
 abstract class ScheduleSwitch extends ApiCommand {
     private final boolean enabled;
 
-    @Parameters(paramLabel = "JOB", description = "Id of the job.")
+    @Parameters(paramLabel = "JOB", converter = JobId.class, description = "Id of the job.")
     private String id = "";
 
     ScheduleSwitch(Context context, boolean enabled) {

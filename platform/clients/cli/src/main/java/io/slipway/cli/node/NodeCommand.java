@@ -9,6 +9,7 @@ import picocli.CommandLine.Command;
         mixinStandardHelpOptions = true,
         subcommands = {
             NodeList.class,
+            NodeShow.class,
             NodeDrain.class,
             NodeActivate.class,
             NodeRemove.class,

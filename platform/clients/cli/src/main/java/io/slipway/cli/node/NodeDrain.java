@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -29,7 +30,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "%nExamples:",
             "  slipway node drain node-3",
-            "  slipway node drain node-3 --deadline 30m --wait 40m",
+            "  slipway node drain node-3 --deadline 30m --wait --timeout 40m",
             "  slipway node drain node-3 --max-parallel 10 --max-grace 1m --gone"
         })
 final class NodeDrain extends ApiCommand {
@@ -61,10 +62,18 @@ final class NodeDrain extends ApiCommand {
 
     @Option(
             names = "--wait",
+            arity = "0..1",
             paramLabel = "TIME",
+            description = "Wait until all tasks have stopped. A time after it counts as --timeout.")
+    private @Nullable String waitFor;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "TIME",
+            defaultValue = "1h",
             converter = DurationConverter.class,
-            description = "Wait until all tasks have stopped, at most this long.")
-    private @Nullable Duration wait;
+            description = "With --wait: maximum time, such as 90s or 10m. Default: ${DEFAULT-VALUE}.")
+    private Duration timeout = Duration.ofHours(1);
 
     NodeDrain(Context context) {
         super(context);
@@ -75,6 +84,7 @@ final class NodeDrain extends ApiCommand {
         if (maxParallel != null && maxParallel < 1) {
             throw CommandException.usage("--max-parallel " + maxParallel + ": expected 1 or more");
         }
+        Duration wait = waitFor == null ? null : waitFor.isEmpty() ? timeout : limit(waitFor);
         Node node = NodeLookup.get(client(), name);
         client().nodes()
                 .drain(
@@ -98,6 +108,14 @@ final class NodeDrain extends ApiCommand {
             terminal().line("Node " + NodeLookup.name(node) + " is draining; 'slipway node list' shows its state.");
         } else {
             terminal().line("Node " + NodeLookup.name(node) + " is drained.");
+        }
+    }
+
+    private static Duration limit(String text) {
+        try {
+            return new DurationConverter().convert(text);
+        } catch (CommandLine.TypeConversionException e) {
+            throw CommandException.usage("--wait: " + e.getMessage() + ".");
         }
     }
 

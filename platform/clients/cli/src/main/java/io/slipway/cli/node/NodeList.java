@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "list",
         aliases = "ls",
-        description = "Lists the agents with their total and used resources.",
+        description = "Lists the agents with their booked and total resources.",
         footer = {"%nExamples:", "  slipway node list", "  slipway node list --json"})
 final class NodeList extends ApiCommand {
     NodeList(Context context) {
@@ -63,7 +63,7 @@ final class NodeList extends ApiCommand {
                 + Format.amount(resource, node.lendable(resource));
     }
 
-    private static State state(Node node) {
+    static State state(Node node) {
         State.Level level = switch (node.state()) {
             case "active" -> State.Level.GOOD;
             case "inactive", "unreachable" -> State.Level.BAD;

@@ -2,6 +2,7 @@ package io.slipway.cli.node;
 
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
+import io.slipway.cli.connection.Consent;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Format;
 import io.slipway.client.ClientException;
@@ -9,6 +10,7 @@ import io.slipway.client.Node;
 import io.slipway.client.json.Json;
 import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -41,6 +43,9 @@ final class NodeRemove extends ApiCommand {
             description = "Remove the node even if it still has tasks or is not in the list of nodes.")
     private boolean force;
 
+    @Mixin
+    private Consent consent = new Consent();
+
     NodeRemove(Context context) {
         super(context);
     }
@@ -49,6 +54,7 @@ final class NodeRemove extends ApiCommand {
     protected void run() {
         Optional<Node> node = node();
         String id = node.map(Node::id).orElse(name);
+        consent.requireToDelete(context(), "node " + name + " with its volumes");
         node.filter(this::isAlone).ifPresent(one -> client().nodes().revoke(one.hostname()));
         try {
             client().nodes().remove(id);

@@ -30,7 +30,10 @@ final class PackageInstall extends ApiCommand {
     @Option(names = "--package-version", paramLabel = "VERSION", description = "Version. Default: the newest.")
     private String version = "";
 
-    @Option(names = "--app-id", paramLabel = "ID", description = "App id for the package. Default: the package's own.")
+    @Option(
+            names = {"--app-id", "--service"},
+            paramLabel = "ID",
+            description = "App id for the package. Default: the package's own.")
     private String appId = "";
 
     @Mixin

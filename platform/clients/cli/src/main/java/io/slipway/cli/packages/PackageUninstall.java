@@ -1,6 +1,7 @@
 package io.slipway.cli.packages;
 
 import io.slipway.cli.connection.ApiCommand;
+import io.slipway.cli.connection.Consent;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.Packages;
 import io.slipway.client.json.Json;
@@ -13,6 +14,7 @@ import picocli.CommandLine.Parameters;
 /** Uninstalls a package. */
 @Command(
         name = "uninstall",
+        aliases = "remove",
         description = {"Uninstalls a package.", "Its persistent data is kept unless --wipe is given."},
         footer = {
             "%nExamples:",
@@ -24,7 +26,7 @@ final class PackageUninstall extends ApiCommand {
     private String name = "";
 
     @Option(
-            names = "--app-id",
+            names = {"--app-id", "--service"},
             paramLabel = "ID",
             description = "App id of the package, if it is installed more than once.")
     private String appId = "";
@@ -38,12 +40,19 @@ final class PackageUninstall extends ApiCommand {
     @Mixin
     private final WaitOptions waitOptions = new WaitOptions();
 
+    @Mixin
+    private final Consent consent = new Consent();
+
     PackageUninstall(Context context) {
         super(context);
     }
 
     @Override
     protected void run() {
+        if (wipe) {
+            consent.requireToDelete(
+                    context(), (!appId.isEmpty() ? appId : all ? "every " + name : name) + " with its data");
+        }
         Packages.Removal removal = new Packages.Removal(name, appId, all, wipe);
         Json answer = PackageErrors.explained(
                 client(), name, () -> client().packages().uninstall(removal));

@@ -36,7 +36,7 @@ final class PackageUpdate extends ApiCommand {
     private String name = "";
 
     @Option(
-            names = "--app-id",
+            names = {"--app-id", "--service"},
             paramLabel = "ID",
             description = "App id of the package, if it is installed more than once.")
     private String appId = "";

@@ -1,10 +1,11 @@
 package io.slipway.cli.pod;
 
-import io.slipway.cli.app.PodReport;
+import io.slipway.cli.app.States;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Format;
 import io.slipway.cli.terminal.Table;
+import io.slipway.client.Overview;
 import io.slipway.client.Pod;
 import io.slipway.client.QueueEntry;
 import io.slipway.client.json.Json;
@@ -38,6 +39,7 @@ final class PodList extends ApiCommand {
         }
         Map<String, QueueEntry> waiting = client().queue().list().stream()
                 .collect(Collectors.toMap(QueueEntry::appId, entry -> entry, (a, b) -> a));
+        Map<String, Overview.Service> named = client().overview().services();
         Table table = new Table("POD", "CONTAINERS", "CPUS", "MEM", "RUNNING", "STATE");
         for (Pod pod : pods) {
             table.row(
@@ -48,7 +50,7 @@ final class PodList extends ApiCommand {
                     Format.decimal(pod.cpus()),
                     Format.mebibytes(pod.memMib()),
                     pod.running() + "/" + pod.wanted(),
-                    PodReport.state(pod, waiting.get(pod.id())));
+                    States.of(named.get(pod.id()), pod, waiting.get(pod.id())));
         }
         table.print(terminal());
     }

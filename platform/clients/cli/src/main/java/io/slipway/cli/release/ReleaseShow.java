@@ -15,6 +15,8 @@ import picocli.CommandLine.Parameters;
         description = "Shows a release: its state, its apps and what went wrong.",
         footer = {"%nExamples:", "  slipway release show 97c1", "  slipway release show 97c1 --json"})
 final class ReleaseShow extends ApiCommand {
+    private static final int APPS_COUNTED = 20;
+
     @Parameters(paramLabel = "RELEASE", description = Releases.PARAMETER)
     private String id = "";
 
@@ -56,6 +58,11 @@ final class ReleaseShow extends ApiCommand {
             terminal()
                     .line("  stage        " + ReleaseProgress.stage(stage) + ", for "
                             + Format.since(stage.since(), now()));
+            release.apps().stream()
+                    .limit(APPS_COUNTED)
+                    .flatMap(app -> client().overview().service(app).stream())
+                    .filter(app -> !app.progress().isEmpty())
+                    .forEach(app -> terminal().line("  instances    " + app.id() + ": " + app.progress()));
             terminal().line("  requests     " + ReleaseProgress.bar(stage));
             if (!stage.note().isEmpty()) {
                 terminal().line("  waits        " + EscapedText.line(stage.note()));

@@ -2,12 +2,14 @@ package io.slipway.cli.secret;
 
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
+import io.slipway.cli.connection.Consent;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.ClientException;
 import io.slipway.client.Secret;
 import io.slipway.client.json.Json;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -28,6 +30,9 @@ final class SecretDelete extends ApiCommand {
             description = "Delete it although it is in use. Running tasks keep the value; new ones fail.")
     private boolean force;
 
+    @Mixin
+    private Consent consent = new Consent();
+
     SecretDelete(Context context) {
         super(context);
     }
@@ -35,6 +40,9 @@ final class SecretDelete extends ApiCommand {
     @Override
     protected void run() {
         List<Secret.User> users = SecretShow.users(client(), path).toList();
+        if (force || users.stream().noneMatch(Secret.User::required)) { // otherwise it is refused
+            consent.requireToDelete(context(), "the secret " + path + " with all its versions");
+        }
         try {
             client().secrets().remove(path, force);
         } catch (ClientException e) {

@@ -29,6 +29,7 @@ import picocli.CommandLine.Parameters;
         },
         footer = {
             "%nExamples:",
+            "  slipway service list",
             "  slipway service kafka pods",
             "  slipway service kafka restart --wait",
             "  slipway service kafka plan show restart"

@@ -12,6 +12,7 @@ import picocli.CommandLine.Command;
 /** Lists the nodes. */
 @Command(
         name = "pods",
+        aliases = "instances",
         customSynopsis = "slipway service SERVICE pods [OPTIONS]",
         description = "Lists the nodes of a service.",
         footer = {"%nExamples:", "  slipway service kafka pods", "  slipway service kafka pods --json"})

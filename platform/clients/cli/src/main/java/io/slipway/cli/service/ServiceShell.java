@@ -31,7 +31,10 @@ final class ServiceShell extends NodeCall {
     @Parameters(paramLabel = "ARGUMENT", description = "Arguments of the shell, after --.")
     private List<String> arguments = new ArrayList<>();
 
-    @Option(names = "--node", paramLabel = "NODE", description = "Its name or number. Default: the first healthy one.")
+    @Option(
+            names = {"--instance", "--node"},
+            paramLabel = "NODE",
+            description = "Its name or number. Default: the first healthy one.")
     private String node = "";
 
     private int exitCode;

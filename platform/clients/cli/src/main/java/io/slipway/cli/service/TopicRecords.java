@@ -121,7 +121,7 @@ final class TopicRecords {
         private @Nullable Integer last;
 
         @Option(
-                names = {"-n", "--max"},
+                names = {"-n", "--limit", "--max"},
                 paramLabel = "N",
                 description = "End after N records.")
         private @Nullable Integer max;

@@ -1,6 +1,6 @@
 package io.slipway.cli.status;
 
-import io.slipway.cli.app.Apps;
+import io.slipway.cli.app.Workload;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.connection.UiLinks;
@@ -58,10 +58,6 @@ public final class OpenCommand extends ApiCommand {
         if (client().groups().find(path).isPresent()) {
             return UiLinks.group(master, path);
         }
-        return UiLinks.service(
-                master,
-                client().pods().find(path).isPresent()
-                        ? path
-                        : Apps.get(client(), path).id());
+        return UiLinks.service(master, Workload.get(client(), "app", path).id());
     }
 }

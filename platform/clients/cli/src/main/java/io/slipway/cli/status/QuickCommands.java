@@ -45,7 +45,7 @@ public final class QuickCommands {
             return 0;
         } catch (RuntimeException e) {
             String message = ErrorMessages.of(e, () -> given == null ? context.defaultUrl() : given);
-            return CommandErrors.report(context.terminal(), context.environment(), "slipway", e, message);
+            return CommandErrors.report(context.terminal(), context.environment(), "slipway", e, message, json);
         }
     }
 }

@@ -7,6 +7,7 @@ import io.slipway.client.App;
 import io.slipway.client.Deployment;
 import io.slipway.client.Job;
 import io.slipway.client.Node;
+import io.slipway.client.Overview;
 import io.slipway.client.Pod;
 import io.slipway.client.QueueEntry;
 import io.slipway.client.SlipwayClient;
@@ -30,7 +31,7 @@ public record StatusPage(
         String url,
         String version,
         List<Node> nodes,
-        List<App> apps,
+        Overview.Counts apps,
         List<Pod> pods,
         List<Deployment> deployments,
         List<QueueEntry> queue,
@@ -42,7 +43,6 @@ public record StatusPage(
     /** Copies the lists. */
     public StatusPage {
         nodes = List.copyOf(nodes);
-        apps = List.copyOf(apps);
         pods = List.copyOf(pods);
         deployments = List.copyOf(deployments);
         queue = List.copyOf(queue);
@@ -55,12 +55,17 @@ public record StatusPage(
                 url,
                 client.info().version(),
                 client.nodes().list(),
-                client.apps().list(),
+                client.overview().counts().orElseGet(() -> counted(client.apps().list())),
                 client.pods().list(),
                 client.deployments().list(),
                 client.queue().list(),
                 jobs(client),
                 ProblemLines.of(client));
+    }
+
+    private static Overview.Counts counted(List<App> apps) {
+        return new Overview.Counts(
+                apps.size(), apps.stream().mapToLong(App::running).sum());
     }
 
     private static List<Job> jobs(SlipwayClient client) {
@@ -80,7 +85,7 @@ public record StatusPage(
                 "CPUs         " + Format.decimal(used("cpus")) + " of " + Format.decimal(total("cpus")) + " booked");
         terminal.line(
                 "Memory       " + Format.mebibytes(used("mem")) + " of " + Format.mebibytes(total("mem")) + " booked");
-        terminal.line("Apps         " + apps.size() + ", " + Format.count(running(), "task") + " running");
+        terminal.line("Apps         " + apps.apps() + ", " + Format.count(apps.tasksRunning(), "task") + " running");
         if (!pods.isEmpty()) {
             terminal.line("Pods         " + pods.size() + ", " + Format.count(podsRunning(), "instance") + " running");
         }
@@ -111,8 +116,8 @@ public record StatusPage(
                                         nodes.stream().filter(Node::active).count()))
                 .with("cpus", use("cpus"))
                 .with("memMib", use("mem"))
-                .with("apps", apps.size())
-                .with("tasksRunning", running())
+                .with("apps", apps.apps())
+                .with("tasksRunning", apps.tasksRunning())
                 .with("pods", pods.size())
                 .with("podInstancesRunning", podsRunning())
                 .with("jobs", jobs.size())
@@ -150,9 +155,5 @@ public record StatusPage(
 
     private long podsRunning() {
         return pods.stream().mapToLong(Pod::running).sum();
-    }
-
-    private long running() {
-        return apps.stream().mapToLong(App::running).sum();
     }
 }

@@ -1,5 +1,7 @@
 package io.slipway.cli.terminal;
 
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,16 +16,22 @@ public final class Format {
         return String.format(Locale.ROOT, "%,d %s%s", number, one, number == 1 ? "" : "s");
     }
 
-    /** With thousands separators: {@code 1,000}. */
+    /**
+     * With thousands separators: {@code 1,000}. Loading the formatter is a tenth of a short command, so it is avoided.
+     */
     public static String number(long number) {
-        return String.format(Locale.ROOT, "%,d", number);
+        return number > -1000 && number < 1000 ? Long.toString(number) : String.format(Locale.ROOT, "%,d", number);
     }
 
     /** With at most one decimal; two for values below 0.1, so that they do not look like 0. */
     public static String decimal(double number) {
-        return number == Math.rint(number)
-                ? String.format(Locale.ROOT, "%.0f", number)
-                : String.format(Locale.ROOT, Math.abs(number) < 0.1 ? "%.2f" : "%.1f", number);
+        if (!Double.isFinite(number)) {
+            return Double.toString(number);
+        }
+        int decimals = number == Math.rint(number) ? 0 : Math.abs(number) < 0.1 ? 2 : 1;
+        return BigDecimal.valueOf(number)
+                .setScale(decimals, RoundingMode.HALF_UP)
+                .toPlainString();
     }
 
     /** Memory given in MiB. */

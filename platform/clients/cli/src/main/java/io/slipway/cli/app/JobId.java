@@ -1,0 +1,15 @@
+package io.slipway.cli.app;
+
+import picocli.CommandLine.ITypeConverter;
+
+/** Reads the id of a job, also in the form of an app's: {@code /bank/backup} is {@code bank.backup}. */
+public final class JobId implements ITypeConverter<String> {
+    static String of(String typed) {
+        return typed.replaceFirst("^/", "").replace('/', '.');
+    }
+
+    @Override
+    public String convert(String typed) {
+        return of(typed);
+    }
+}

@@ -1,0 +1,83 @@
+package io.slipway.cli.node;
+
+import io.slipway.cli.connection.ApiCommand;
+import io.slipway.cli.connection.Context;
+import io.slipway.cli.terminal.Format;
+import io.slipway.cli.terminal.Table;
+import io.slipway.client.Capacity;
+import io.slipway.client.Node;
+import io.slipway.client.json.Json;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** Shows one node with its load. */
+@Command(
+        name = "show",
+        aliases = "status",
+        description = "Shows a node: what its tasks have booked, what they really use, and which tasks these are.",
+        footer = {"%nExamples:", "  slipway node show node-3", "  slipway history --node node-3    its last 24 hours"})
+final class NodeShow extends ApiCommand {
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "NODE",
+            description = "Name or id of the node. The beginning of the id is enough. Default: the only one.")
+    private @Nullable String name;
+
+    NodeShow(Context context) {
+        super(context);
+    }
+
+    @Override
+    protected void run() {
+        Node node = name == null ? NodeLookup.only(client()) : NodeLookup.get(client(), name);
+        Optional<Capacity.Load> load = client().capacity().report("", Duration.ofDays(1)).nodes().stream()
+                .filter(one -> one.id().equals(node.id()))
+                .findFirst();
+        List<Json> tasks = client().overview().tasks(node.id());
+        if (json()) {
+            terminal()
+                    .json(node.json()
+                            .with("load", load.map(Capacity.Load::json).orElse(Json.object()))
+                            .with("tasks", Json.array(tasks)));
+            return;
+        }
+        terminal().line("Node " + NodeLookup.name(node) + ": " + NodeList.state(node));
+        if (!node.notOffered().isEmpty()) {
+            terminal().line("It gets no new tasks: " + node.notOffered());
+        }
+        Table amounts = new Table("", "TOTAL", "BOOKED", "USED");
+        amounts.row(amounts("CPUs", "cpus", node, load)).row(amounts("Memory", "mem", node, load));
+        amounts.row(amounts("Disk", "disk", node, Optional.empty())).print(terminal());
+        load.filter(one -> one.unmeasured() > 0)
+                .ifPresent(one -> terminal().line("Not measured yet: " + Format.count(one.unmeasured(), "task") + "."));
+        print(tasks);
+        terminal().line("More: slipway history --node " + node.hostname());
+    }
+
+    private static String[] amounts(String title, String resource, Node node, Optional<Capacity.Load> load) {
+        return new String[] {
+            title,
+            Format.amount(resource, node.total(resource)),
+            Format.amount(resource, node.used(resource)),
+            load.map(one -> Format.amount(resource, one.used(resource))).orElse("-")
+        };
+    }
+
+    private void print(List<Json> tasks) {
+        if (tasks.isEmpty()) {
+            terminal().line("It runs no task.");
+            return;
+        }
+        Table table = new Table("TASK", "STATE", "CPUS", "MEM");
+        tasks.forEach(task -> table.row(
+                task.get("id").text(""),
+                task.get("status").text(""),
+                Format.decimal(task.get("cpus").decimal(0)),
+                Format.mebibytes(task.get("mem").decimal(0))));
+        table.print(terminal());
+    }
+}

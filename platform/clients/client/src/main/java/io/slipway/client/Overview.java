@@ -1,0 +1,94 @@
+package io.slipway.client;
+
+import io.slipway.client.json.Json;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The states of apps and pods in the words that the web UI shows too. A cluster that is too old for that has none. */
+public final class Overview {
+    private static final String PATH = "/slipway/v1/overview";
+
+    private final ApiClient api;
+
+    Overview(ApiClient api) {
+        this.api = api;
+    }
+
+    /** An app or a pod. */
+    public record Service(Json json) {
+        public String id() {
+            return json.get("id").text("");
+        }
+
+        /** One word, such as {@code running}, {@code waiting} or {@code failing}. */
+        public String status() {
+            return json.get("status").text("");
+        }
+
+        /** The cause of a bad status; may be empty. */
+        public String reason() {
+            return json.get("reason").text("");
+        }
+
+        /** During a blue-green or canary release, such as {@code 3 old, 1 new, waits for approval}; else empty. */
+        public String progress() {
+            return json.get("progress").text("");
+        }
+    }
+
+    /** The number of all apps, and of their running tasks. */
+    public record Counts(long apps, long tasksRunning) {}
+
+    /** Much cheaper than the list of apps. */
+    public Optional<Counts> counts() {
+        return Optional.of(read(PATH + "/counts"))
+                .filter(Json::isObject)
+                .map(json -> new Counts(
+                        json.get("apps").number(0), json.get("tasksRunning").number(0)));
+    }
+
+    /** All apps and pods that the user may see, by id. */
+    public Map<String, Service> services() {
+        Map<String, Service> all = new LinkedHashMap<>();
+        rows("services?flat=true").stream().map(Service::new).forEach(one -> all.put(one.id(), one));
+        return all;
+    }
+
+    /** Empty if the user sees none with this id. */
+    public Optional<Service> service(String id) {
+        return Optional.of(read(Paths.below(PATH + "/services", id)))
+                .filter(Json::isObject)
+                .map(Service::new);
+    }
+
+    /** The tasks of all frameworks on a node, each with {@code id}, {@code status}, {@code cpus} and {@code mem}. */
+    public List<Json> tasks(String agentId) {
+        return rows("tasks?node=" + Paths.value(agentId));
+    }
+
+    private List<Json> rows(String list) {
+        List<Json> rows = new ArrayList<>();
+        String after = "";
+        do {
+            Json page = read(PATH + "/" + list + "&limit=200&after=" + Paths.value(after));
+            rows.addAll(page.get("items").items());
+            after = page.get("next").text("");
+        } while (!after.isEmpty());
+        return rows;
+    }
+
+    /** With logins, an older cluster refuses a path that it does not know. */
+    private Json read(String path) {
+        try {
+            return api.get(path);
+        } catch (ClientException e) {
+            if (e.status() == 404 || e.status() == 403) {
+                return Json.MISSING;
+            }
+            throw e;
+        }
+    }
+}
