@@ -19,10 +19,15 @@ import org.jspecify.annotations.Nullable;
 final class FenzoPlacement {
     private FenzoPlacement() {}
 
-    /** Places the tasks and returns the number of agents used. */
-    static int place(List<Resources> tasks, List<Resources> agents) {
+    /**
+     * Places the tasks and returns the number of agents used.
+     *
+     * @param goodEnough the fitness, from 0 to 1, above which Fenzo looks no further
+     */
+    static int place(List<Resources> tasks, List<Resources> agents, double goodEnough) {
         TaskScheduler scheduler = new TaskScheduler.Builder()
                 .withFitnessCalculator(BinPackingFitnessCalculators.cpuMemBinPacker)
+                .withFitnessGoodEnoughFunction(fitness -> fitness > goodEnough)
                 .withLeaseOfferExpirySecs(1_000_000)
                 .disableShortfallEvaluation()
                 .withLeaseRejectAction(lease -> {

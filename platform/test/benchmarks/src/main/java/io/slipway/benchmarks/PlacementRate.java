@@ -81,25 +81,29 @@ public final class PlacementRate {
         List<PendingInstance> some = pending(List.of()).subList(0, Math.min(sample, tasks));
         List<Resources> scalars =
                 some.stream().map(pending -> pending.requirements().scalars()).toList();
-        FenzoPlacement.place(scalars.subList(0, scalars.size() / 10), totals); // compiles the code
-        long begin = system.getProcessCpuTime();
-        int theirs = FenzoPlacement.place(scalars, totals);
-        double fenzo = scalars.size() / ((system.getProcessCpuTime() - begin) / 1e9);
+        FenzoPlacement.place(scalars.subList(0, scalars.size() / 10), totals, 1); // compiles the code
+        double fenzo = 0;
+        for (double goodEnough : List.of(1.0, 0.5, 0.0)) {
+            long begin = system.getProcessCpuTime();
+            int used = FenzoPlacement.place(scalars, totals, goodEnough);
+            double rate = scalars.size() / ((system.getProcessCpuTime() - begin) / 1e9);
+            print("Fenzo, cut-off " + goodEnough + ", " + used + " agents", rate);
+            fenzo = Math.max(fenzo, rate);
+        }
         Plan plan = Placement.plan(input(Strategy.PACK), some);
         System.out.printf(
                 Locale.ROOT,
-                "agents used for the first %d tasks: %d, by Fenzo %d%n",
+                "agents used for the first %d tasks: %d%n",
                 some.size(),
                 plan.assignments().stream()
                         .map(Plan.Assignment::offer)
                         .distinct()
-                        .count(),
-                theirs);
+                        .count());
         return new Result(
                 "placement-" + tasks + "x" + agents,
                 rate(Strategy.PACK, List.of()),
                 "placements per CPU-second",
-                "Fenzo 1.0.1 with " + some.size() + " of the tasks",
+                "Fenzo 1.0.1 at its fastest, with " + some.size() + " of the tasks",
                 fenzo);
     }
 

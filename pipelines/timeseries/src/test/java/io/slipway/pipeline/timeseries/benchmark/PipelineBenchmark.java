@@ -18,16 +18,15 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Measures the end-to-end throughput of the pipeline, and compares it with the theoretical limit if its parts share the
- * machine's cores: 1 / (1/producer + 1/consumer + 1/store), each measured alone in the same round. Rounds alternate
- * between starting with the parts and with the whole pipeline. Each measurement starts when the servers are idle. The
- * result is the median round. At the end, rows are sent at half of its rate, and their delay is measured.
+ * Times the pipeline from a file to stored rows, beside a {@link PlainPipeline}. Rounds alternate between starting with
+ * the one and with the other. Each measurement starts when the servers are idle. The result is the median round. At the
+ * end, rows are sent at half of its rate, and their delay is measured.
  *
  * <p>It measures a pipeline that has run for a while, see {@link Compilation}.
  */
 public final class PipelineBenchmark {
-    /** Rounds that do not count, because the loops of the parts are not compiled yet. */
-    private static final int WARM_UP = 1;
+    /** Passes of the reference that do not count, because it is not compiled yet. */
+    private static final int PLAIN_WARM_UP = 3;
 
     private PipelineBenchmark() {}
 
@@ -38,7 +37,7 @@ public final class PipelineBenchmark {
                 Arrays.stream(arguments).filter(a -> !a.equals("--json")).toArray(String[]::new), Map.of());
         int rows = settings.number("ROWS", 500_000, 1000, 5_000_000);
         int rounds = settings.number("ROUNDS", 3, 1, 99);
-        Rows.Kind kind = settings.choice("KIND", Rows.Kind.CRIMES, Rows.Kind::named, "crimes or readings");
+        Rows.Kind kind = settings.choice("KIND", Rows.Kind.READINGS, Rows.Kind::named, "crimes or readings");
         settings.check();
         System.setProperty(ChildProcess.OWN_SESSIONS, "true");
         Path folder = Files.createTempDirectory("pipeline-benchmark-");
@@ -48,11 +47,11 @@ public final class PipelineBenchmark {
             cassandra.launch();
             kafka.start();
             cassandra.awaitUp();
-            Rows input = Rows.invent(kind, rows);
+            Rows input = Rows.invent(kind, rows, folder.resolve("rows.jsonl"));
             Round.Result median = median(measure(folder, kafka.address(), cassandra.address(), input, rounds));
             StoreAddress store = keyspace(cassandra.address(), "together");
             Round.Pipeline half = new Round(folder, kafka.address(), store, store, true, "half", input)
-                    .pipeline((int) (median.endToEnd() / 2));
+                    .pipeline((int) (median.pipeline().rowsPerSecond() / 2));
             report(kind, median, half, json);
         } finally {
             delete(folder);
@@ -63,7 +62,7 @@ public final class PipelineBenchmark {
     private static List<Round.Result> measure(Path folder, String kafka, String cassandra, Rows input, int rounds)
             throws Exception {
         System.out.printf(
-                Locale.ROOT, "%,d rows of about %d bytes%n", input.points().size(), input.bytesPerMessage());
+                Locale.ROOT, "%,d rows of about %d bytes%n", input.count(), Files.size(input.file()) / input.count());
         var results = new ArrayList<Round.Result>();
         // Each round writes the same rows again, to both.
         StoreAddress alone = keyspace(cassandra, "alone");
@@ -71,17 +70,15 @@ public final class PipelineBenchmark {
         var compilation = new Compilation();
         Round.Pipeline unused =
                 new Round(folder, kafka, alone, together, true, "warm-up", input).pipeline(0, compilation::continues);
-        System.out.printf(
-                "%8s %12s %12s %12s %12s %12s %7s%n",
-                "round", "producer", "consumer", "store", "limit", "end to end", "ratio");
-        for (int i = 0; i < WARM_UP + rounds; i++) {
+        for (int i = 0; i < PLAIN_WARM_UP; i++) {
+            new Round(folder, kafka, alone, together, true, "plain" + i, input).plain();
+        }
+        for (int i = 0; i < rounds; i++) {
             String name = "round" + i;
             boolean togetherFirst = i % 2 == 1;
             Round.Result result = new Round(folder, kafka, alone, together, togetherFirst, name, input).run();
-            System.out.println(result.line(i < WARM_UP ? "warm-up" : Integer.toString(i - WARM_UP + 1)));
-            if (i >= WARM_UP) {
-                results.add(result);
-            }
+            System.out.println(result.line(Integer.toString(i + 1)));
+            results.add(result);
         }
         return results;
     }
@@ -106,22 +103,19 @@ public final class PipelineBenchmark {
         if (json) {
             System.out.printf(
                     Locale.ROOT,
-                    "{\"name\":\"pipeline-%s\",\"value\":%.0f,\"unit\":\"rows/s\",\"against\":\"1/(1/producer+1/consumer"
-                            + "+1/store)\",\"against_value\":%.0f,\"ratio\":%.3f,\"delay_ms\":%d}%n",
+                    "{\"name\":\"pipeline-%s\",\"value\":%.0f,\"unit\":\"rows/s\",\"against\":\"a plain"
+                            + " consumer\",\"against_value\":%.0f,\"ratio\":%.3f,\"delay_ms\":%d}%n",
                     kind.label(),
-                    median.endToEnd(),
-                    median.limit(),
+                    median.pipeline().rowsPerSecond(),
+                    median.plain().rowsPerSecond(),
                     median.ratio(),
                     half.delayMs());
         } else {
             System.out.printf(
                     Locale.ROOT,
-                    "%,.0f rows/s end to end, %.2f of what the parts allow (%,.0f rows/s)%n"
-                            + "At %,.0f rows/s, 99 %% of the rows can be queried within %,d ms%n",
-                    median.endToEnd(),
-                    median.ratio(),
-                    median.limit(),
-                    half.rowsPerSecond(),
+                    "%s%n" + "At %,.0f rows/s, 99 %% of the rows can be queried within %,d ms%n",
+                    median.line("median"),
+                    half.figures().rowsPerSecond(),
                     half.delayMs());
         }
     }

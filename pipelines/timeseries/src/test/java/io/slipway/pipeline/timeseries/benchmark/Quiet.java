@@ -5,8 +5,7 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Waits until the servers that this process started are idle. Collects its own garbage first: with all rows in its heap
- * that stops it for seconds, which no program of the pipeline has to.
+ * Waits until the servers that this process started are idle. Collects its own garbage first.
  */
 final class Quiet {
     private static final Duration LOOK = Duration.ofMillis(500);
@@ -26,7 +25,8 @@ final class Quiet {
         });
     }
 
-    private static Duration used() {
+    /** The processor time of the servers so far. */
+    static Duration used() {
         return ProcessHandle.current()
                 .children()
                 .map(child -> child.info().totalCpuDuration().orElse(Duration.ZERO))

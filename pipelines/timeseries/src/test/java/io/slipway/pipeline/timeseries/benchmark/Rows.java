@@ -1,35 +1,34 @@
 package io.slipway.pipeline.timeseries.benchmark;
 
-import io.slipway.pipeline.timeseries.core.Layouts;
 import io.slipway.pipeline.timeseries.core.Parsed;
 import io.slipway.pipeline.timeseries.core.Point;
 import io.slipway.pipeline.timeseries.core.PointJson;
-import io.slipway.pipeline.timeseries.core.Series;
-import io.slipway.pipeline.timeseries.core.StoredPoint;
 import io.slipway.pipeline.timeseries.core.Tags;
 import io.slipway.pipeline.timeseries.core.Value;
 import io.slipway.pipeline.timeseries.rows.Row;
 import io.slipway.pipeline.timeseries.rows.RowReader;
 import io.slipway.pipeline.timeseries.sample.CrimeGenerator;
 import io.slipway.pipeline.timeseries.tables.Format;
+import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 
-/** The rows for the benchmark, ordered by time. */
-record Rows(List<Point> points, List<Message> messages, List<List<StoredPoint>> batches) {
+/** A file with one point in each line, as JSON, ordered by time. */
+record Rows(Path file, int count) {
     private static final int A_DAY = 700;
-    private static final int BATCH = 100;
     private static final int HOSTS = 300;
     private static final long BEGIN_MS = 1_600_000_000_000L;
 
@@ -51,16 +50,16 @@ record Rows(List<Point> points, List<Message> messages, List<List<StoredPoint>> 
         }
     }
 
-    /** A point as it is in the topic. */
-    record Message(String key, byte[] bytes) {}
-
-    static Rows invent(Kind kind, int count) throws IOException {
+    static Rows invent(Kind kind, int count, Path file) throws IOException {
         List<Point> points = kind == Kind.CRIMES ? crimes(count) : readings(count);
         points.sort(Comparator.comparingLong(Point::atMs));
-        List<Message> messages = points.stream()
-                .map(point -> new Message(Series.of(point, Layouts.DEFAULTS).text(), PointJson.encode(point)))
-                .toList();
-        return new Rows(points, messages, batched(points));
+        try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file))) {
+            for (Point point : points) {
+                out.write(PointJson.encode(point));
+                out.write('\n');
+            }
+        }
+        return new Rows(file, points.size());
     }
 
     private static List<Point> readings(int count) {
@@ -83,30 +82,5 @@ record Rows(List<Point> points, List<Message> messages, List<List<StoredPoint>> 
             }
         }
         return points;
-    }
-
-    long bytesPerMessage() {
-        return messages.stream().mapToLong(message -> message.bytes().length).sum() / messages.size();
-    }
-
-    private static List<List<StoredPoint>> batched(List<Point> points) {
-        Map<String, List<StoredPoint>> open = new LinkedHashMap<>();
-        var batches = new ArrayList<List<StoredPoint>>();
-        // As the source sets them: Cassandra groups its files by these times, and stores their differences.
-        long versionUs = System.currentTimeMillis() * 1000;
-        for (Point point : points) {
-            StoredPoint placed = StoredPoint.of(point, Layouts.DEFAULTS);
-            if (Layouts.DEFAULTS.of(point.metric()).identity() != null) {
-                placed = placed.withVersion(versionUs++);
-            }
-            String key = placed.series() + placed.bucket().startMs();
-            List<StoredPoint> batch = open.computeIfAbsent(key, k -> new ArrayList<>(BATCH));
-            batch.add(placed);
-            if (batch.size() == BATCH) {
-                batches.add(open.remove(key));
-            }
-        }
-        batches.addAll(open.values());
-        return batches;
     }
 }

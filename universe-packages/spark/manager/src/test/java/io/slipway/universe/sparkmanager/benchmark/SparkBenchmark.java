@@ -26,6 +26,8 @@ public final class SparkBenchmark {
             "spark.executor.cores", "2",
             "spark.cores.max", "2",
             "spark.executor.memory", "1g",
+            // Under a memory limit below 1792 MiB the JVM chooses this collector, and else G1.
+            "spark.executor.extraJavaOptions", "-XX:+UseSerialGC",
             "spark.sql.shuffle.partitions", "8",
             "spark.ui.enabled", "false");
     private static final Map<String, String> DYNAMIC = Map.of(
