@@ -194,7 +194,7 @@ final class ClusterLife {
 
     void afterRollback() {
         afterUpgrade();
-        assertThat(site.host("m1").root("readlink /opt/slipway/current")).contains("/" + PreviousRelease.VERSION + "-");
+        assertThat(site.host("m1").root("readlink /opt/slipway/current")).contains("/" + PreviousRelease.LAST.version() + "-");
     }
 
     void beforeFinalize(Path archive) {
@@ -207,7 +207,7 @@ final class ClusterLife {
         String process = site.host("m1").root("systemctl show -P MainPID slipway-master");
         for (Commands.Outcome refused : List.of(
                 installer.run("rollback"),
-                installer.run("upgrade", PreviousRelease.archive().toString()))) {
+                installer.run("upgrade", PreviousRelease.LAST.archive().toString()))) {
             assertThat(refused.exitCode()).as(refused.said()).isOne();
             assertThat(refused.said()).contains("cannot read the log", "Nothing was changed");
         }

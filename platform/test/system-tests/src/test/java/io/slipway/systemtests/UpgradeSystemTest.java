@@ -40,7 +40,7 @@ class UpgradeSystemTest {
     @Test
     @Timeout(value = 30, unit = TimeUnit.MINUTES) // the first run builds the previous release
     void rollbackWorksUntilTheUpgradeIsFinalized() {
-        previous = PreviousRelease.unpacked().resolve("bin/slipway");
+        previous = PreviousRelease.V0_1.unpacked().resolve("bin/slipway");
         try (MasterFleet started = new MasterFleet(folder, MasterFleet.Site.LOOPBACK, 1, Map.of("max-pings", "120"))) {
             fleet = started;
             Stream.of(fleet.master(0), fleet.master(1), fleet.master(2), fleet.agent("a1"))

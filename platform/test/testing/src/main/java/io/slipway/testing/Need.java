@@ -30,7 +30,7 @@ public enum Need {
             "Glewlwyd (.ci/glewlwyd)",
             programs("sqlite3") + " && \"$HOME/.cache/glewlwyd/usr/bin/glewlwyd\" --version"),
     HAPROXY("HAProxy (apt-get install haproxy)", programs("/usr/sbin/haproxy")),
-    HISTORY("a clone with its Git history (git fetch --unshallow)", "git cat-file -e " + PreviousRelease.COMMIT),
+    HISTORY("a clone with its Git history (git fetch --unshallow)", "git cat-file -e " + PreviousRelease.V0_1.commit()),
     IMAGES(
             "a registry and programs for images (apt-get install docker-registry redis-tools busybox-static)",
             programs("docker-registry", "redis-check-rdb", "busybox")),

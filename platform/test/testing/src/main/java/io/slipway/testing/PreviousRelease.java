@@ -11,15 +11,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The release from which clusters are upgraded. It is built once from the Git history, and kept in the user's cache
+ * A release from which clusters are upgraded. It is built once from the Git history, and kept in the user's cache
  * folder. Tests that use it need {@link Need#HISTORY}, and do not change its files.
  */
-public final class PreviousRelease {
-    /** The commit of the release. */
-    public static final String COMMIT = "ba52d426219fec2976e7f0a8dc818f6df38d4ca8";
+public record PreviousRelease(String version, String commit) {
+    /** The last release that writes format level 1. */
+    public static final PreviousRelease V0_1 = new PreviousRelease("0.1.0", "ba52d426219fec2976e7f0a8dc818f6df38d4ca8");
 
-    /** The version of the release. */
-    public static final String VERSION = "0.1.0";
+    /** The newest release. */
+    public static final PreviousRelease LAST = new PreviousRelease("0.2.0", "4e1e1cf134d5316f91ffa6c3191528d132f4cd16");
 
     private static final Duration BUILD_LIMIT = Duration.ofMinutes(20);
     private static final String BUILD = """
@@ -33,23 +33,21 @@ public final class PreviousRelease {
         mv "$FOLDER.part" "$FOLDER"
         """;
 
-    private PreviousRelease() {}
-
     /** Returns the archive, as {@code ./slipway dist} of that commit writes it. */
-    public static Path archive() {
-        return built().resolve("slipway-" + VERSION + ".tar.gz");
+    public Path archive() {
+        return built(commit).resolve("slipway-" + version + ".tar.gz");
     }
 
     /** Returns the folder with {@code bin/slipway}. */
-    public static Path unpacked() {
-        return built().resolve("slipway-" + VERSION);
+    public Path unpacked() {
+        return built(commit).resolve("slipway-" + version);
     }
 
-    private static synchronized Path built() {
+    private static synchronized Path built(String commit) {
         String named = System.getenv().getOrDefault("XDG_CACHE_HOME", "");
         Path cache = named.isEmpty() ? Path.of(System.getProperty("user.home"), ".cache") : Path.of(named);
         Path releases = cache.toAbsolutePath().resolve("slipway/test-releases");
-        Path folder = releases.resolve(COMMIT);
+        Path folder = releases.resolve(commit);
         try (FileChannel lock = FileChannel.open(
                 Files.createDirectories(releases).resolve("lock"),
                 StandardOpenOption.CREATE,
@@ -59,7 +57,7 @@ public final class PreviousRelease {
                 Map<String, String> variables = Map.of(
                         "FOLDER", folder.toString(),
                         "CHECKOUT", Checkout.root().toString(),
-                        "COMMIT", COMMIT,
+                        "COMMIT", commit,
                         "JAVA_HOME", System.getProperty("java.home"));
                 Commands.attempt(List.of("sh", "-ec", BUILD), "", variables, BUILD_LIMIT)
                         .orFail();

@@ -36,8 +36,8 @@ class ReleasedPackagesTest {
                 .allSatisfy(file -> assertThat(file).exists());
         for (Path folder :
                 released.keySet().stream().map(Path::getParent).distinct().toList()) {
-            try (Stream<Path> files = Files.list(folder)) {
-                for (Path file : files.toList()) {
+            try (Stream<Path> files = Files.walk(folder)) {
+                for (Path file : files.filter(Files::isRegularFile).toList()) {
                     assertThat(Sha256.of(Files.readAllBytes(file)))
                             .as(
                                     "%s is in a released folder: undo the change, copy the folder to the next number,"
