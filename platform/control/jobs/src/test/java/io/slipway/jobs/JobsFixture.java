@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.http.Headers;
+import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.jobs.definition.Job;
@@ -110,7 +111,9 @@ public final class JobsFixture {
 
     /** Sends a request and returns the whole response. */
     public HttpResponse.Full send(HttpRequest request) {
-        var answer = api.handle(request).toCompletableFuture();
+        String path = request.path().replaceFirst("^/service/metronome", "");
+        HttpHandler handler = path.equals(request.path()) ? api : api.asService();
+        var answer = handler.handle(request.withPath(path)).toCompletableFuture();
         time.settle();
         assertThat(answer).isDone();
         return (HttpResponse.Full) answer.join();

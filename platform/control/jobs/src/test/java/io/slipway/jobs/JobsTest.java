@@ -58,6 +58,8 @@ class JobsTest {
                 .containsEntry("SLIPWAY_JOB_ID", "report")
                 .containsEntry("SLIPWAY_JOB_RUN", "often-202601010005")
                 .containsEntry("SLIPWAY_JOB_NOMINAL", "2026-01-01T00:05:00.000Z")
+                .hasEntrySatisfying(
+                        "SLIPWAY_JOB_CREATED", time -> assertThat(time).startsWith("2026-01-01T00:05:0"))
                 .containsEntry("SLIPWAY_JOB_INTERVAL_START", "2026-01-01T00:00:00.000Z")
                 .containsEntry("SLIPWAY_JOB_INTERVAL_END", "2026-01-01T00:05:00.000Z");
     }

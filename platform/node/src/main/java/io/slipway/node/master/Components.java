@@ -98,7 +98,8 @@ public final class Components {
             Wiring.serving(MarathonApi.SERVICE, Components::marathon).withoutPrefix(),
             Wiring.running(CosmosHandler.COMPONENT, Components::packages),
             Wiring.running(JobsApi.COMPONENT, Components::jobs),
-            Wiring.serving(JobsApi.SERVICE, Components::jobsApi).withoutPrefix(),
+            Wiring.serving(JobsApi.SERVICE, context -> jobsApi(context).asService())
+                    .withoutPrefix(),
             Wiring.running(AutoscaleApi.COMPONENT, Components::autoscaler),
             Wiring.running(AlertsApi.COMPONENT, MonitoringWiring::alerts),
             Wiring.serving(DiscoveryApi.COMPONENT, MonitoringWiring::discovery),
@@ -233,7 +234,7 @@ public final class Components {
         return Started.serving(jobsApi(context)).withHealth(jobs::health).withClose(jobs::close);
     }
 
-    private static HttpHandler jobsApi(Wiring.Context context) {
+    private static JobsApi jobsApi(Wiring.Context context) {
         Foundation base = context.base();
         return new JobsApi(
                 context.shared().jobs(),

@@ -227,6 +227,7 @@ public final class Launches {
         Map<String, String> variables = new LinkedHashMap<>(run.env());
         variables.put("SLIPWAY_JOB_ID", run.job());
         variables.put("SLIPWAY_JOB_RUN", run.id());
+        variables.put("SLIPWAY_JOB_CREATED", Timestamps.format(run.createdAt()));
         Run.Interval interval = run.interval().orElse(null);
         variables.put("SLIPWAY_JOB_NOMINAL", Timestamps.format(interval == null ? run.createdAt() : interval.end()));
         if (interval != null) {

@@ -25,13 +25,20 @@ import org.jspecify.annotations.Nullable;
 final class JobRequest {
     private static final String DAY_FIELDS = "dayFields";
 
+    /** Attached to a request that came by Metronome's own path. */
+    record ForMetronome() {}
+
     private final JsonNode body;
+    private final boolean forMetronome;
     private final boolean aware;
     private final List<String> remarks = new ArrayList<>();
 
     JobRequest(HttpRequest request) {
         this.body = AppRequests.parse(request.body());
-        this.aware = Additions.Client.of(request.headers()::first) == Additions.Client.AWARE;
+        this.forMetronome = request.attached(ForMetronome.class).isPresent();
+        // The command and the Java client of 0.1.0 can only be told by their HTTP library and their path.
+        this.aware = Additions.Client.of(request.headers()::first) == Additions.Client.AWARE
+                || (!forMetronome && Additions.Client.isJava(request.headers()::first));
     }
 
     /** The warnings about what has been read. */
@@ -59,6 +66,9 @@ final class JobRequest {
             remarks.add("schedules are ignored here; send the job to /v0/scheduled-jobs, or add them at"
                     + " /v1/jobs/<id>/schedules");
         }
+        if (before != null) {
+            preferId(before.job().id());
+        }
         if (before != null && !aware) {
             keep(JobJson.write(before.job()), scheduled);
         }
@@ -66,6 +76,16 @@ final class JobRequest {
                 JobJson.job(body, before == null ? null : before.job().id());
         remarks.addAll(0, read.remarks());
         return read;
+    }
+
+    /** The id in the path wins. At Metronome's path, the reader refuses another one. */
+    private void preferId(String inPath) {
+        String sent = body.path("id").asText("");
+        if (!forMetronome && !sent.isEmpty() && !sent.equals(inPath) && body instanceof ObjectNode object) {
+            object.put("id", inPath);
+            remarks.add("the definition has the id '" + sent + "', but has replaced '" + inPath
+                    + "'; leave the id out if that is meant");
+        }
     }
 
     private void keep(JsonNode stored, boolean scheduled) {
@@ -99,6 +119,9 @@ final class JobRequest {
     /** @param before the schedule that it replaces; null for a new one */
     Schedule schedule(@Nullable Timetable before) {
         complete(body, before);
+        if (before != null) {
+            preferId(before.schedule().id());
+        }
         JobJson.ReadSchedule read =
                 JobJson.schedule(body, before == null ? null : before.schedule().id());
         remarks.addAll(0, read.remarks());

@@ -351,6 +351,11 @@ public final class JobsApi implements HttpHandler {
         return answer.<HttpResponse>thenApply(response -> response).exceptionally(JobsApi::failed);
     }
 
+    /** The handler of {@link #SERVICE}, for requests whose prefix has been removed. */
+    public HttpHandler asService() {
+        return request -> handle(request.with(JobRequest.ForMetronome.class, new JobRequest.ForMetronome()));
+    }
+
     private static void checkSight(HttpRequest request) {
         List<String> path = PathSegments.of(request.path());
         if (path.size() > 2 && !Sight.of(request).seesJob(path.get(2))) {

@@ -17,6 +17,7 @@ class JobRequestTest {
     private static final String SCHEDULES = "/v1/jobs/a/schedules";
     private static final String MONTHLY = "{'id':'monthly','cron':'0 9 1-7 * 1'}";
     private static final Headers DCOS = Headers.NONE;
+    private static final Headers JAVA = Headers.of("User-Agent", "Java/17.0.20");
     private static final Headers SLIPWAY = Headers.of("X-Slipway-Fields", "all");
 
     private final JobsFixture jobs = new JobsFixture();
@@ -80,6 +81,25 @@ class JobRequestTest {
                         ",'destPath':'b','sha256':'" + "a".repeat(64) + "'"));
         assertThat(send(DCOS, "PUT", "/v1/jobs/b", job.formatted("", "", ""))).isEqualTo(made);
         assertThat(send(DCOS, "PUT", "/v1/jobs/b", job.formatted(",'dependencies':null", "", ""))
+                        .path("dependencies"))
+                .isEmpty();
+    }
+
+    @Test
+    void theCommandWithoutTheHeaderHasTheMeaningOfUnix() {
+        assertThat(send(JAVA, "POST", SCHEDULES, MONTHLY).path("dayFields").asText())
+                .isEqualTo("EITHER");
+    }
+
+    @Test
+    void aJavaClientAtMetronomesPathHasTheMeaningOfMetronome() {
+        assertFirstMondays(send(JAVA, "POST", "/service/metronome" + SCHEDULES, MONTHLY));
+    }
+
+    @Test
+    void theCommandWithoutTheHeaderRemovesWhatItLeavesOut() {
+        send(JAVA, "POST", "/v1/jobs", "{'id':'b','dependencies':[{'id':'a'}],'run':{'cmd':'true'}}");
+        assertThat(send(JAVA, "PUT", "/v0/scheduled-jobs/b", "{'run':{'cmd':'true'}}")
                         .path("dependencies"))
                 .isEmpty();
     }

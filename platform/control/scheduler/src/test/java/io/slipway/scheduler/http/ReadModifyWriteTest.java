@@ -129,4 +129,14 @@ class ReadModifyWriteTest extends MarathonApiCalls {
                 .containsOnly("appId", "host", "message", "state", "taskId", "timestamp", "version", "slaveId");
         assertThat(read(path, Headers.NONE).findPath("exitCode").asInt()).isEqualTo(3);
     }
+
+    @Test
+    void theCommandWithoutTheHeaderRemovesWhatItLeavesOut() {
+        Headers java = Headers.of("User-Agent", "Java/17.0.20");
+        ObjectNode app = read("/v2/apps/g/a", java).withObject("/app").without("autoscale");
+        write("/v2/apps/g/a?partialUpdate=false", java, app);
+        assertThat(app("/g/a").autoscale()).as("Marathon's client").isNotNull();
+        write("/v2/apps/g/a?partialUpdate=false", java.with("Idempotency-Key", "0123456789abcdef"), app);
+        assertThat(app("/g/a").autoscale()).isNull();
+    }
 }
