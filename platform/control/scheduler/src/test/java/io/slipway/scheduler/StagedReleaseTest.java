@@ -402,7 +402,20 @@ class StagedReleaseTest {
     }
 
     @Test
-    void refusesANewVersionWithoutInstances() {
+    void warnsOfANewVersionWithoutInstances() {
+        ReleasePolicy policy = ReleasePolicy.read(Json.parse(("{" + CANARY + "}").replace('\'', '"')));
+        ReleaseRequest request = new ReleaseRequest(List.of(update("/web", "{'cmd':'new','instances':0}")), policy);
+
+        assertThat(cluster.await(cluster.api().release(request, PLAIN))
+                        .deployment()
+                        .remarks())
+                .anyMatch(remark -> remark.contains("/web has 0 instances"));
+        cluster.until(() -> last().status().state() == State.LIVE);
+        assertThat(tasks("old")).isEmpty();
+    }
+
+    @Test
+    void refusesToStopAnAppBeforeTheApproval() {
         ReleasePolicy policy = ReleasePolicy.read(Json.parse(("{" + MANUAL + "}").replace('\'', '"')));
         ReleaseRequest request = new ReleaseRequest(List.of(update("/web", "{'cmd':'new','instances':0}")), policy);
 

@@ -73,9 +73,7 @@ final class Unsupported {
             add(path + "/networks", "a task can join one network; keep one of them");
         }
         volumes(container.path("volumes"), hasImage, path + "/container/volumes");
-        if (app.path("instances").asInt(1) > 0) { // a suspended app must not hold up its group
-            parameters(container.at("/docker/parameters"), path + "/container/docker/parameters");
-        }
+
         secrets(app.path("env"), path + "/env");
         String executor = app.path("executor").asText("");
         if (!executor.isEmpty() && !executor.equals("//cmd")) {
@@ -123,15 +121,6 @@ final class Unsupported {
         }
     }
 
-    private void parameters(JsonNode parameters, String path) {
-        for (int i = 0; i < parameters.size(); i++) {
-            String key = parameters.path(i).path("key").asText();
-            if (!DockerParameters.KEYS.contains(key)) {
-                add(path + "(" + i + ")/key", DockerParameters.unsupported(key));
-            }
-        }
-    }
-
     private void secrets(JsonNode environment, String path) {
         environment.properties().forEach(variable -> {
             if (variable.getValue().hasNonNull("secret") && !CommandSecrets.isVariable(variable.getKey())) {
@@ -152,8 +141,8 @@ final class Unsupported {
             }
             fields.at("/container/docker/parameters").findValuesAsText("key").stream()
                     .filter(key -> !DockerParameters.KEYS.contains(key))
-                    .forEach(key -> warnings.add(
-                            "tasks of " + app.id() + " will fail: docker parameter '" + key + "' is not supported"));
+                    .forEach(key ->
+                            warnings.add("tasks of " + app.id() + " will fail: " + DockerParameters.unsupported(key)));
         }
         return warnings;
     }

@@ -105,7 +105,7 @@ public final class Releases {
             ReleaseJobs.check(jobs, core, options, runner);
         }
         SchedulerApi.Deployment deployment =
-                operations.release(request, options).reply();
+                StagedRequests.warned(operations.release(request, options).reply(), policy, changes);
         String deploymentId = deployment.id();
         if (deploymentId == null) {
             return Decision.reply(new StartedRelease(null, deployment));

@@ -12,11 +12,13 @@ import io.slipway.marathonapi.Staging;
 import io.slipway.scheduler.decision.DecisionBuilder;
 import io.slipway.scheduler.deployment.Deployment;
 import io.slipway.scheduler.deployment.Planner;
+import io.slipway.scheduler.http.SchedulerApi;
 import io.slipway.scheduler.journal.Entry;
 import io.slipway.scheduler.release.Release;
 import io.slipway.scheduler.release.Split;
 import io.slipway.scheduler.state.SchedulerCore;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +46,12 @@ final class StagedRequests {
         if (staging == null || present.isEmpty()) {
             return request.policy();
         }
-        changes.apps().stream().filter(StagedRequests::restarts).forEach(StagedRequests::refuseWithoutInstances);
+        if (staging.steps().stream().anyMatch(Staging.Step::approval)) {
+            stopped(changes).findFirst().ifPresent(app -> {
+                throw ApiError.unprocessable("The new version of " + app + " has 0 instances, so the app would stop"
+                        + " before the approval. Give it instances, or release it without a manual step.");
+            });
+        }
         for (RunSpec app : present) {
             if (app.scheduling().everyNode()) {
                 throw ApiError.unprocessable(app.id() + " cannot run in two versions, because each node has one"
@@ -89,12 +96,23 @@ final class StagedRequests {
                 .toList();
     }
 
-    private static void refuseWithoutInstances(GroupChanges.OfApp app) {
-        if (Objects.requireNonNull(app.before()).instances() > 0
-                && Objects.requireNonNull(app.after()).instances() == 0) {
-            throw ApiError.unprocessable("The new version of " + app.id() + " has 0 instances, so requests cannot"
-                    + " move to it. Give it instances, or use the strategy rolling to stop the app.");
+    /** Adds a warning for each app that the steps of a release do not protect. */
+    static SchedulerApi.Deployment warned(SchedulerApi.Deployment made, ReleasePolicy policy, GroupChanges changes) {
+        List<String> remarks = new ArrayList<>(made.remarks());
+        if (policy.staging() != null) {
+            stopped(changes)
+                    .forEach(app -> remarks.add("the new version of " + app
+                            + " has 0 instances, so the app stops without steps or checks"));
         }
+        return new SchedulerApi.Deployment(made.id(), made.version(), made.steps(), made.created(), remarks);
+    }
+
+    private static Stream<PathId> stopped(GroupChanges changes) {
+        return changes.apps().stream()
+                .filter(StagedRequests::restarts)
+                .filter(app -> Objects.requireNonNull(app.before()).instances() > 0
+                        && Objects.requireNonNull(app.after()).instances() == 0)
+                .map(GroupChanges.OfApp::id);
     }
 
     private static boolean restarts(GroupChanges.OfApp app) {

@@ -458,20 +458,10 @@ class MarathonApiTest extends MarathonApiCalls {
     }
 
     @Test
-    void refusesADockerParameterThatNoAgentKnows() {
-        assertThat(post(
-                                "/v2/apps",
-                                "{'id':'/a','container':{'docker':{'image':'x','parameters':[{'key':'restart','value':'no'}]}}}")
-                        .text())
-                .contains("parameters(0)/key", "'restart' is not supported");
-    }
-
-    @Test
-    void onlyWarnsAboutSuchAParameterOfASuspendedApp() {
+    void warnsOfADockerParameterThatNoAgentKnows() {
         var response = post(
                 "/v2/apps",
-                "{'id':'/a','instances':0,'container':{'docker':{'image':'x',"
-                        + "'parameters':[{'key':'restart','value':'no'}]}}}");
+                "{'id':'/a','container':{'docker':{'image':'x'," + "'parameters':[{'key':'restart','value':'no'}]}}}");
         assertThat(response.status()).isEqualTo(201);
         assertThat(response.headers().all("X-Slipway-Warning").toString()).contains("will fail", "'restart'");
     }
