@@ -58,6 +58,7 @@ class PipelineTest {
             {"name": "power.csv", "state": "STATE", "kind": "CSV", "bytes": 62, "bytesRead": 31, "remarks": [],
              "columns": [{"name": "kw", "use": "value", "examples": ["12.5", "x"]}],
              "questions": [{"option": "zone", "text": "where were they written?", "choices": []}],
+                 "assumptions": [{"option": "duplicates", "text": "the last row?", "choices": ["last"]}],
              "options": {"zone": "UTC", "time-format": "M/d/yyyy h:mm a"},
              "result": {
                "rows": 2, "points": 1, "rejected": 1, "metrics": ["power"], "warnings": [],
@@ -121,6 +122,7 @@ class PipelineTest {
 
         CommandRun loaded = run("load", "--zone", "UTC", "--yes");
 
+        assertThat(loaded.err()).contains("warning: nobody answered: the last row? (--duplicates)");
         assertThat(loaded.out()).contains("Stored 1 point. The page is at " + query.url() + "/");
         HttpRequest load = query.asked.stream()
                 .filter(http -> http.path().endsWith("/load"))

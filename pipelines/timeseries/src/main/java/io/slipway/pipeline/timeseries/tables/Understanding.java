@@ -19,6 +19,7 @@ public final class Understanding {
     private final List<Column> columns;
     private final @Nullable Mapping mapping;
     private final List<Question> questions;
+    private final List<Question> assumptions;
     private final List<String> remarks;
     private final Instant now;
     private final Layouts layouts;
@@ -42,6 +43,7 @@ public final class Understanding {
         this.layouts = layouts;
         columns = survey == null ? List.of() : survey.columns();
         questions = List.copyOf(findings.questions());
+        assumptions = List.copyOf(findings.assumptions());
         remarks = List.copyOf(findings.remarks());
     }
 
@@ -72,6 +74,16 @@ public final class Understanding {
                             .map(RepeatedHour::option)
                             .toList());
         }
+        return null;
+    }
+
+    /** What a person should be asked, although the file can be loaded. A remark or a warning tells of each. */
+    public List<Question> assumptions(Summary summary) {
+        return Stream.concat(assumptions.stream(), Stream.ofNullable(duplicates(summary)))
+                .toList();
+    }
+
+    private @Nullable Question duplicates(Summary summary) {
         long lost = summary.collisions().different();
         if (lost == 0
                 || mapping == null

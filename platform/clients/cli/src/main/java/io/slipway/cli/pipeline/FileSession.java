@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /** A file that is uploaded to the pipeline for checks and loading. Deleted there when closed. */
@@ -74,10 +75,16 @@ final class FileSession implements AutoCloseable {
     Json check(Map<String, String> options, Dialog dialog) {
         while (true) {
             Json file = run("check", options);
-            if (!file.get("state").text("").equals("asking")) {
+            boolean asking = file.get("state").text("").equals("asking");
+            List<Json> open = file.get(asking ? "questions" : "assumptions").items();
+            if (!asking && (open.isEmpty() || !dialog.typed())) {
+                open.forEach(one -> context.terminal()
+                        .note("slipway: warning: nobody answered: "
+                                + one.get("text").text("") + " (--"
+                                + one.get("option").text("") + ")"));
                 return file;
             }
-            Json question = file.get("questions").items().get(0);
+            Json question = open.get(0);
             options.put(question.get("option").text(""), dialog.answer(question));
         }
     }
