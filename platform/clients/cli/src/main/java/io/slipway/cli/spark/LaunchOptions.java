@@ -22,7 +22,7 @@ final class LaunchOptions {
     @Option(
             names = "--repositories",
             paramLabel = "URL",
-            description = "Refused: agents take repositories from their Maven settings.")
+            description = "Ignored: agents take repositories from their Maven settings.")
     private @Nullable String repositories;
 
     @Option(

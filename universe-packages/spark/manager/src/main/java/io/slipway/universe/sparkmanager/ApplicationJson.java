@@ -132,9 +132,7 @@ final class ApplicationJson {
         json.put("cores", size.cores().isDefined() ? ((Number) size.cores().get()).intValue() : 1);
         json.put("heapMb", size.executorMemoryMiB());
         json.put("memoryMb", size.totalMemMiB());
-        ObjectNode others = json.putObject("resources");
-        CollectionConverters.asJava(size.customResources())
-                .forEach((name, request) -> others.put(name, request.amount()));
+
         return json;
     }
 }

@@ -108,6 +108,10 @@ final class SlipwayBackend extends CoarseGrainedSchedulerBackend {
             wanted.put(context.resourceProfileManager().defaultResourceProfile(), initial);
         }
         description = ApplicationJson.description(context);
+        if (conf().getAllWithPrefix("spark.executor.resource.").length > 0) {
+            LOG.warn("The cluster ignores spark.executor.resource.*: only CPUs and memory are reserved;"
+                    + " choose machines with spark.slipway.executor.attributes");
+        }
         try {
             send();
         } catch (IOException e) {

@@ -202,10 +202,6 @@ class WorkloadTest {
 
     @ParameterizedTest
     @CsvSource({
-        "spark.jars.repositories, https://example.com, settings.xml",
-        "spark.jars.excludes, a:b:1, expected group:artifact",
-        "spark.executor.resource.gpu.amount, 1, only CPUs and memory",
-        "spark.mesos.role, a, service.role",
         "spark.executor.memoryOverheadFactor, 40%, expected a number above 0",
         "spark.jars, 'file:/a/x.jar,file:/b/x.jar', the same file name"
     })
@@ -213,5 +209,11 @@ class WorkloadTest {
         assertThatThrownBy(() -> submit(Map.of(name, value)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(message);
+    }
+
+    @Test
+    void launchesADriverWithSettingsThatHaveNoEffect() {
+        submit(Map.of("spark.mesos.role", "a", "spark.jars.packages", "c:d:1", "spark.jars.excludes", "a:b:1"));
+        assertThat(launch().command().uris().toString()).contains("c:d:1").doesNotContain("a:b:1");
     }
 }

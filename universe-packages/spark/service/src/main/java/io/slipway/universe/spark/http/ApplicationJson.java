@@ -63,11 +63,7 @@ final class ApplicationJson {
     static List<Wanted> wanted(JsonNode json) {
         List<Wanted> wanted = new ArrayList<>();
         for (JsonNode one : json) {
-            one.path("resources")
-                    .forEachEntry((name, amount) -> check(
-                            amount.asLong() == 0,
-                            "spark.executor.resource." + name + " is not supported: only CPUs and memory are reserved;"
-                                    + " choose machines with spark.slipway.executor.attributes"));
+
             wanted.add(new Wanted(
                     new Profile(
                             one.path("profile").asInt(),

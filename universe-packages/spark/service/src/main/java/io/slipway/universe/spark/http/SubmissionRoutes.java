@@ -10,6 +10,7 @@ import io.slipway.json.Json;
 import io.slipway.universe.spark.driver.Driver;
 import io.slipway.universe.spark.driver.Submission;
 import io.slipway.universe.spark.task.DriverFiles;
+import io.slipway.universe.spark.task.SubmissionRules;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -72,12 +73,19 @@ final class SubmissionRoutes {
         } catch (RuntimeException e) {
             return Replies.done(error(400, Replies.message(e)));
         }
+        List<String> warnings = SubmissionRules.warnings(submission);
         return spark.submit(submission)
-                .thenApply(driver -> {
+                .<HttpResponse>thenApply(driver -> {
                     ObjectNode json = answer("CreateSubmissionResponse", true);
                     json.put("submissionId", driver.id());
-                    json.put("message", "Driver successfully submitted as " + driver.id());
-                    return Replies.json(json);
+                    // spark-submit shows only the message.
+                    json.put(
+                            "message",
+                            warnings.stream()
+                                    .reduce(
+                                            "Driver successfully submitted as " + driver.id(),
+                                            (text, warning) -> text + ". Warning: " + warning));
+                    return HttpResponse.json(200, json.toPrettyString() + "\n").withWarnings(warnings);
                 })
                 .exceptionally(failure -> {
                     Throwable cause = Replies.cause(failure);

@@ -64,7 +64,7 @@ public final class DriverFiles {
         List<String> packages = addresses(properties.getOrDefault("spark.jars.packages", ""));
         List<String> excluded = new ArrayList<>(PROVIDED);
         addresses(properties.getOrDefault("spark.jars.excludes", "")).stream()
-                .filter(one -> one.matches(SubmissionRules.EXCLUSION)) // a stored submission may have others
+                .filter(one -> one.matches(SubmissionRules.EXCLUSION))
                 .forEach(excluded::add);
         return packages.isEmpty()
                 ? Optional.empty()

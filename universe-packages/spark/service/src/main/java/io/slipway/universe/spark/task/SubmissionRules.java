@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Refuses the settings that Spark leaves to its launcher or cluster manager, and that would have no effect here. */
-final class SubmissionRules {
+/** Finds the settings that Spark leaves to its launcher or cluster manager, and that have no effect here. */
+public final class SubmissionRules {
     static final String EXCLUSION = "[\\w.+*-]+:[\\w.+*-]+";
 
     /** What to do instead, by the pattern of the names. */
-    private static final Map<String, String> REFUSED = Map.of(
+    private static final Map<String, String> IGNORED = Map.of(
             "spark\\.jars\\.(repositories|ivySettings)",
                     "agents fetch packages; add the repository to their ~/.m2/settings.xml, or use --jars",
             "spark\\.(driver|executor)\\.resource\\..+\\.amount",
@@ -26,20 +26,32 @@ final class SubmissionRules {
 
     private SubmissionRules() {}
 
-    /** @throws IllegalArgumentException with all problems */
-    static void check(Submission submission) {
+    /** A sentence for each setting without effect. */
+    public static List<String> warnings(Submission submission) {
         Map<String, String> properties = new TreeMap<>(submission.properties());
-        List<String> problems = new ArrayList<>();
-        properties.forEach((name, value) -> REFUSED.forEach((pattern, advice) -> {
-            if (!value.isBlank() && !value.equals("0") && name.matches(pattern)) {
-                problems.add(name + " is not supported: " + advice);
+        List<String> warnings = new ArrayList<>();
+        IGNORED.forEach((pattern, advice) -> {
+            List<String> names = properties.entrySet().stream()
+                    .filter(one -> !one.getValue().isBlank() && !one.getValue().equals("0"))
+                    .map(Map.Entry::getKey)
+                    .filter(name -> name.matches(pattern))
+                    .toList();
+            if (!names.isEmpty()) {
+                warnings.add("the cluster ignores " + String.join(", ", names) + ": " + advice);
             }
-        }));
+        });
         for (String excluded : DriverFiles.addresses(properties.getOrDefault("spark.jars.excludes", ""))) {
             if (!excluded.matches(EXCLUSION)) {
-                problems.add("spark.jars.excludes has '" + excluded + "', expected group:artifact");
+                warnings.add("the cluster ignores '" + excluded + "' in spark.jars.excludes: expected group:artifact");
             }
         }
+        return warnings.stream().sorted().toList();
+    }
+
+    /** @throws IllegalArgumentException with all files that would replace each other */
+    static void check(Submission submission) {
+        Map<String, String> properties = submission.properties();
+        List<String> problems = new ArrayList<>();
         for (String list : List.of("spark.jars", "spark.submit.pyFiles")) {
             Map<String, String> byName = new HashMap<>();
             for (String address : DriverFiles.fetched(submission.resource(), properties.getOrDefault(list, ""))) {

@@ -128,7 +128,6 @@ class SparkApiTest {
     @ParameterizedTest
     @CsvSource({
         "'\"cores\":1', '\"cores\":0', cores is 0",
-        "'\"cores\":1', '\"cores\":1,\"resources\":{\"gpu\":1}', spark.executor.resource.gpu is not supported",
         "'\"driver\"', '\"sparkVersion\":\"4.1.2\",\"driver\"', the program has Spark 4.1.2",
         "spark://C, http://C, driver is 'http://C"
     })
@@ -204,5 +203,23 @@ class SparkApiTest {
         spark.applications.refuse(task, "the priority is too high", 0);
         assertThat(send(put).status()).isEqualTo(403);
         assertThat(json(send(put)).path("message").asText()).endsWith("the priority is too high");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "spark.jars.repositories, https://example.com, settings.xml",
+        "spark.jars.excludes, a:b:1, expected group:artifact",
+        "spark.executor.resource.gpu.amount, 1, only CPUs and memory",
+        "spark.mesos.role, a, service.role"
+    })
+    void warnsOfASettingWithoutEffect(String name, String value, String advice) {
+        String body = SUBMISSION.replace("spark.driver.supervise", name).replace("false", value);
+        HttpResponse answer = send(HttpRequest.json("POST", "/v1/submissions/create", body));
+        assertThat(answer.status()).isEqualTo(200);
+        assertThat(answer.headers().all("X-Slipway-Warning"))
+                .singleElement()
+                .asString()
+                .contains(name, advice);
+        assertThat(json(answer).path("message").asText()).contains(advice);
     }
 }
