@@ -2,6 +2,7 @@ package io.slipway.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.http.HttpResponse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,5 +89,19 @@ class SecretTest {
         door.on("GET " + ONE, 200, """
                 {"secrets":[{"path":"shop/db","users":[{"kind":"app","id":"/a","instances":1}]}]}""").on("POST /v2/apps/a/restart", 200, "{}");
         assertThat(CommandRun.of(door, "secret", "restart", "shop/db").out()).isEqualTo("Began to restart /a.\n");
+    }
+
+    @Test
+    void onlyAScriptWithoutYesDeletesWhatIsInUse() {
+        door.on(
+                "DELETE " + ONE,
+                request -> request.query().first("force").isPresent()
+                        ? HttpResponse.empty(204)
+                        : HttpResponse.message(409, "it is needed"));
+
+        assertThat(CommandRun.of(door, "secret", "delete", "shop/db", "--yes").exitCode())
+                .isOne();
+        assertThat(CommandRun.of(door, "secret", "delete", "shop/db").exitCode())
+                .isZero();
     }
 }

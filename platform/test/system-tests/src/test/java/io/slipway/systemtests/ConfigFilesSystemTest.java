@@ -108,7 +108,8 @@ class ConfigFilesSystemTest {
                 .doesNotContain("started before");
         assertThat(cli("secret", "get", "web/db", "--at", "2")).isEqualTo("second\n");
 
-        assertThat(cluster.slipway.cli("secret", "delete", "web/db").err()).contains("is needed by app /web");
+        assertThat(cluster.slipway.cli("secret", "delete", "web/db", "--yes").err())
+                .contains("is needed by app /web");
         cluster.slipway.send("DELETE", "/v2/apps/web?force=true", "");
         cli("secret", "delete", "web/db");
     }
@@ -145,7 +146,8 @@ class ConfigFilesSystemTest {
         awaitLog("pod", "/pod", "got second");
         cluster.slipway.send("POST", "/v1/jobs/sum/runs", "");
         awaitLog("job", "sum", "got second");
-        assertThat(cluster.slipway.cli("secret", "delete", "batch").err()).contains("is needed by pod /pod, job sum");
+        assertThat(cluster.slipway.cli("secret", "delete", "batch", "--yes").err())
+                .contains("is needed by pod /pod, job sum");
         assertThat(cli("secret", "delete", "batch", "--force")).contains("job sum still needs it");
     }
 

@@ -87,7 +87,7 @@ class PostgresUsersSystemTest {
 
     private void deletion() {
         assertThat(ann.run(1, DB + "user delete shop --yes")).contains("comes from the options");
-        assertThat(ann.run(1, "slipway secret delete shop/db/users/shop")).contains("needed by app /shop/db");
+        assertThat(ann.run(1, "slipway secret delete shop/db/users/shop --yes")).contains("needed by app /shop/db");
         String inSession = as("second", "\\! " + DB + "user delete bob --yes") + " -c 'SELECT pg_sleep(60)'";
         assertThat(ann.run(2, inSession)).contains("the user bob is deleted", "connection to server was lost");
     }

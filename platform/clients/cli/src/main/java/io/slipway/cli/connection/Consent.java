@@ -45,4 +45,9 @@ public final class Consent {
             context.terminal().note("slipway: warning: deleting " + what + " without confirmation; add --yes.");
         }
     }
+
+    /** Whether there is neither {@code --yes} nor a terminal, as in a script that was written for 0.1.0. */
+    public boolean isUnattended(Context context) {
+        return !yes && !new Confirmation(context).isPossible();
+    }
 }

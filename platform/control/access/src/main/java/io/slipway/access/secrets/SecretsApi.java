@@ -11,6 +11,7 @@ import io.slipway.http.paths.Sight;
 import io.slipway.json.Json;
 import io.slipway.json.JsonCodec;
 import io.slipway.json.JsonException;
+import io.slipway.marathonapi.Additions;
 import io.slipway.marathonapi.ChangeReview;
 import io.slipway.replication.NotLeadingException;
 import io.slipway.runtime.loop.Failures;
@@ -34,7 +35,7 @@ import java.util.stream.Collectors;
  * application/octet-stream}. GET with {@code list=true} returns the paths below: {@code {"array":["a","b"]}}.
  *
  * <p>Additions: {@code details=true} with a list, {@code version} with GET, {@code rollback} with PATCH, and {@code
- * force=true} to delete a secret in use.
+ * force} to say whether a secret in use is deleted.
  *
  * @see <a href="https://docs.d2iq.com/mesosphere/dcos/2.2/security/ent/secrets/secrets-api/">DC/OS: secrets API</a>
  */
@@ -74,8 +75,8 @@ final class SecretsApi {
         router.on(
                 "DELETE",
                 ONE,
-                (request, path) -> guarded(() ->
-                        remove(secrets, users, path.get("path"), request).thenApply(done -> HttpResponse.empty(204))));
+                (request, path) -> guarded(() -> remove(secrets, users, path.get("path"), request)
+                        .thenApply(warnings -> HttpResponse.empty(204).withWarnings(warnings))));
         return router;
     }
 
@@ -138,10 +139,11 @@ final class SecretsApi {
         return Integer.parseInt(text);
     }
 
-    private static CompletableFuture<Boolean> remove(
+    /** Returns warnings. */
+    private static CompletableFuture<List<String>> remove(
             Secrets secrets, SecretUser.Finder users, String path, HttpRequest request) {
         if (flag(request, "force") || secrets.find(path).isEmpty()) {
-            return secrets.remove(path);
+            return secrets.remove(path).thenApply(done -> List.of());
         }
         return details(secrets, users, List.of(path), request).thenCompose(found -> {
             List<String> names = found.get(0).users.stream()
@@ -149,16 +151,26 @@ final class SecretsApi {
                     .map(SecretUser::inWords)
                     .toList();
             if (names.isEmpty()) {
-                return secrets.remove(path);
+                return secrets.remove(path).thenApply(done -> List.of());
             }
-            throw new SecretError(
-                    409,
-                    "ERR_SECRET_IN_USE",
-                    "the secret '" + path + "' is needed by "
-                            + names.stream().limit(NAMED_USERS).collect(Collectors.joining(", "))
-                            + (names.size() > NAMED_USERS ? " and " + (names.size() - NAMED_USERS) + " more" : "")
-                            + "; remove it there first, or delete it anyway with --force (?force=true)");
+            String need = "the secret '" + path + "' is needed by "
+                    + names.stream().limit(NAMED_USERS).collect(Collectors.joining(", "))
+                    + (names.size() > NAMED_USERS ? " and " + (names.size() - NAMED_USERS) + " more" : "");
+            if (expectsRefusal(request)) {
+                throw new SecretError(
+                        409,
+                        "ERR_SECRET_IN_USE",
+                        need + "; remove it there first, or delete it anyway with --force (?force=true)");
+            }
+            return secrets.remove(path)
+                    .thenApply(done -> List.of(need + "; it is deleted, and new tasks fail until it exists again"));
         });
+    }
+
+    /** Slipway's clients since 0.2.0 rely on it instead of asking the user. Others may not know {@code force}. */
+    private static boolean expectsRefusal(HttpRequest request) {
+        return request.query().first("force").isPresent()
+                || request.headers().first(Additions.HEADER).isPresent();
     }
 
     private static HttpResponse read(Secrets secrets, String path, HttpRequest request) {

@@ -188,10 +188,25 @@ class SecretsTest {
             }
         };
         HttpResponse.Full refused =
-                ask(HttpRequest.json("DELETE", STORE + "/db", "").with(Sight.class, withoutBank));
+                ask(HttpRequest.json("DELETE", STORE + "/db?force=false", "").with(Sight.class, withoutBank));
         assertThat(refused.status()).isEqualTo(409);
         assertThat(refused.text()).contains("needed by app /db, a hidden job;");
         assertThat(ask("DELETE", "db?force=true", "").status()).isEqualTo(204);
         assertThat(ask("DELETE", "edge/certificate", "").status()).isEqualTo(204);
+    }
+
+    @Test
+    void aClientThatDoesNotKnowForceIsOnlyWarned() {
+        ask("PUT", "db", "one");
+        users = Map.of("db", List.of(new SecretUser("app", "/db", true, 1, 0)));
+        HttpRequest delete = HttpRequest.json("DELETE", STORE + "/db", "");
+        assertThat(ask(delete.withHeaders(Headers.of("X-Slipway-Fields", "all")))
+                        .status())
+                .isEqualTo(409);
+        assertThat(ask(delete).headers().all("X-Slipway-Warning"))
+                .singleElement()
+                .asString()
+                .contains("needed by app /db");
+        assertThat(ask("GET", "db", "").status()).isEqualTo(404);
     }
 }
