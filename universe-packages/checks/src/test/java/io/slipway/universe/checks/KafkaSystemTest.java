@@ -125,7 +125,8 @@ class KafkaSystemTest {
                             node,
                             "topic-create",
                             Map.of("topic", "t", "partitions", "6", "config", "cleanup.policy=compact")))
-                    .contains("exists with cleanup.policy=delete instead of compact, partitions=3 instead of 6");
+                    .startsWith("the topic t exists; warning")
+                    .contains("keeps cleanup.policy=delete instead of compact, partitions=3 instead of 6");
             assertThat(node.stop()).isEqualTo(143);
             PackagedNode stranger =
                     cluster.withDataOf("kafka", "{'node':{" + SMALL + "},'service':{'name':'other'}}", 0);

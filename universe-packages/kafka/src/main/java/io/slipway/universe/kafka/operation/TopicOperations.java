@@ -44,8 +44,8 @@ final class TopicOperations {
         Optional<Integer> replicas = number(parameters, "replicas");
         Map<String, String> settings = settings(parameters.getOrDefault("config", ""));
         if (get(admin.listTopics().names()).contains(topic)) {
-            refuseDifferences(admin, topic, parameters);
-            return "the topic " + topic + " exists"; // created by an earlier attempt of the same step, or before
+            // It was created by an earlier attempt of the same step, or before.
+            return "the topic " + topic + " exists" + warning(admin, topic, parameters);
         }
         get(admin.createTopics(
                         List.of(new NewTopic(topic, partitions, replicas.map(Integer::shortValue)).configs(settings)))
@@ -53,7 +53,8 @@ final class TopicOperations {
         return "created the topic " + topic;
     }
 
-    private static void refuseDifferences(Admin admin, String topic, Map<String, String> parameters)
+    /** Empty if the topic has the wanted values. */
+    private static String warning(Admin admin, String topic, Map<String, String> parameters)
             throws InterruptedException {
         List<TopicPartitionInfo> present = Objects.requireNonNull(
                         get(admin.describeTopics(List.of(topic)).allTopicNames())
@@ -77,10 +78,10 @@ final class TopicOperations {
                 differences.add(name + "=" + has.getOrDefault(name, "") + " instead of " + value);
             }
         });
-        if (!differences.isEmpty()) {
-            throw new IllegalArgumentException("the topic " + topic + " exists with " + String.join(", ", differences)
-                    + ": change it with the plans topic-partitions, topic-replicas or configure, or delete it first");
-        }
+        return differences.isEmpty()
+                ? ""
+                : "; warning: it keeps " + String.join(", ", differences)
+                        + ". Change it with the plans topic-partitions, topic-replicas or configure";
     }
 
     private static String delete(Admin admin, Map<String, String> parameters) throws InterruptedException {
