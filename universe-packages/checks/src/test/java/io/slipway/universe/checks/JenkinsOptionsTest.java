@@ -8,6 +8,7 @@ import io.slipway.json.Json;
 import io.slipway.packages.options.Merging;
 import io.slipway.packages.options.OptionRules;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,8 +22,8 @@ class JenkinsOptionsTest {
         try {
             source.render(options);
             ObjectNode defaults = Merging.defaults(schema);
-            OptionRules.checkChange(schema, defaults, Merging.deep(defaults, given), given);
-            return "accepted";
+            List<String> warnings = OptionRules.warnings(schema, defaults, Merging.deep(defaults, given), given);
+            return warnings.isEmpty() ? "accepted" : "warning: " + String.join("; ", warnings);
         } catch (CosmosException e) {
             return e.error().toJson().toString();
         }
@@ -37,7 +38,9 @@ class JenkinsOptionsTest {
     {'controller':{'jvm-options':'Xmx1g'}} | 'controller.jvm-options'
     {'controller':{'casc':'jenkins: {}'}} | expected the plugin configuration-as-code
     {'controller':{'casc':'jenkins: {}'},'plugins':{'list':'configuration-as-code:2'}} | accepted
-    {'controller':{'war':'file:/srv/jenkins.war'}} | 'controller.sha256' is still
+    {'controller':{'war':'file:/srv/jenkins.war'}} | warning: option 'controller.sha256' is still
+            {'controller':{'casc':'jenkins: {}'},'plugins':{'list':'needs-it:2'}} | warning: expected the plugin
+            {'controller':{'jvm-options':'@/etc/jvm.options'}} | accepted
     {'controller':{'war':'file:/srv/jenkins.war','sha256':''}} | accepted
     """)
     void checksOptionsOfTheController(String options, String result) throws IOException {

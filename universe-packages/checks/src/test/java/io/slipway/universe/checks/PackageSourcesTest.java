@@ -9,12 +9,15 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.artifacts.maven.LockFile;
 import io.slipway.artifacts.maven.MavenUri;
 import io.slipway.cosmosapi.CosmosException;
+import io.slipway.json.Json;
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.AppRequests;
 import io.slipway.marathonapi.AppSpecs;
 import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.GroupSpecs;
 import io.slipway.marathonapi.PathId;
+import io.slipway.packages.options.Merging;
+import io.slipway.packages.options.OptionRules;
 import io.slipway.packages.render.Rendering;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -176,18 +179,14 @@ class PackageSourcesTest {
         "kafka,      {'node':{'count':2}},       count",
         "kafka,      {'node':{'heap':'much'}},   heap",
         "kafka,      {'brokers':3},              brokers",
-        "kafka,      {'node':{'heap':2048}},     heap",
         "kafka,      {'node':{'jvm-options':'Xss1m'}}, jvm-options",
         "kafka,      {'kafka':{'num-partitions':10001}}, num-partitions",
         "kafka,      {'kafka':{'server-properties':'log.retention.bytes=10GB'}}, whole numbers",
-        "kafka,      {'kafka':{'server-properties':'a=b\\ncompression.type'}}, server-properties",
         "kafka-connect, {'plugins':[{'name':'a'}]}, plugins",
         "kafka-connect, {'plugins':[{'name':'a';'maven':'debezium'}]}, group:artifact:version",
         "postgresql, {'backup':{'location':'s3://backups'}}, backup.credentials",
         "postgresql, {'backup':{'mount':true;'location':'s3://abc';'credentials':'k'}}, only with a folder",
         "postgresql, {'postgresql':{'databases':'shop;admin'}}, databases",
-        "cassandra,  {'node':{'heap':2048}},     heap",
-        "cassandra,  {'backup':{'location':'s3://B'}}, location",
         "cassandra,  {'node':{'heap':64}},       heap",
         "kairosdb,   {'cassandra':{'app':''}},   app",
         "timeseries, {'kafka':{'topic':'a b'}},  topic",
@@ -232,5 +231,26 @@ class PackageSourcesTest {
     void dataServicesHaveTheirNameAsInDcos(String name) throws IOException {
         assertThat(accepted(PackageSource.named(name).render(null)).get(0).labels())
                 .containsEntry("DCOS_PACKAGE_FRAMEWORK_NAME", name);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "kafka,      {'node':{'heap':2048}},     heap",
+        "kafka,      {'kafka':{'server-properties':'a=b\\ncompression.type'}}, server-properties",
+        "cassandra,  {'node':{'heap':2048}},     heap",
+        "cassandra,  {'backup':{'location':'s3://B'}}, location",
+        "kafka,      {'kafka':{'server-properties':'plugin.cache.bytes=1g'}}, whole numbers"
+    })
+    void warnsOfOptionsThatCanWork(String name, String options, String field) throws IOException {
+        PackageSource source = PackageSource.named(name);
+        assertThat(source.render(options)).isNotEmpty();
+        ObjectNode schema = source.read("config.json");
+        ObjectNode defaults = Merging.defaults(schema);
+        ObjectNode given = (ObjectNode) Json.parse(options.replace('\'', '"'));
+        assertThat(OptionRules.warnings(schema, defaults, defaults, null)).isEmpty();
+        assertThat(OptionRules.warnings(schema, defaults, Merging.deep(defaults, given), given))
+                .singleElement()
+                .asString()
+                .contains(field);
     }
 }

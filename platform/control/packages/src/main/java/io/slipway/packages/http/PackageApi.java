@@ -161,7 +161,7 @@ final class PackageApi {
     CompletableFuture<JsonNode> render(HttpRequest http, ObjectNode body, String type) {
         InstallRequest request = InstallRequest.from(body);
         return requested(request)
-                .thenApplyAsync(requested -> requested.render(request), worker)
+                .thenApplyAsync(requested -> requested.render(request, Caller.of(http)), worker)
                 .thenApply(rendered -> JSON.objectNode().set("marathonJson", rendered));
     }
 
@@ -183,7 +183,7 @@ final class PackageApi {
                             if (definition.template().isEmpty() && !first) {
                                 return CompletableFuture.completedFuture(installed(definition, null, urls));
                             }
-                            return services.install(Caller.of(http), requested.render(request))
+                            return services.install(Caller.of(http), requested.render(request, Caller.of(http)))
                                     .thenApply(id ->
                                             first ? installedV1(definition, id) : installed(definition, id, urls));
                         },
@@ -278,12 +278,13 @@ final class PackageApi {
      * @param addresses the SHA-256 of the files in imported bundles, by their original URL
      */
     private record Requested(Catalog.Entry entry, Map<String, String> addresses) {
-        ObjectNode render(InstallRequest request) {
+        ObjectNode render(InstallRequest request, Caller caller) {
             ObjectNode given = DcosOptions.translate(entry.definition(), request.options());
             ObjectNode resolved = OptionsSchema.resolve(entry.definition(), given);
             entry.definition()
                     .config()
-                    .ifPresent(config -> OptionRules.checkChange(config, Merging.defaults(config), resolved, given));
+                    .ifPresent(config -> OptionRules.warnings(config, Merging.defaults(config), resolved, given)
+                            .forEach(caller.warnings()));
             Rendering.Order order =
                     new Rendering.Order(entry.definition(), entry.source().uri(), given, request.appId());
             return FetchPins.add(Rendering.render(order), addresses);

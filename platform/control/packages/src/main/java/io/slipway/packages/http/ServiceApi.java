@@ -171,7 +171,8 @@ final class ServiceApi {
                 .ifPresent(options -> plan.target.config().ifPresent(config -> {
                     ObjectNode before = withDefaults(plan.current, options);
                     FixedOptions.check(config, before, resolved);
-                    OptionRules.checkChange(config, plan.replace ? Merging.defaults(config) : before, resolved, given);
+                    OptionRules.warnings(config, plan.replace ? Merging.defaults(config) : before, resolved, given)
+                            .forEach(caller.warnings());
                 }));
         ObjectNode rendered = FetchPins.add(
                 Rendering.render(new Rendering.Order(plan.target, plan.sourceUri, plan.options, appId(plan))),

@@ -3,8 +3,6 @@ package io.slipway.packages.options;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.slipway.cosmosapi.CosmosError;
-import io.slipway.cosmosapi.CosmosException;
 import io.slipway.json.Json;
 import io.slipway.json.JsonException;
 import java.util.ArrayList;
@@ -24,7 +22,8 @@ public final class OptionRules {
     private static final String UNIQUE_BY = "uniqueBy";
     private static final String CONTENT = "contentSchema";
     private static final String CHANGES_WITH = "changesWith";
-    static final List<String> KEYWORDS = List.of(EXPECTED, AT_MOST, UNIQUE_BY, CONTENT, CHANGES_WITH);
+    private static final String ADVICE = "advice";
+    static final List<String> KEYWORDS = List.of(EXPECTED, ADVICE, AT_MOST, UNIQUE_BY, CONTENT, CHANGES_WITH);
 
     private final List<ObjectNode> errors = new ArrayList<>();
 
@@ -71,19 +70,24 @@ public final class OptionRules {
     }
 
     /**
-     * Refuses a new value for an option whose companion, such as a checksum, silently keeps its value.
+     * Warns of options that are probably wrong: those that do not fit the schema's {@code advice}, and a new value for
+     * an option whose companion, such as a checksum, keeps its value.
      *
      * @param before the options so far, with defaults; for an installation only the defaults
      * @param after the new options, with defaults
      * @param given the options in the request; null for none
-     * @throws CosmosException with all such options
      */
-    public static void checkChange(ObjectNode schema, ObjectNode before, ObjectNode after, @Nullable ObjectNode given) {
+    public static List<String> warnings(
+            ObjectNode schema, ObjectNode before, ObjectNode after, @Nullable ObjectNode given) {
         OptionRules rules = new OptionRules();
         rules.compare(schema, before, after, given == null ? MissingNode.getInstance() : given, "");
-        if (!rules.errors.isEmpty()) {
-            throw new CosmosException(CosmosError.schemaMismatch(rules.errors));
+        if (schema.path(ADVICE) instanceof ObjectNode advice) {
+            rules.errors.addAll(OptionsSchema.allMismatches(advice, after));
         }
+        return rules.errors.stream()
+                .map(error -> error.path("message").asText())
+                .distinct()
+                .toList();
     }
 
     private void compare(JsonNode schema, JsonNode before, JsonNode after, JsonNode given, String pointer) {
@@ -98,7 +102,7 @@ public final class OptionRules {
                         CHANGES_WITH,
                         pointer + "/" + other,
                         "is still " + after.path(other) + ", which belongs to " + before.path(name)
-                                + "; set it too, to the value for " + after.path(name) + " or to an empty text"));
+                                + "; unless it also fits " + after.path(name) + ", set it too, or make it empty"));
             }
             compare(property.getValue(), before.path(name), after.path(name), given.path(name), pointer + "/" + name);
         });

@@ -18,6 +18,7 @@ import io.slipway.cosmosapi.PackageDefinition;
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The schema of a package's options. */
@@ -73,6 +74,20 @@ public final class OptionsSchema {
             return new OptionsSchema(config).mismatches(merged, "");
         } catch (SchemaException e) {
             throw new CosmosException(notValid(definition, reason(e)), e);
+        }
+    }
+
+    /** Those by draft 4 and by Slipway's keywords, possibly twice. A broken schema is a mismatch too. */
+    static List<ObjectNode> allMismatches(ObjectNode schema, ObjectNode options) {
+        try {
+            return Stream.concat(
+                            new OptionsSchema(schema).mismatches(options, "").stream(),
+                            OptionRules.mismatches(schema, options, "").stream())
+                    .toList();
+        } catch (SchemaException e) {
+            return List.of(JsonNodeFactory.instance
+                    .objectNode()
+                    .put("message", "a schema of the package is not valid: " + reason(e)));
         }
     }
 
