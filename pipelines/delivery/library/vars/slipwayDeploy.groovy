@@ -28,11 +28,14 @@ def call(Map options) {
         if (!options.approve) {
             return [code: sh(label: title, script: command, returnStatus: true)]
         }
-        return CommandLine.result(sh(label: title, script: CommandLine.printingCode(command), returnStdout: true))
+        String output = sh(label: title, script: CommandLine.printingCode(command), returnStdout: true)
+        // Only for the steps after this one: parallel calls replace each other's file.
+        writeFile(file: '.slipway-release.json', text: CommandLine.withoutCode(output))
+        return CommandLine.result(output)
     }
     int code = started.code
     if (code == CommandLine.HELD) {
-        code = askUntilEnded(started.release, options.approve.toString(), label)
+        code = askUntilEnded(started.release, options.approve.toString(), options.inputId?.toString(), label)
     }
     if (code != 0) {
         error('slipway deploy of ' + options.file + ' failed with exit code ' + code + ': ' + CommandLine.meaning(code))
@@ -40,7 +43,7 @@ def call(Map options) {
 }
 
 /** The release may have gone on or been rolled back in the meantime, so only its end counts. */
-int askUntilEnded(String release, String question, String label) {
+int askUntilEnded(String release, String question, String inputId, String label) {
     int code = CommandLine.HELD
     try {
         echo('Release ' + release + ' waits for approval. To end it by hand: ' + CommandLine.release('abort', release))
@@ -49,7 +52,8 @@ int askUntilEnded(String release, String question, String label) {
         }
         for (int round = 1; code == CommandLine.HELD; round++) {
             // By default Jenkins derives the id from the message, which other calls may have too.
-            input(id: 'Release-' + release + '-' + round, message: question)
+            String id = inputId == null ? 'Release-' + release + '-' + round : inputId
+            input(id ? [id: id, message: question] : [message: question])
             code = onNode(label) {
                 sh(script: CommandLine.release('promote', release), returnStatus: true)
                 return sh(script: CommandLine.release('wait', release, ['--until-hold']), returnStatus: true)

@@ -12,11 +12,11 @@ class CommandLine implements Serializable {
      *
      * @param options file; optional: vars (a map), varFile, artifact (a file) or artifactSha256, timeout,
      *     autoRollback (default: true), force, strategy, steps and checks (lists), keepOld, holdTimeout, approve,
-     *     agent, stash, job
+     *     agent, stash, inputId, job
      */
     static String deploy(Map options) {
         check(options, ['file', 'vars', 'varFile', 'artifact', 'artifactSha256', 'timeout', 'autoRollback', 'force',
-                'strategy', 'steps', 'checks', 'keepOld', 'holdTimeout', 'approve', 'agent', 'stash', 'job'])
+                'strategy', 'steps', 'checks', 'keepOld', 'holdTimeout', 'approve', 'agent', 'stash', 'inputId', 'job'])
         if (!options.file) {
             throw new IllegalArgumentException("slipwayDeploy needs a file, such as file: 'app.json'")
         }
@@ -52,6 +52,12 @@ class CommandLine implements Serializable {
     /** A script that prints the command's exit code after its output: the step sh returns only one of them. */
     static String printingCode(String command) {
         return command + ' && echo 0 || echo $?'
+    }
+
+    /** What the command in such a script printed. */
+    static String withoutCode(String output) {
+        String text = output.trim()
+        return text.substring(0, text.lastIndexOf('\n') + 1)
     }
 
     /** Reads what such a script printed for {@code slipway deploy}: its code, and its release if that is held. */

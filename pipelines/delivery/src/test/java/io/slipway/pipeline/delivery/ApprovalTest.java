@@ -153,4 +153,16 @@ class ApprovalTest {
                         "slipway release promote app",
                         "slipway release wait app --until-hold");
     }
+
+    @Test
+    void leavesItsResultAndAsksWithTheWantedId() throws IOException {
+        List<String> ids = new ArrayList<>();
+        build.person = (id, message) -> ids.add(id);
+
+        assertThat(run(CART + "\n" + CART + ", inputId: ''\n" + CART + ", inputId: 'Prod'"))
+                .isEqualTo("SUCCESS");
+        assertThat(ids).containsExactly("Release-cart-1", "Release-cart-2", "Go?", "Go?", "Prod", "Prod");
+        assertThat(build.files.get(".slipway-release.json"))
+                .isEqualToIgnoringWhitespace("{\"outcome\":\"held\",\"release\":\"cart\"}");
+    }
 }

@@ -28,6 +28,9 @@ final class Build {
     /** The nodes whose agents are gone. */
     final Set<String> lost = ConcurrentHashMap.newKeySet();
 
+    /** The texts that steps have written, by name. */
+    final Map<String, String> files = new ConcurrentHashMap<>();
+
     /** As in Jenkins, a build has one instance of each step of the library. */
     final Map<String, Script> steps = new ConcurrentHashMap<>();
 

@@ -105,6 +105,12 @@ public abstract class PipelineScript extends Script {
         }
     }
 
+    /** Writes a file into the workspace. */
+    public void writeFile(Map<String, Object> options) {
+        build().requireWorkspace();
+        build().files.put(options.get("file").toString(), options.get("text").toString());
+    }
+
     /** Writes to the log. */
     public void echo(CharSequence text) {
         build().addToLog(text.toString());
