@@ -1,5 +1,6 @@
 package io.slipway.vips;
 
+import io.slipway.runtime.health.Problem;
 import io.slipway.vips.table.Backend;
 import io.slipway.vips.table.Usage;
 import io.slipway.vips.table.Vip;
@@ -24,6 +25,11 @@ public interface DataPath extends AutoCloseable {
 
     /** What does not work on this node, one sentence each. */
     List<String> problems();
+
+    /** The programs that it needs for its present table, and that this node lacks. */
+    default List<Problem> missingPrograms() {
+        return List.of();
+    }
 
     /** The connections to each backend. */
     List<Usage> usage() throws IOException;

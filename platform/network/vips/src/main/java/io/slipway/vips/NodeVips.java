@@ -171,7 +171,10 @@ public final class NodeVips implements AutoCloseable {
                     .sorted()
                     .forEach(found::add);
             carried = table;
-            health = UNIT.well(describe(table, found));
+            health = UNIT.well(describe(table, found))
+                    .withProblems(Optional.ofNullable(path)
+                            .map(DataPath::missingPrograms)
+                            .orElse(List.of()));
         } catch (IOException | RuntimeException e) {
             found = List.of("virtual IPs do not follow their tasks: " + e.getMessage());
             health = UNIT.unwell(found.get(0) + "; correct that, or change the setting 'vips' of this node");

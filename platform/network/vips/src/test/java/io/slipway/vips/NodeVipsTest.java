@@ -166,4 +166,23 @@ class NodeVipsTest {
                 .toList();
         return new Vip(name + ".shop.slipway-group", "11.0.0." + name.length(), "tcp", 80, "/shop/" + name, backends);
     }
+
+    @Test
+    void missingConntrackIsAProblemWhileThereAreVirtualIps() {
+        Programs onlyNft = (input, command) -> command[0].equals("nft")
+                ? ""
+                : Programs.SYSTEM.run(input, folder.resolve(command[0]).toString());
+        try (NodeVips node = start(NodeVips.Mode.AUTO, onlyNft)) {
+            node.offer(ONE);
+            node.report().join();
+            assertThat(node.health().healthy()).isTrue();
+            assertThat(node.health().problems())
+                    .singleElement()
+                    .satisfies(problem -> assertThat(problem.cause()).contains("conntrack-tools"));
+
+            node.offer(VipTable.EMPTY);
+            node.report().join();
+            assertThat(node.health().problems()).isEmpty();
+        }
+    }
 }

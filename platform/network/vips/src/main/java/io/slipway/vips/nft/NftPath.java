@@ -1,5 +1,6 @@
 package io.slipway.vips.nft;
 
+import io.slipway.runtime.health.Problem;
 import io.slipway.vips.DataPath;
 import io.slipway.vips.table.Backend;
 import io.slipway.vips.table.Usage;
@@ -33,6 +34,7 @@ public final class NftPath implements DataPath {
     private VipTable applied = VipTable.EMPTY;
     private boolean known;
     private boolean lacksConntrack;
+    private Optional<String> conntrackFault = Optional.empty();
 
     /** @param table the name of its own table in the kernel */
     public NftPath(String table, Programs programs) {
@@ -43,6 +45,9 @@ public final class NftPath implements DataPath {
     @Override
     public void apply(VipTable table) throws IOException {
         VipTable before = applied;
+        if (!known || table.equals(before)) { // at the start and with each repair, so before a failover needs it
+            conntrackFault = tryConntrack();
+        }
         if (!known || before.vips().isEmpty() || table.vips().isEmpty() || !change(table)) {
             known = false;
             programs.run(rules.whole(table), "nft", "-f", "-");
@@ -56,6 +61,30 @@ public final class NftPath implements DataPath {
                 redirectAttempts(old, vip);
             }
         });
+    }
+
+    private Optional<String> tryConntrack() {
+        try {
+            programs.run("", "conntrack", "--version");
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    @Override
+    public List<Problem> missingPrograms() {
+        return conntrackFault
+                .filter(why -> !applied.vips().isEmpty())
+                .map(why -> Problem.warning(
+                                "program-missing",
+                                Problem.THIS_NODE,
+                                "conntrack does not run, so clients of virtual IPs stay with a failed backend, such as a former primary; install conntrack with apt-get, or conntrack-tools with dnf ("
+                                        + why + ")",
+                                "slipway install preflight")
+                        .withPart("conntrack"))
+                .stream()
+                .toList();
     }
 
     /** False if the kernel does not have what it was given: other programs remove rules too. */
