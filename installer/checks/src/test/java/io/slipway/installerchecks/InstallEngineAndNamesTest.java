@@ -52,6 +52,7 @@ class InstallEngineAndNamesTest {
         namesResolveEverywhere();
         postflightFindsAFirewallThatOnlyStopsContainers();
         aRestartOfTheEngineLeaves(running);
+        aNamedVolumeKeepsItsNode();
 
         install("dns: false", "docker-insecure-registries: [" + OFFICE + ":5000, 10.9.0.0/16]");
         assertThat(agents).allMatch(agent -> agent.root("docker info").contains("10.9.0.0/16"));
@@ -164,6 +165,20 @@ class InstallEngineAndNamesTest {
     private void aRestartOfTheEngineLeaves(Map<TestHost, String> running) {
         agents.forEach(agent -> agent.root("systemctl restart docker"));
         assertThat(onEach(agents, CONTAINERS)).isEqualTo(running).doesNotContainValue("");
+    }
+
+    private void aNamedVolumeKeepsItsNode() {
+        TestHost agent = agents.get(0);
+        agent.root("docker volume create && docker volume create -o type=tmpfs -o device=tmpfs scratch"
+                + " && docker create --name foreign -v foreign:/data " + IMAGE + " true");
+        assertThat(installer.run("remove-node", agent.address(), "--dry-run").orFail())
+                .contains("no volumes");
+
+        agent.root("docker volume create orders && docker rm foreign");
+        Commands.Outcome refused = installer.run("remove-node", agent.address());
+
+        assertThat(refused.exitCode()).as(refused.said()).isOne();
+        assertThat(refused.said()).contains("orders (a named volume");
     }
 
     private void resolversAreAs(Map<TestHost, String> before) {

@@ -16,12 +16,13 @@ import picocli.CommandLine.Parameters;
         description = {
             "Removes agents from the running cluster after their tasks have been moved.",
             "Everything that the installer has put on their hosts is removed. Remove the agents from"
-                    + " cluster.yaml afterwards."
+                    + " cluster.yaml afterwards. An agent with volumes is refused: move them first."
         },
         footer = {
             "%nExamples:",
             "  slipway install remove-node 10.0.0.13",
-            "  slipway install remove-node 10.0.0.13 --gone    the machine is permanently lost"
+            "  slipway install remove-node 10.0.0.13 --dry-run    check whether it has volumes",
+            "  slipway install remove-node 10.0.0.13 --gone       the machine is permanently lost"
         })
 final class RemoveNodeCommand extends HostsCommand {
     @Parameters(arity = "1..*", paramLabel = "HOST", description = "Hosts, named as in cluster.yaml.")
@@ -38,6 +39,15 @@ final class RemoveNodeCommand extends HostsCommand {
     @Option(names = "--gone", description = "The machine no longer exists: do not connect to it.")
     private boolean gone;
 
+    @Option(
+            names = "--delete-volumes",
+            description =
+                    "Also remove agents with volumes. Their data is lost, and their instances start empty elsewhere.")
+    private boolean deleteVolumes;
+
+    @Option(names = "--dry-run", description = "Check and show what would be done, without changing anything.")
+    private boolean dryRun;
+
     RemoveNodeCommand(InstallerContext context) {
         super(context);
     }
@@ -51,6 +61,9 @@ final class RemoveNodeCommand extends HostsCommand {
                     throw CommandException.usage(
                             host.address() + " is a master; replace it with 'slipway install replace-master'");
                 }
+                if (Session.masters(session.state()).contains(host.address())) {
+                    session.checkMasters(); // only cluster.yaml says that it is no longer one
+                }
             }
             NodeRemoval removal = new NodeRemoval(new NodeRemoval.Setting(
                     session.fleet(),
@@ -59,7 +72,20 @@ final class RemoveNodeCommand extends HostsCommand {
                     session.cluster(),
                     context().clock(),
                     Duration.ofMinutes(drainMinutes),
+                    deleteVolumes,
                     terminal()::note));
+            List<String> losses = removal.check(hosts, gone);
+            if (dryRun) {
+                losses.forEach(terminal()::line);
+                terminal()
+                        .line("Would remove " + String.join(", ", names)
+                                + (losses.isEmpty() ? "; no volumes were found." : ", and give up these volumes."));
+                return;
+            }
+            for (String loss : losses) {
+                terminal().note("warning: data is given up, because " + loss);
+                session.state().journal("remove-node gives up data, because " + loss);
+            }
             if (gone) {
                 forget(removal, hosts);
             } else {

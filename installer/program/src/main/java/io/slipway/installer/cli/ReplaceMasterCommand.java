@@ -131,6 +131,7 @@ final class ReplaceMasterCommand extends HostsCommand {
                         session.cluster(),
                         context().clock(),
                         Duration.ZERO,
+                        false,
                         terminal()::note))
                 .forget(leaving)
                 .ifPresent(terminal()::note);

@@ -4,6 +4,7 @@ import io.slipway.client.ClientException;
 import io.slipway.client.Master;
 import io.slipway.client.Masters;
 import io.slipway.installer.fleet.Fleet;
+import io.slipway.installer.host.Host;
 import io.slipway.installer.host.HostException;
 import io.slipway.installer.inventory.HostSpec;
 import io.slipway.installer.inventory.Inventory;
@@ -12,6 +13,7 @@ import io.slipway.installer.preflight.Facts;
 import io.slipway.installer.preflight.Probes;
 import io.slipway.installer.state.StateFolder;
 import io.slipway.installer.steps.HostSteps;
+import io.slipway.installer.steps.HostVolume;
 import io.slipway.installer.steps.Ownership;
 import io.slipway.installer.steps.Removal;
 import io.slipway.runtime.time.Clock;
@@ -19,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * Replaces a master of a running cluster; also by itself, with an empty disk. The new master joins, copies the state
@@ -78,7 +81,7 @@ public final class MasterReplacement {
     /**
      * Checks whether the replacement is possible, without changing anything.
      *
-     * @throws HostException if the old host is unreachable or belongs to another cluster
+     * @throws HostException if the old host is unreachable, belongs to another cluster, or would lose volumes
      * @throws RolloutException if a master would replace itself but is needed for the majority
      */
     public void check() {
@@ -93,6 +96,7 @@ public final class MasterReplacement {
                     ownership()
                             .checkRemoval(Facts.of(host, setting.inventory(), setting.clock())
                                     .installed());
+                    checkVolumes(host);
                     return true;
                 })
                 .failure()
@@ -103,6 +107,25 @@ public final class MasterReplacement {
                             old.address() + ": " + failure.found(),
                             failure.remedy() + (lost ? "; if the machine is permanently lost, use --gone" : ""));
                 });
+    }
+
+    private boolean keepsAgent() {
+        return setting.inventory().hosts().stream()
+                .anyMatch(host -> host.address().equals(old.address()));
+    }
+
+    /** A host that is no longer in cluster.yaml is cleared, also of an agent that it still has. */
+    private void checkVolumes(Host host) {
+        List<HostVolume> volumes = keepsAgent()
+                ? List.of()
+                : HostVolume.on(host, setting.inventory().ssh().commandTimeout());
+        if (!volumes.isEmpty()) {
+            throw new HostException(
+                    HostException.Kind.FAILED,
+                    "it is not an agent in cluster.yaml, so these volumes would be lost: "
+                            + volumes.stream().map(HostVolume::text).collect(Collectors.joining(", ")),
+                    "list it as an agent and run the command again; 'slipway install remove-node' removes the agent afterwards");
+        }
     }
 
     /** The master's data is set aside, so the other masters need a majority without it. */
@@ -147,7 +170,7 @@ public final class MasterReplacement {
                 .orThrow();
     }
 
-    private HostSteps steps(io.slipway.installer.host.Host host) {
+    private HostSteps steps(Host host) {
         return new HostSteps(host, "", setting.inventory().ssh().commandTimeout());
     }
 
@@ -245,13 +268,13 @@ public final class MasterReplacement {
         if (gone) {
             return; // recorded in the history in case the machine comes back
         }
-        boolean keepsAgent = setting.inventory().hosts().stream()
-                .anyMatch(host -> host.address().equals(old.address()));
+        boolean keepsAgent = keepsAgent();
         setting.fleet()
                 .on(old, (spec, host) -> {
                     if (keepsAgent) {
                         steps(host).removeMaster();
                     } else {
+                        checkVolumes(host);
                         boolean there = Removal.from(
                                 host, ownership(), "", setting.inventory().ssh().commandTimeout());
                         Probes.end(host, setting.inventory().clusterName());

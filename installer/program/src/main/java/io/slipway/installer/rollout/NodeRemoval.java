@@ -3,6 +3,8 @@ package io.slipway.installer.rollout;
 import io.slipway.client.ClientException;
 import io.slipway.client.Node;
 import io.slipway.client.Nodes;
+import io.slipway.client.SlipwayClient;
+import io.slipway.client.Volumes;
 import io.slipway.installer.fleet.Fleet;
 import io.slipway.installer.host.HostException;
 import io.slipway.installer.inventory.HostSpec;
@@ -10,6 +12,7 @@ import io.slipway.installer.inventory.Inventory;
 import io.slipway.installer.preflight.Facts;
 import io.slipway.installer.preflight.Probes;
 import io.slipway.installer.state.StateFolder;
+import io.slipway.installer.steps.HostVolume;
 import io.slipway.installer.steps.Ownership;
 import io.slipway.installer.steps.Removal;
 import io.slipway.runtime.time.Clock;
@@ -43,6 +46,7 @@ public final class NodeRemoval {
      * What it works with.
      *
      * @param drainLimit maximum time for moving the tasks
+     * @param deleteVolumes whether agents with volumes are removed too
      * @param progress gets progress messages
      */
     public record Setting(
@@ -52,6 +56,7 @@ public final class NodeRemoval {
             Cluster cluster,
             Clock clock,
             Duration drainLimit,
+            boolean deleteVolumes,
             Consumer<String> progress) {}
 
     /** @param setting what it works with */
@@ -60,14 +65,77 @@ public final class NodeRemoval {
     }
 
     /**
-     * Removes an agent whose machine exists.
+     * Checks that agents can be removed without losing data, and changes nothing.
+     *
+     * @param gone whether their machines are lost and must not be contacted
+     * @return for each that has volumes which are given up, their list
+     * @throws HostException if a machine is unreachable or belongs to another cluster
+     * @throws RolloutException if there are volumes that could be saved, and may not be deleted
+     */
+    public List<String> check(List<HostSpec> specs, boolean gone) {
+        List<NodeVolumes> all = new ArrayList<>();
+        for (HostSpec spec : specs) {
+            if (gone) {
+                all.add(new NodeVolumes(spec.address(), recorded(lastAddress(spec)), List.of()));
+            } else {
+                naming(spec, () -> all.add(volumes(spec, facts(spec).address(spec))));
+            }
+        }
+        refuse(
+                all.stream().filter(one -> !gone || one.areReachable()).toList(),
+                gone
+                        ? "nothing was changed, because the machine is not gone: it answers the masters"
+                        : "nothing was changed, because data would be lost");
+        return all.stream().filter(NodeVolumes::exist).map(NodeVolumes::text).toList();
+    }
+
+    private void refuse(List<NodeVolumes> nodes, String why) {
+        String lists =
+                nodes.stream().filter(NodeVolumes::exist).map(NodeVolumes::text).collect(Collectors.joining("\n"));
+        if (!lists.isEmpty() && !setting.deleteVolumes()) {
+            throw new RolloutException(why + ".\n" + lists + "\n" + NodeVolumes.REMEDY);
+        }
+    }
+
+    private NodeVolumes volumes(HostSpec spec, String address) {
+        Duration timeout = setting.inventory().ssh().commandTimeout();
+        return new NodeVolumes(
+                spec.address(),
+                recorded(address),
+                setting.fleet()
+                        .on(spec, (same, host) -> HostVolume.on(host, timeout))
+                        .orThrow());
+    }
+
+    private List<Volumes.Volume> recorded(String address) {
+        List<Volumes.Volume> all = new ArrayList<>();
+        Poller.until(setting.clock(), ANSWER_LIMIT, "the list of volumes", () -> {
+            try {
+                all.addAll(client().volumes().list("/", false).volumes());
+            } catch (ClientException e) {
+                if (e.status() != UNKNOWN) { // masters of 0.1.0 have no such list
+                    throw e;
+                }
+            }
+            return Optional.empty();
+        });
+        return all.stream().filter(volume -> volume.host().equals(address)).toList();
+    }
+
+    /**
+     * Removes an agent whose machine exists. {@link #check} first, so that one with volumes is not drained in vain.
      *
      * @throws HostException if the machine is unreachable, belongs to another cluster, or cannot be cleaned up
-     * @throws RolloutException if its tasks cannot be moved in time; the host is not changed then
+     * @throws RolloutException if its tasks cannot be moved in time, or it has volumes after that; the host is not
+     *     changed then
      */
     public void remove(HostSpec spec) {
+        naming(spec, () -> leave(spec));
+    }
+
+    private static void naming(HostSpec spec, Runnable work) {
         try {
-            leave(spec);
+            work.run();
         } catch (HostException e) {
             boolean lost = e.kind() == HostException.Kind.UNREACHABLE;
             throw new HostException(
@@ -77,12 +145,20 @@ public final class NodeRemoval {
         }
     }
 
-    private void leave(HostSpec spec) {
+    private Facts facts(HostSpec spec) {
         Facts facts = setting.fleet()
                 .on(spec, (same, host) -> Facts.of(host, setting.inventory(), setting.clock()))
                 .orThrow();
-        Ownership owner = Ownership.of(setting.inventory().clusterName(), setting.state());
-        owner.checkRemoval(facts.installed());
+        owner().checkRemoval(facts.installed());
+        return facts;
+    }
+
+    private Ownership owner() {
+        return Ownership.of(setting.inventory().clusterName(), setting.state());
+    }
+
+    private void leave(HostSpec spec) {
+        Facts facts = facts(spec);
         String address = facts.address(spec);
         Optional<Node> agent = agent(address);
         if (agent.isPresent() && !EMPTY.contains(agent.get().state())) {
@@ -92,10 +168,13 @@ public final class NodeRemoval {
                 setting.progress().accept(address + "  the agent is stopped, so there are no tasks to move");
             }
         }
+        refuse(
+                List.of(volumes(spec, address)),
+                "the node was not removed, because it got data in the meantime; 'slipway node activate' ends its drain");
         Duration timeout = setting.inventory().ssh().commandTimeout();
         boolean unused = setting.fleet()
                 .on(spec, (same, host) -> {
-                    boolean there = Removal.from(host, owner, "", timeout);
+                    boolean there = Removal.from(host, owner(), "", timeout);
                     Probes.end(host, setting.inventory().clusterName());
                     return there;
                 })
@@ -110,7 +189,7 @@ public final class NodeRemoval {
      * @return why this is not possible; empty if it is done
      */
     public Optional<String> forget(HostSpec spec) {
-        String address = KnownAddresses.of(setting.state(), spec).orElse(spec.address());
+        String address = lastAddress(spec);
         if (forget(address, agent(address))) {
             log(spec, "removed");
             return Optional.empty();
@@ -119,6 +198,10 @@ public final class NodeRemoval {
         return Optional.of("the masters do not know an agent " + address + "; they know "
                 + (others.isEmpty() ? "none" : others) + ". If it was removed before, remove " + spec.address()
                 + " from cluster.yaml; if it is one of these, use 'slipway node remove'");
+    }
+
+    private String lastAddress(HostSpec spec) {
+        return KnownAddresses.of(setting.state(), spec).orElse(spec.address());
     }
 
     /** Returns whether the masters knew the agent. */
@@ -187,6 +270,10 @@ public final class NodeRemoval {
     }
 
     private Nodes door() {
-        return setting.cluster().answering(setting.inventory().masters()).nodes();
+        return client().nodes();
+    }
+
+    private SlipwayClient client() {
+        return setting.cluster().answering(setting.inventory().masters());
     }
 }

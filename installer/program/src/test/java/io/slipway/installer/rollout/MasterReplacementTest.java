@@ -178,4 +178,17 @@ class MasterReplacementTest {
         assertThat(new MasterHistory(cluster.state).former())
                 .anyMatch(one -> one.host().address().equals("10.0.0.4"));
     }
+
+    @Test
+    void keepsTheVolumesOfAHostThatWasDroppedFromTheAgents() throws IOException {
+        master.with("10.0.0.1", "slaves");
+        lay("masters: [10.0.0.1]\nagents: [10.0.0.1]", "10.0.0.1", "10.0.0.2");
+        Path volume = Files.createDirectories(
+                cluster.machine("10.0.0.1").root().resolve("var/lib/slipway/agent/agents/0/volumes/f/db"));
+        MasterReplacement replacement = replacement(FolderCluster.inventory("masters: [10.0.0.2]"), "10.0.0.2", false);
+
+        assertThatThrownBy(replacement::check).hasMessageContaining("volumes/f/db");
+        assertThatThrownBy(replacement::removeOld).hasMessageContaining("volumes/f/db");
+        assertThat(volume).exists();
+    }
 }

@@ -40,6 +40,7 @@ class NodeRemovalTest {
     private final List<String> told = new ArrayList<>();
     private StateFolder state;
     private Fleet fleet;
+    private boolean deleteVolumes;
 
     @BeforeEach
     void lay() {
@@ -57,8 +58,8 @@ class NodeRemovalTest {
     }
 
     private NodeRemoval removal(Duration drainLimit) {
-        return new NodeRemoval(
-                new NodeRemoval.Setting(fleet, inventory, state, master, Clock.system(), drainLimit, told::add));
+        return new NodeRemoval(new NodeRemoval.Setting(
+                fleet, inventory, state, master, Clock.system(), drainLimit, deleteVolumes, told::add));
     }
 
     private NodeRemoval removal() {
@@ -161,5 +162,61 @@ class NodeRemovalTest {
                 .asString()
                 .contains("do not know an agent a1.example", "they know 10.0.0.2, 10.0.0.3");
         assertThat(master.orders).isEmpty();
+    }
+
+    private void record(String address, String path) {
+        master.volumes = """
+            {"id": "db#0", "app": "/db", "instance": 0, "state": "kept", "host": "%s", "folder": "%s"}""".formatted(address, path);
+    }
+
+    @Test
+    void refusesVolumesUnlessTheyAreToBeDeleted() {
+        record("10.0.0.2", "/v/db");
+        host.volumes("HOME /v/db\nDISK /mnt/other\nENGINE orders\n");
+
+        assertThatThrownBy(() -> removal().check(List.of(spec), false))
+                .hasMessageContainingAll(
+                        "/db, instance 0: db#0 (kept)",
+                        "/mnt/other",
+                        "orders",
+                        "volume move",
+                        "SERVICE replace",
+                        "--delete-volumes")
+                .hasMessageNotContaining("/v/db");
+        assertThat(master.orders).isEmpty();
+
+        deleteVolumes = true;
+        assertThat(removal().check(List.of(spec), false)).hasSize(1);
+        removal().remove(spec);
+        assertThat(host.isCleared()).isTrue();
+    }
+
+    @Test
+    void keepsAVolumeThatCameAfterTheCheckAndThatTheMastersDoNotList() {
+        assertThat(removal().check(List.of(spec), false)).isEmpty();
+        host.volumes("HOME /v/late\n");
+
+        assertThatThrownBy(() -> removal().remove(spec)).hasMessageContaining("/v/late");
+        assertThat(master.orders).containsExactly("drain 10.0.0.2");
+        assertThat(host.isCleared()).isFalse();
+    }
+
+    @Test
+    void refusesAVolumeThatOnlyTheMastersKnowButNotOneOfAnotherNode() {
+        record("10.0.0.2", "");
+        assertThatThrownBy(() -> removal().check(List.of(spec), false)).hasMessageContaining("db#0");
+
+        record("10.0.0.3", "");
+        assertThat(removal().check(List.of(spec), false)).isEmpty();
+    }
+
+    @Test
+    void listsTheVolumesOfALostMachineAndRefusesIfItStillAnswers() {
+        List<HostSpec> lost = inventory.agents().subList(1, 2);
+        record("10.0.0.3", "");
+        assertThat(removal().check(lost, true)).singleElement().asString().contains("db#0");
+
+        record("10.0.0.3", "/v/db");
+        assertThatThrownBy(() -> removal().check(lost, true)).hasMessageContaining("is not gone");
     }
 }

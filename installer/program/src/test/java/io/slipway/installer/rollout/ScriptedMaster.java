@@ -32,6 +32,9 @@ final class ScriptedMaster implements Cluster {
     /** The definitions of apps, as JSON. */
     String apps = "";
 
+    /** The volumes, as JSON; without any it has no such list, like 0.1.0. */
+    String volumes = "";
+
     /** The id of its log. */
     String log = "first";
 
@@ -92,6 +95,8 @@ final class ScriptedMaster implements Cluster {
                     case "/system/v1/backup" -> HttpResponse.text(200, "the state");
                     case "/metadata" -> HttpResponse.json(200, "{\"CLUSTER_ID\": \"" + log + "\"}");
                     case "/v2/apps" -> HttpResponse.json(200, "{\"apps\": [" + apps + "]}");
+                    case "/slipway/v1/volumes" ->
+                        HttpResponse.json(volumes.isEmpty() ? 404 : 200, "{\"volumes\": [" + volumes + "]}");
                     case "/v2/pods/::status" -> HttpResponse.json(200, "[]");
                     case "/mesos/slaves" -> HttpResponse.json(200, slaves());
                     case "/system/v1/revoked-agents" -> HttpResponse.json(200, "{\"admitted\": false}");

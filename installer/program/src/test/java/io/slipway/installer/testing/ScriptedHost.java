@@ -15,6 +15,7 @@ public final class ScriptedHost extends FakeHost {
     private volatile String facts;
     private volatile String installed = "";
     private volatile boolean cleared;
+    private volatile String volumes = "";
 
     /** @param facts lines of {@code facts.sh}, before the default ones */
     public ScriptedHost(String name, String facts) {
@@ -30,6 +31,11 @@ public final class ScriptedHost extends FakeHost {
     /** Sets the cluster that the host belongs to. */
     public void installed(String cluster) {
         installed = cluster;
+    }
+
+    /** Sets the lines of {@code volumes.sh}. */
+    public void volumes(String lines) {
+        volumes = lines;
     }
 
     /** Whether everything was removed. */
@@ -67,6 +73,9 @@ public final class ScriptedHost extends FakeHost {
         }
         if (program.endsWith("installed_cluster")) {
             return new Result(0, installed + "\n", "");
+        }
+        if (program.contains("engine_volumes")) {
+            return new Result(0, volumes, "");
         }
         if (program.contains("remove_all")) {
             boolean there = !installed.isEmpty();
