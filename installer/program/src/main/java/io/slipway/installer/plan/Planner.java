@@ -55,7 +55,7 @@ public final class Planner {
             case FOLDER -> Reason.different("owner and mode are " + there);
             case ENGINE -> Reason.different(there.equals("stopped") ? "does not run" : "other settings");
             case RESOLVER -> Reason.different("asks " + there);
-            case RELEASE -> Reason.different("incomplete");
+            case RELEASE -> Reason.different(there.equals("unreadable") ? "only root can read it" : "incomplete");
             case USER -> Reason.different("belongs to someone else");
         };
     }

@@ -62,7 +62,20 @@ make_file() { # PATH OWNER MODE <BASE64
 }
 
 look_release() { # FOLDER
-  if [ -f "$R$1/.archive" ]; then cat "$R$1/.archive"; else echo absent; fi
+  if ! [ -f "$R$1/.archive" ]; then
+    echo absent
+  elif [ -n "$(find "$R$1/bin" -prune ! -perm -o=rx)" ]; then
+    echo unreadable
+  else
+    cat "$R$1/.archive"
+  fi
+}
+# An archive has the modes of the machine that packed it, but masters and tasks run as other users. Whatever else was in
+# the packed folder, such as a key, keeps its mode.
+open_release() { # FOLDER
+  for name in bin lib jre repository universe packages sample ci-sample commit release format-level LICENSE; do
+    [ ! -e "$1/$name" ] || [ -h "$1/$name" ] || chmod -R u+rwX,go=rX "$1/$name" || return 1
+  done
 }
 archive_of() { # DIGEST
   echo "$R/opt/slipway/releases/.$1.tar.gz"
@@ -92,7 +105,7 @@ make_release() { # FOLDER DIGEST
   rm -rf "$part"
   mkdir -p "$part" || return 1
   tar -xzf "$archive" -C "$part" --strip-components=1 --no-same-owner || { rm -rf "$part"; return 1; }
-  echo "$2" >"$part/.archive" && sync -f "$part" && rm -rf "${R}$1.old" || return 1
+  open_release "$part" && echo "$2" >"$part/.archive" && sync -f "$part" && rm -rf "${R}$1.old" || return 1
   if [ -e "$R$1" ]; then mv "$R$1" "$R$1.old" || return 1; fi
   mv "$part" "$R$1" && rm -rf "$R$1.old" && rm -f "$archive"
 }
@@ -185,14 +198,41 @@ make_engine() { # PROXY_BASE64 <BASE64: a reload applies the settings, a restart
 # The daemons forward other names to the servers in the saved file, so it exists before anything leads to them.
 resolv=$R/etc/resolv.conf
 resolv_before=$R/etc/resolv.conf.before-slipway
+resolv_link=$R/etc/resolv.conf.link-before-slipway
 resolved_drop_in=$R/etc/systemd/resolved.conf.d/slipway.conf
 resolv_mark='# Written by slipway install, for the name servers '
 first_server() { sed -n 's/^nameserver[[:space:]]*\([^[:space:]]*\).*/\1/p' "$resolv" 2>/dev/null | head -n 1 | grep . || echo none; }
+
+# Network managers and DHCP clients write resolv.conf at each boot and lease. Each that is installed is told not to.
+# NetworkManager's dns=none would also stop its dnsmasq, which may be the host's earlier server.
+each_resolver_setting() { # COMMAND: called with the program's folder, a file in it, and its text
+  "$1" /etc/NetworkManager conf.d/zz-slipway.conf '[main]\nrc-manager=unmanaged' &&
+    "$1" /etc/dhcp/dhclient-enter-hooks.d zz-slipway 'make_resolv_conf() { :; }' || return 1
+  for hooks in /usr/lib/dhcpcd/dhcpcd-hooks /usr/libexec/dhcpcd-hooks; do
+    # shellcheck disable=SC2016
+    "$1" "$hooks" 00-slipway 'skip_hooks="$skip_hooks resolv.conf"' || return 1
+  done
+}
+has_setting() { [ ! -d "$R$1" ] || [ -f "$R$1/$2" ]; }
+add_setting() {
+  [ -d "$R$1" ] || return 0
+  printf '# Written by slipway install, which manages /etc/resolv.conf.\n%b\n' "$3" | base64 | make_file "$1/$2" root 644 &&
+    reload_settings "$1"
+}
+remove_setting() { [ ! -f "$R$1/$2" ] || { rm "$R$1/$2" && reload_settings "$1"; }; }
+reload_settings() { # FOLDER
+  if [ "$1" = /etc/NetworkManager ] && systemctl is-active --quiet NetworkManager.service; then
+    systemctl reload NetworkManager.service
+  fi
+}
+
 look_resolver() {
   if ! [ -f "$resolv_before" ]; then
     echo absent
   elif [ -f "$resolved_drop_in" ] && [ "$(first_server)" = 127.0.0.53 ]; then
     grep -qx 'DNS=' "$resolved_drop_in" && sed -n 's/^DNS=\(.\)/\1/p' "$resolved_drop_in" || echo 'other servers'
+  elif [ -h "$resolv" ] || ! each_resolver_setting has_setting; then
+    echo 'servers that another program can replace'
   else
     sed -n "s/^$resolv_mark//p" "$resolv" 2>/dev/null | grep -Fw -- "$(first_server)" || echo 'other servers'
   fi
@@ -210,22 +250,30 @@ make_resolver() { # SERVER...
   fi
   rm -f "$resolved_drop_in"
   grep -qs "^$resolv_mark" "$resolv" || save_resolver "$resolv" || return 1
+  each_resolver_setting add_setting || return 1
   {
     echo "$resolv_mark$*"
     printf 'nameserver %s\n' "$@"
     echo 'options timeout:2'
     sed '/^options/s/[[:space:]]rotate//' "$resolv_before" # it would send the cluster's names to the earlier servers
-  } >"$resolv_before.new" && cat "$resolv_before.new" >"$resolv" && rm -f "$resolv_before.new" # it may be a link or a mount
+  } >"$resolv_before.new" || return 1
+  if [ -h "$resolv" ]; then # to the file of another program, usually in /run
+    ln -sfn "$(readlink "$resolv")" "$resolv_link" && mv -f "$resolv_before.new" "$resolv" || return 1
+    ! command -v restorecon >/dev/null 2>&1 || restorecon "$resolv"
+  else
+    cat "$resolv_before.new" >"$resolv" && rm -f "$resolv_before.new" # it may be a mount
+  fi
 }
 restore_resolver() {
   [ -f "$resolv_before" ] || return 0
+  if [ -h "$resolv_link" ] && grep -qs "^$resolv_mark" "$resolv"; then mv -f "$resolv_link" "$resolv" || return 1; fi
   if [ -f "$resolved_drop_in" ]; then
     rm -f "$resolved_drop_in" && systemctl try-restart systemd-resolved.service || return 1
     rmdir "${resolved_drop_in%/*}" 2>/dev/null
   elif grep -qs "^$resolv_mark" "$resolv"; then
     cat "$resolv_before" >"$resolv" || return 1
   fi
-  rm -f "$resolv_before"
+  each_resolver_setting remove_setting && rm -f "$resolv_link" "$resolv_before"
 }
 
 started_of() { echo "$R/var/lib/slipway/started/$1"; }

@@ -18,6 +18,7 @@ import io.slipway.installer.plan.Secrets;
 import io.slipway.installer.plan.Step;
 import io.slipway.installer.release.ReleaseArchive;
 import io.slipway.installer.testing.FolderMachine;
+import io.slipway.testing.Commands;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -449,5 +450,72 @@ class StepsOnAFolderTest {
                 .as("the files that the check sees")
                 .hasValue("ca.pem");
         assertThat(certificate).exists();
+    }
+
+    @Test
+    void releaseThatWasPackedWithAStrictUmaskIsOpenToAllButOtherFilesAreNot() throws IOException {
+        Path distribution = FolderMachine.distribution(folder, "strict");
+        Files.writeString(distribution.resolve("ssh-key"), "secret");
+        Commands.run("chmod", "-R", "go=", distribution.toString());
+        ReleaseArchive strict = ReleaseArchive.pack(distribution, folder.resolve("archives"));
+        List<Item> items = desired("masters: [10.0.0.1]", strict);
+        String release = root + Layout.release(strict.id().id());
+        String[] closed = {"find", release, "!", "-perm", "-o=r", "-printf", "/%P"};
+
+        perform(plan(items), strict);
+        assertThat(Commands.run(closed)).isEqualTo("/ssh-key");
+
+        Commands.run("chmod", "-R", "go=", release + "/bin"); // as the installer of 0.2.0 left it
+        perform(plan(items), strict);
+        assertThat(Commands.run(closed)).isEqualTo("/ssh-key");
+    }
+
+    @Test
+    void takesTheResolverFromOtherProgramsAndGivesItBack() throws IOException {
+        Path theirs = Files.writeString(
+                Files.createDirectories(root.resolve("run")).resolve("resolv.conf"), "nameserver 10.9.9.9\n");
+        Path file = Files.createSymbolicLink(
+                Files.createDirectories(root.resolve("etc")).resolve("resolv.conf"), Path.of("../run/resolv.conf"));
+        List<Item> withDns = desired("masters: [10.0.0.1]\ndns: true", archive);
+        List<Path> settings = Stream.of(
+                        "etc/NetworkManager/conf.d", "etc/dhcp/dhclient-enter-hooks.d", "usr/lib/dhcpcd/dhcpcd-hooks")
+                .map(root::resolve)
+                .toList();
+
+        for (Path installedLater : settings) {
+            Files.createDirectories(installedLater);
+            perform(plan(withDns), archive);
+            assertThat(installedLater).isNotEmptyDirectory();
+        }
+        Files.writeString(theirs, "nameserver 10.8.8.8\n");
+        assertThat(file).content().containsSubsequence("nameserver 10.0.0.1", "nameserver 10.9.9.9");
+
+        Removal.from(host, OURS, root.toString(), TIMEOUT);
+        assertThat(file).isSymbolicLink().hasContent("nameserver 10.8.8.8");
+        assertThat(settings).allSatisfy(one -> assertThat(one).isEmptyDirectory());
+    }
+
+    @Test
+    void findsTheVolumesOfAllOwnersDisksAndFormerAgents() throws IOException {
+        perform(
+                plan(desired(
+                        "masters: [10.0.0.1]\nagents: [10.0.0.1]\nagent-settings: {resources: 'disk[PATH:/data]:50;disk(db)[mount:/mnt/a b]:50'}",
+                        archive)),
+                archive);
+        String work = "/var/lib/slipway/agent/agents/0";
+        Files.createDirectories(Path.of(root + work, "volumes/emptied/.staging"));
+        assertThat(HostVolume.on(host, TIMEOUT)).isEmpty();
+
+        List<String> volumes = List.of(
+                work + "/volumes/f/a", work + "/volumes-lost/old/f/b", "/data/volumes/g/c", "/mnt/a b/volumes/f/d");
+        for (String volume : volumes) {
+            Files.createDirectories(Path.of(root + volume));
+        }
+        assertThat(HostVolume.on(host, TIMEOUT)).extracting(HostVolume::name).isEqualTo(volumes);
+
+        Path meta = Files.createDirectories(Path.of(root + work, "meta"));
+        Files.writeString(meta.resolve("engine-socket"), folder.resolve("engine.sock") + "\n");
+        Files.writeString(meta.resolve("engine-label"), "slipway.agent=0a1b2c3d\n");
+        assertThatThrownBy(() -> HostVolume.on(host, TIMEOUT)).hasMessageContainingAll("cannot tell", "engine.sock");
     }
 }
