@@ -47,7 +47,9 @@ final class Checks {
             HostSpec host, Facts facts, Inventory inventory, String cluster, Optional<BundledJava> bundledJava) {
         Checks checks = new Checks(host, facts, inventory, cluster, bundledJava);
         checks.system();
+        checks.findings.addAll(ProgramChecks.of(host, facts));
         checks.java();
+        checks.modes();
         checks.size();
         checks.disks();
         checks.groups();
@@ -111,7 +113,23 @@ final class Checks {
                 "programs",
                 missing.isEmpty() ? "all" : "no " + String.join(", ", missing),
                 "tar, gzip, coreutils, util-linux, shadow",
-                "install them: apt-get install tar gzip coreutils util-linux passwd, or the equivalents with dnf");
+                ProgramChecks.advice(
+                        facts,
+                        "tar gzip coreutils findutils sed util-linux passwd",
+                        "tar gzip coreutils findutils sed util-linux shadow-utils"));
+    }
+
+    private void modes() {
+        for (String folder : new LinkedHashSet<>(facts.all("closed"))) {
+            add(
+                    Severity.WARNING,
+                    "modes",
+                    "other users cannot use " + folder,
+                    "open to the users of masters and tasks",
+                    facts.all("java").stream().anyMatch(java -> java.endsWith(" " + folder))
+                            ? "run 'chmod -R o+rX " + folder + "', and 'chmod o+x' for the folders above it"
+                            : "run 'chmod o+x " + folder + "'");
+        }
     }
 
     private void java() {

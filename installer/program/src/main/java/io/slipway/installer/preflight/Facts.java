@@ -58,7 +58,8 @@ public record Facts(Map<String, List<String>> values, Duration skew) {
                 + Shell.quoted(inventory.ipDetect().orElse("")) + "\njava_home="
                 + Shell.quoted(inventory.javaHome().orElse("")) + "\nengine="
                 + (inventory.docker().isPresent() ? "yes" : "") + "\nproxy="
-                + Shell.quoted(Shell.exports(inventory.proxyVariables(List.of()))) + "\n"
+                + Shell.quoted(Shell.exports(inventory.proxyVariables(List.of()))) + "\nprograms="
+                + Shell.quoted(ProgramChecks.names()) + "\n"
                 + Shell.script(Facts.class, "facts.sh");
     }
 

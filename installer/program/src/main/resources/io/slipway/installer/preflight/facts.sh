@@ -1,5 +1,5 @@
 # Prints facts about a host, as lines of key=value. Changes nothing. Requires: others, folders, detect, java_home,
-# engine, proxy.
+# engine, proxy, programs.
 LC_ALL=C; export LC_ALL
 PATH=$PATH:/usr/local/sbin:/usr/sbin:/sbin:/usr/local/bin:/usr/bin:/bin
 say() { printf '%s=%s\n' "$1" "$2"; }
@@ -82,12 +82,20 @@ have timedatectl && say ntp "$(within 5 timedatectl show -p NTPSynchronized --va
 for tool in tar gzip sha256sum base64 stat df install mktemp readlink sed find getent useradd userdel setsid setpriv flock; do
   have "$tool" || say missing "$tool"
 done
+for tool in $programs; do have "$tool" || say lacks "$tool"; done
+for server in /usr/lib/postgresql/*/bin/postgres /usr/pgsql-*/bin/postgres; do [ -x "$server" ] && say elsewhere postgres; done
+if have apt-get; then say package-manager apt-get; elif have dnf; then say package-manager dnf; fi
+closed() { # whether only root gets to the program or folder $1, as after umask 027
+  [ -e "$1" ] && setpriv --reuid 65534 --regid 65534 --clear-groups test ! -x "$1" 2>/dev/null
+}
+for folder in /opt /var/lib; do closed "$folder" && say closed "$folder"; done
 java_at() { # prints the Java in the folder $1 with its major version
   [ -x "$1/bin/java" ] || return 0
   version=
   [ -r "$1/release" ] && version=$(sed -n 's/^JAVA_VERSION="\(1\.\)\{0,1\}\([0-9]*\).*/\2/p' "$1/release")
   [ -n "$version" ] || version=$("$1/bin/java" -version 2>&1 | sed -n 's/.*version "\(1\.\)\{0,1\}\([0-9]*\).*/\2/p')
   say java "${version:-0} $1"
+  if closed "$1/bin/java"; then say closed "$1"; fi
 }
 for home in ${JAVA_HOME:-} /usr/lib/jvm/* /opt/java/* /opt/jdk*; do
   [ -h "$home" ] || java_at "$home"

@@ -400,4 +400,24 @@ class PreflightTest {
         assertThat(check(2).findings().get(0).remedy())
                 .contains("5051/tcp", "31000-32000/udp", "53/udp", "bridges", "slipway install firewall 10.0.0.2");
     }
+
+    @Test
+    void warnsOfMissingProgramsWhereTheirFeatureIsWanted() {
+        machine(1).facts += "lacks=conntrack\n";
+        machine(2).facts += "package-manager=apt-get\nlacks=conntrack\nlacks=haproxy\nlacks=patroni\nlacks=etcd\n";
+        machine(3).facts += "package-manager=apt-get\nlacks=etcd\nlacks=postgres\nelsewhere=postgres\n";
+        machine(4).facts += "package-manager=dnf\nlacks=conntrack\nlacks=haproxy\n";
+
+        Preflight.Report report = check(3, "public-agents: [10.0.0.4]\n");
+
+        assertThat(report.passed()).isTrue();
+        assertThat(report.findings())
+                .filteredOn(one -> one.severity() == Severity.WARNING)
+                .extracting(one -> one.host() + " " + one.remedy())
+                .containsExactlyInAnyOrder(
+                        "10.0.0.2 run 'apt-get install conntrack'",
+                        "10.0.0.3 run 'apt-get install etcd-server'",
+                        "10.0.0.4 run 'dnf install conntrack-tools'",
+                        "10.0.0.4 run 'dnf install haproxy'");
+    }
 }
