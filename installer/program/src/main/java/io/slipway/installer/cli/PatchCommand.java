@@ -25,7 +25,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Runs a command on the hosts and reboots them, one at a time, while the cluster serves.",
             "Each host waits until masters and stateful services can do without it, and is drained first."
-                    + " The next one follows when its apps have recovered. The first failure stops the patch;"
+                    + " The next one follows when its apps have recovered and it has passed postflight."
+                    + " The first failure stops the patch;"
                     + " run the same command again to continue."
         },
         footer = {
@@ -79,6 +80,9 @@ final class PatchCommand extends HostsCommand {
     @Option(names = "--restart", description = "Also patch the hosts that an unfinished run has patched.")
     private boolean restart;
 
+    @Option(names = "--no-postflight", description = "Do not check names and a test app on each patched host.")
+    private boolean noPostflight;
+
     PatchCommand(InstallerContext context) {
         super(context);
     }
@@ -101,7 +105,13 @@ final class PatchCommand extends HostsCommand {
                     : session.named(names.stream().distinct().toList());
             session.checkMasters();
             PatchOrder order = new PatchOrder(
-                    command, reboot, allowUnavailable, Optional.ofNullable(deadline), waitLimit, runLimit);
+                    command,
+                    reboot,
+                    allowUnavailable,
+                    !noPostflight,
+                    Optional.ofNullable(deadline),
+                    waitLimit,
+                    runLimit);
             Patch patch = new Patch(session.running(), order, restart, Ids.secure());
             List<Patch.HostResult> results = dryRun ? patch.preview(hosts) : patch.run(hosts);
             print(results);

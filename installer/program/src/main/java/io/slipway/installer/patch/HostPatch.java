@@ -23,9 +23,9 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * The turn of one host: wait until it can be spared, drain it, run the command, reboot, wait for its daemons, activate
- * it, and wait for its apps. A host that cannot be drained is activated again; one whose command or reboot fails stays
- * out of use. Used by one thread.
+ * The turn of one host: wait until it can be spared, drain it, run the command, reboot, wait for its daemons, check
+ * its names, activate it, wait for its apps, and run a test app. A host that cannot be drained is activated again; one
+ * whose command, reboot or names fail stays out of use. Used by one thread.
  */
 final class HostPatch {
     /** After the deadline the scheduler has this long to stop its tasks gently; then the master kills what is left. */
@@ -77,9 +77,12 @@ final class HostPatch {
         }
         cluster.await(
                 host, "its daemons", () -> on(steps -> steps.missing(units())).or(() -> cluster.absence(host)));
+        HostPostflight postflight = new HostPostflight(setting, order, cluster, host);
+        postflight.beforeActivation();
         if (turn().activates()) {
             activate();
             cluster.await(host, "its apps to recover", () -> cluster.unrecovered(host, turn()));
+            postflight.afterActivation();
         } else if (host.runsTasks()) {
             cluster.note(host, "stays drained, because it got no tasks before either");
         }

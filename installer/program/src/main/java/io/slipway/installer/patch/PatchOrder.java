@@ -9,6 +9,7 @@ import java.util.Optional;
  *
  * @param command for {@code sh}, as root; may be empty
  * @param allowUnavailable whether services may stop nodes whose data has no replica on another host
+ * @param postflight whether each host is checked after its patch
  * @param deadline after which tasks are stopped that have not moved; empty for never
  * @param waitLimit for each wait but that for the command
  * @param runLimit for the command
@@ -17,6 +18,7 @@ public record PatchOrder(
         String command,
         boolean reboot,
         boolean allowUnavailable,
+        boolean postflight,
         Optional<Duration> deadline,
         Duration waitLimit,
         Duration runLimit) {

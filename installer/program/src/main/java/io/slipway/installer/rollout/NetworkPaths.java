@@ -66,6 +66,7 @@ record NetworkPaths(Inventory inventory, List<Node> nodes, Map<String, String> p
                         lines(output, "container "),
                         inventory.docker().isPresent() ? Severity.ERROR : Severity.WARNING)
                 .ifPresent(findings::add);
+        lines(output, "resolver ").forEach(answer -> findings.add(resolver(host, answer)));
         lines(output, "skipped ")
                 .forEach(why -> findings.add(new Finding(
                         host.address(),
@@ -75,6 +76,19 @@ record NetworkPaths(Inventory inventory, List<Node> nodes, Map<String, String> p
                         "a container on the engine's bridge",
                         "check the engine there")));
         return findings;
+    }
+
+    private static Finding resolver(HostSpec host, String answer) {
+        boolean ok = answer.equals("ok");
+        return new Finding(
+                host.address(),
+                "names resolve",
+                ok ? Severity.OK : Severity.ERROR,
+                ok ? "yes" : answer,
+                "programs find the cluster's names",
+                ok
+                        ? ""
+                        : "'slipway install deploy' sets the resolver up again; the hosts in /etc/nsswitch.conf need dns");
     }
 
     private Optional<Finding> judge(HostSpec host, String check, List<String> answers, Severity otherwise) {

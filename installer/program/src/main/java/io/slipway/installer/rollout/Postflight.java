@@ -20,6 +20,7 @@ import io.slipway.installer.preflight.Finding;
 import io.slipway.installer.preflight.Severity;
 import io.slipway.installer.probe.Probe;
 import io.slipway.runtime.time.Clock;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -37,6 +38,8 @@ import java.util.stream.Collectors;
  */
 public final class Postflight {
     private static final Duration APP_LIMIT = Duration.ofSeconds(90);
+    private static final BigDecimal APP_CPUS = new BigDecimal("0.05");
+    private static final int APP_MIB = 96;
     private static final Duration HOST_LIMIT = Duration.ofSeconds(60);
 
     private final Fleet fleet;
@@ -110,9 +113,29 @@ public final class Postflight {
         List<Node> ready =
                 agents.stream().filter(agent -> !idle.contains(agent)).toList();
         if (!ready.isEmpty()) {
-            testApps(client, ready);
+            testApps(client, ready, nodes, Severity.ERROR);
+        } else {
+            checkPaths(new NetworkPaths(inventory, nodes, Map.of()), nodes);
         }
         return List.copyOf(findings);
+    }
+
+    /** Runs the checks of one host that need no task on it. */
+    public List<Finding> checkNames(Node node) {
+        checkPaths(new NetworkPaths(inventory, nodes, Map.of()), List.of(node));
+        return List.copyOf(findings);
+    }
+
+    /** Runs the test app on one active agent. That may be full, so an app that is never launched is only a warning. */
+    public List<Finding> checkTasks(Node agent) {
+        testApps(cluster.answering(inventory.masters()), List.of(agent), List.of(agent), Severity.WARNING);
+        return List.copyOf(findings);
+    }
+
+    /** Whether the tasks of an agent leave room for the test app. */
+    public static boolean hasRoom(io.slipway.client.Node agent) {
+        return agent.total("cpus") - agent.used("cpus") >= APP_CPUS.doubleValue()
+                && agent.total("mem") - agent.used("mem") >= APP_MIB;
     }
 
     private void add(boolean ok, Node node, String check, String found, String expected, String remedy) {
@@ -120,8 +143,13 @@ public final class Postflight {
                 node.spec().address(), check, ok ? Severity.OK : Severity.ERROR, found, expected, ok ? "" : remedy));
     }
 
-    /** One app for the agents and one for the public agents, which only accept tasks with their role. */
-    private void testApps(SlipwayClient client, List<Node> agents) {
+    /**
+     * One app for the agents and one for the public agents, which only accept tasks with their role.
+     *
+     * @param checked the hosts whose names and containers are checked meanwhile
+     * @param unlaunched of an app for which no task was tried
+     */
+    private void testApps(SlipwayClient client, List<Node> agents, List<Node> checked, Severity unlaunched) {
         Map<String, List<Node>> apps = new LinkedHashMap<>();
         List<Node> usual = agents.stream()
                 .filter(node -> !node.spec().is(Role.PUBLIC_AGENT))
@@ -140,7 +168,7 @@ public final class Postflight {
                 remove(client, id);
                 client.apps().create(definition(id, on));
             });
-            apps.forEach((id, on) -> started(client, id, on));
+            apps.forEach((id, on) -> started(client, id, on, unlaunched));
             Map<String, String> pages = new TreeMap<>();
             apps.keySet().stream()
                     .flatMap(id -> client.apps().tasks(id).stream())
@@ -149,7 +177,7 @@ public final class Postflight {
                             task.host(),
                             "http://" + task.host() + ":" + task.ports().get(0) + "/"));
             checkReachability(List.copyOf(pages.values()));
-            checkPaths(new NetworkPaths(inventory, nodes, pages));
+            checkPaths(new NetworkPaths(inventory, nodes, pages), checked);
         } catch (ClientException e) {
             findings.add(new Finding(
                     "cluster",
@@ -174,8 +202,8 @@ public final class Postflight {
                         "exec \"$JAVA_HOME/bin/java\" -Xmx16m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp "
                                 + Layout.CURRENT + "/lib/installer/slipway-installer-*.jar " + Probe.class.getName()
                                 + " serve $PORT0")
-                .with("cpus", Json.of(new java.math.BigDecimal("0.05")))
-                .with("mem", 96)
+                .with("cpus", Json.of(APP_CPUS))
+                .with("mem", APP_MIB)
                 .with("instances", on.size())
                 .with("portDefinitions", Json.array(List.of(Json.object().with("port", 0))))
                 .with(
@@ -186,7 +214,7 @@ public final class Postflight {
         return open ? app.with("acceptedResourceRoles", Json.texts(List.of("slave_public"))) : app;
     }
 
-    private void started(SlipwayClient client, String id, List<Node> on) {
+    private void started(SlipwayClient client, String id, List<Node> on, Severity unlaunched) {
         progress.accept("test app " + id + " on " + Format.count(on.size(), "agent"));
         try {
             Poller.until(clock, APP_LIMIT, "the test app to start on every agent", () -> {
@@ -200,21 +228,25 @@ public final class Postflight {
                     .filter(task -> task.state().equals("TASK_RUNNING"))
                     .map(Task::host)
                     .toList();
+            boolean launched = client.apps().find(id).flatMap(App::lastFailure).isPresent()
+                    || !client.apps().tasks(id).isEmpty();
             on.stream()
                     .filter(node -> !hosts.contains(node.address()))
-                    .forEach(node -> add(
-                            false,
-                            node,
+                    .forEach(node -> findings.add(new Finding(
+                            node.spec().address(),
                             "test app",
+                            launched ? Severity.ERROR : unlaunched,
                             "not running",
                             "running",
-                            "check 'slipway app status " + id + "' and the sandbox of the task"));
+                            "check 'slipway app status " + id + "' and the sandbox of the task")));
         }
     }
 
-    private void checkPaths(NetworkPaths paths) {
+    private void checkPaths(NetworkPaths paths, List<Node> from) {
         Map<HostSpec, Node> bySpec = bySpec();
-        fleet.onAll(bySpec.keySet(), (spec, host) -> paths.from(Objects.requireNonNull(bySpec.get(spec)), host))
+        fleet.onAll(
+                        from.stream().map(Node::spec).toList(),
+                        (spec, host) -> paths.from(Objects.requireNonNull(bySpec.get(spec)), host))
                 .forEach((spec, outcome) -> {
                     outcome.value().ifPresent(findings::addAll);
                     outcome.failure()

@@ -1,6 +1,7 @@
 # shellcheck shell=sh disable=SC2154
 # Prints "host PLACE ANSWER" and "container PLACE ANSWER" for what this host and a container on its bridge reach, or
-# "skipped WHY" if no container starts. Requires: the function reach, from_host, from_container.
+# "skipped WHY" if no container starts; and "resolver ANSWER" for a look-up as programs make it.
+# Requires: the function reach, from_host, from_container.
 PATH=$PATH:/usr/local/sbin:/usr/sbin:/sbin:/usr/local/bin:/usr/bin:/bin
 name=slipway-postflight
 
@@ -32,7 +33,15 @@ start() { # an empty image with the host's programs needs no registry
 }
 clean() { { $engine rm --force $name; $engine rmi --force localhost/$name; } </dev/null >/dev/null 2>&1; }
 
-[ -z "$from_host" ] || ask host '' "$from_host"
+resolve() {
+  for _ in 1 2 3 4 5; do
+    getent hosts leader.mesos >/dev/null && { echo 'resolver ok'; return; }
+    sleep 1
+  done
+  echo "resolver leader.mesos is unknown; /etc/resolv.conf has $(grep -s -m 1 ^nameserver /etc/resolv.conf || echo no server) first"
+}
+
+[ -z "$from_host" ] || { ask host '' "$from_host"; resolve; }
 
 engine=$(command -v docker || command -v podman) || exit 0
 # shellcheck disable=SC2086

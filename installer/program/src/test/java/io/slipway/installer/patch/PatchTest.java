@@ -52,8 +52,11 @@ class PatchTest {
     private StateFolder state;
     private Fleet fleet;
     private final Map<String, String> drains = new HashMap<>();
+    private final Map<String, FolderMachine> machines = new HashMap<>();
     private final List<String> silences = new ArrayList<>();
     private String drainEnds = "DRAINED";
+    private Inventory inventory = INVENTORY;
+    private boolean postflight = true;
     private String silent = "";
     private List<String> needed = List.of();
     private List<String> behind = List.of();
@@ -61,7 +64,6 @@ class PatchTest {
     @BeforeEach
     void lay() throws IOException {
         Path log = Files.createFile(folder.resolve("log"));
-        Map<String, Host> machines = new HashMap<>();
         for (HostSpec host : INVENTORY.hosts()) {
             FolderMachine machine = new FolderMachine(host.address(), folder.resolve(host.address()), log);
             machine.replaceTool(
@@ -166,8 +168,8 @@ class PatchTest {
         SlipwayClient client = new SlipwayClient(new LoopbackTransport(request -> CompletableFuture.completedFuture(
                 HttpResponse.json(200, answer(request).toString()))));
         return new Patch(
-                new MasterReplacement.Setting(fleet, INVENTORY, state, master -> client, Clock.system(), line -> {}),
-                new PatchOrder(command, reboot, false, Optional.empty(), waitLimit, runLimit),
+                new MasterReplacement.Setting(fleet, inventory, state, master -> client, Clock.system(), line -> {}),
+                new PatchOrder(command, reboot, false, postflight, Optional.empty(), waitLimit, runLimit),
                 false,
                 Ids.secure());
     }
@@ -254,5 +256,21 @@ class PatchTest {
         drainEnds = "DRAINING";
         assertThat(impatient("mend", INVENTORY.agents()).get(0).notes().get(0)).contains("--deadline");
         assertThat(happened()).isEqualTo("drain a1, kill [db.0], reactivate a1");
+    }
+
+    @Test
+    void hostWithoutTheClustersNamesStaysDrainedAndStopsThePatch() throws IOException {
+        inventory = InventoryReader.read("masters: [m1, m2, m3]\nagents: [a1, a2]\ndns: true")
+                .inventory()
+                .orElseThrow();
+        machines.get("a1").replaceTool("sleep", ":");
+
+        assertThat(impatient("mend", INVENTORY.agents()).get(0).notes())
+                .anyMatch(note -> note.contains("leader.mesos is unknown"));
+        assertThat(happened()).isEqualTo("drain a1, kill [db.0], run a1");
+
+        postflight = false;
+        impatient("mend", INVENTORY.agents());
+        assertThat(happened()).isEqualTo("reactivate a1, drain a2, run a2, reactivate a2");
     }
 }

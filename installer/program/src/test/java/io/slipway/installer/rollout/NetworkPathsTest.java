@@ -21,6 +21,7 @@ class NetworkPathsTest {
     private List<String> check(String yaml, String engine) throws IOException {
         FolderMachine host = new FolderMachine("a1", folder, folder.resolve("starts"));
         host.replaceTool("docker", "echo $1 >>" + folder.resolve("calls") + "; " + engine);
+        host.replaceTool("getent", ":");
         host.replaceTool("sleep", ":");
         host.replaceTool("nsenter", "shift 3; \"$@\" | sed '/^dns/s/ok$/failed no response/'");
         host.replaceTool("java", "printf '%s ok\\n' \"$@\" | grep -e ^dns: -e ^http:");
@@ -43,7 +44,8 @@ class NetworkPathsTest {
                 .containsExactly(
                         "OK name servers reachable: yes",
                         "ERROR from a container: dns:10.0.0.1/leader.mesos failed no response;"
-                                + " dns:10.0.0.2/leader.mesos failed no response");
+                                + " dns:10.0.0.2/leader.mesos failed no response",
+                        "OK names resolve: yes");
         assertThat(Files.readAllLines(folder.resolve("calls"))).endsWith("rm", "rmi");
     }
 
