@@ -37,8 +37,12 @@ final class HostSite implements AutoCloseable {
     private final Path key = engine.folder().resolve("key");
 
     HostSite() {
+        this(RootFileSystem.DEBIAN_12);
+    }
+
+    HostSite(RootFileSystem system) {
         try {
-            Path root = RootFileSystem.archive(engine.folder());
+            Path root = system.archive(engine.folder());
             engine.start();
             load(root);
             connect();

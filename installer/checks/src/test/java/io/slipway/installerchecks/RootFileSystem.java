@@ -19,13 +19,22 @@ import java.util.stream.Stream;
  * The root file system of new hosts, as an archive. Creating it takes a minute, so it is kept in the user's cache
  * folder, under the hash of its script. Without the cache it is created again.
  */
-final class RootFileSystem {
+enum RootFileSystem {
+    /** With Java 17. */
+    DEBIAN_12("bookworm"),
+    /** With Java 21, and a NetworkManager that is not enabled. */
+    DEBIAN_13("trixie");
+
     private static final String RECIPE = "make-root";
 
-    private RootFileSystem() {}
+    private final String suite;
+
+    RootFileSystem(String suite) {
+        this.suite = suite;
+    }
 
     /** Returns the archive, and creates it if it is missing. */
-    static Path archive(Path folder) {
+    Path archive(Path folder) {
         String recipe = resource(RECIPE);
         Path kept = cache().resolve("root-" + hash(recipe).substring(0, 16) + ".tar.zst");
         if (!Files.exists(kept)) {
@@ -34,7 +43,7 @@ final class RootFileSystem {
         return kept;
     }
 
-    private static void make(Path script, Path kept, Path folder) {
+    private void make(Path script, Path kept, Path folder) {
         Path building = folder.resolve("building");
         try {
             Files.createDirectories(building);
@@ -46,7 +55,8 @@ final class RootFileSystem {
                                     "sh",
                                     script.toString(),
                                     building.toString(),
-                                    kept.toString()),
+                                    kept.toString(),
+                                    suite),
                             "",
                             Map.of("DEBIAN_FRONTEND", "noninteractive"))
                     .orFail();
@@ -62,9 +72,9 @@ final class RootFileSystem {
         }
     }
 
-    private static Path cache() {
+    private Path cache() {
         String base = System.getenv().getOrDefault("XDG_CACHE_HOME", System.getProperty("user.home") + "/.cache");
-        return Path.of(base, "slipway", "hosts");
+        return Path.of(base, "slipway", "host-roots", suite);
     }
 
     /** Copies a program from this module's resources to {@code folder}. */

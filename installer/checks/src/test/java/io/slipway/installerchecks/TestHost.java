@@ -169,4 +169,17 @@ final class TestHost {
                 + " /usr/lib/*/faketime/libfaketime.so.1 " + seconds + " >/usr/local/bin/date"
                 + " && chmod 755 /usr/local/bin/date");
     }
+
+    /** From the next boot on, NetworkManager has its interface and writes {@code resolv.conf} with this server. */
+    void useNetworkManager(String nameServer) {
+        root("""
+            set -e
+            sed -i '$i umount /etc/resolv.conf; ip address flush dev eth0' /usr/local/sbin/boot-host
+            umask 077
+            nmcli --offline connection add type ethernet ifname eth0 con-name wired ipv6.method ignore ipv4.method manual \\
+              ipv4.addresses %s/24 ipv4.gateway "$(ip route | sed -n 's/^default via \\([^ ]*\\).*/\\1/p')" ipv4.dns %s \\
+              >/etc/NetworkManager/system-connections/wired.nmconnection
+            systemctl enable NetworkManager
+            """.formatted(address, nameServer));
+    }
 }
