@@ -86,7 +86,7 @@ class InstallHardenedHostsTest {
     }
 
     private void startApp(Workstation admin) {
-        admin.run("slipway node deactivate " + first.address());
+        admin.run("slipway node drain " + first.address());
         var created = admin.ofNewDeveloper("shop").door().ask("POST", "/v2/apps", APP);
         assertThat(created.statusCode()).as(created.body()).isEqualTo(201);
         await("the first row", () -> !second.root(ROWS).isBlank());

@@ -19,7 +19,7 @@ record NodeVolumes(String host, List<Volumes.Volume> recorded, List<HostVolume> 
     static final String REMEDY = """
         Move the data away, then run the command again:
           of an app or pod:        slipway volume move APP
-          of a replicated service: slipway node deactivate HOST, then slipway service SERVICE replace NODE
+          of a replicated service: slipway node drain HOST, then slipway service SERVICE replace NODE
           that nobody needs:       slipway volume remove ID
           of another framework or of the engine: with its own tools
         To give the data up, use --delete-volumes.""";
