@@ -13,40 +13,57 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
-  test:
+  # Changes count from the last commit that passed, so a failed long test stays due.
+  since:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
-    # .ci/run installs Debian's packages, and its tests create namespaces, control groups and Docker engines.
-    # /tmp is a volume because an engine cannot keep its layers on the container's own overlay.
-    container:
-      image: debian:12
-      options: --privileged --cgroupns=host --init --shm-size=1g --volume /tmp
+    permissions:
+      actions: read
+    outputs:
+      commit: ${{ github.event.pull_request.base.sha || steps.passed.outputs.commit }}
     steps:
-      - name: Install Git and a JDK
+      - id: passed
+        env:
+          GH_TOKEN: ${{ github.token }}
         run: |
-          apt-get update -qq
-          apt-get install -y -qq --no-install-recommends ca-certificates git openjdk-17-jdk-headless
-          git config --system --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/checkout@v4
+          commit=$(gh run list --repo "$GITHUB_REPOSITORY" --workflow ci.yml --branch main --event push \
+            --status success --limit 1 --json headSha --jq '.[].headSha')
+          echo "commit=$commit" >>"$GITHUB_OUTPUT"
+
+  test:
+    needs: since
+    uses: ./.github/workflows/debian.yml
+    with:
+      name: ci
+      command: .ci/run
+      minutes: 90
+      since: ${{ needs.since.outputs.commit }}
+
+  # README's test command, which includes the demo, with only a JDK and without root.
+  laptop:
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - {os: macos-15, java: 21}
+          - {os: macos-15, java: 25}
+          - {os: ubuntu-24.04-arm, java: 21}
+          - {os: ubuntu-24.04, java: 21}
+          - {os: ubuntu-24.04, java: 25}
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v7
         with:
-          fetch-depth: 0 # tests build earlier releases, and the number of commits chooses the long tests
+          fetch-depth: 0
           persist-credentials: false
-      - uses: actions/cache@v4
+      - uses: actions/setup-java@v5
         with:
-          path: |
-            /root/.m2/repository
-            /root/.cache/slipway
-          key: maven-${{ hashFiles('**/pom.xml') }}
-          restore-keys: maven-
-      - uses: mamba-org/setup-micromamba@v2 # .ci/run installs PySpark with it
-        with:
-          micromamba-binary-path: /usr/local/bin/micromamba
-          init-shell: none
-      - run: .ci/run
+          distribution: temurin
+          java-version: ${{ matrix.java }}
+          cache: maven
+      - run: env -u CI ./slipway test # tests that need root are skipped here
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
-          name: test-logs
-          path: |
-            target/tests/*.log
-            platform/**/failed-seeds.txt
+          name: logs-${{ matrix.os }}-${{ matrix.java }}
+          path: target/tests/*.log

@@ -33,7 +33,9 @@ import org.junit.jupiter.api.Timeout;
  * docs/cluster/failures.md}; the times in it are reported, not asserted.
  */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.DEBOOTSTRAP, Need.SSH})
-@LongTest(seconds = 1800)
+@LongTest(
+        seconds = 1800,
+        guards = {"installer", "replication", "membership", "master", "backups", "alerts"})
 @SystemTest(part = Part.INSTALLER, shares = "release-and-hosts")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

@@ -15,7 +15,9 @@ import org.junit.jupiter.api.Timeout;
 
 /** A team's developer runs three confined nodes of PostgreSQL on installed hosts. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.DEBOOTSTRAP, Need.SSH})
-@LongTest(seconds = 300)
+@LongTest(
+        seconds = 300,
+        guards = {"postgresql", "vips"})
 @SystemTest(part = Part.INSTALLER, shares = "release-and-hosts")
 class InstallPostgresTest {
     /** As in the package's page. */

@@ -25,7 +25,9 @@ import org.junit.jupiter.api.Timeout;
     Need.SHOP_IMAGES,
     Need.CURL
 })
-@LongTest(seconds = 360)
+@LongTest(
+        seconds = 360,
+        guards = {"shop", "compose"})
 @SystemTest(part = Part.INSTALLER, shares = "release-and-hosts")
 class InstallShopTest {
     private static final String HOSTS = "198.18.0.0/16";

@@ -16,7 +16,9 @@ import org.junit.jupiter.api.Timeout;
 
 /** Two teams on an installed cluster, with master and agent on one host. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.DEBOOTSTRAP, Need.SSH})
-@LongTest(seconds = 600)
+@LongTest(
+        seconds = 600,
+        guards = {"access", "agent"})
 @SystemTest(part = Part.INSTALLER, shares = "release-and-hosts")
 class InstallTeamsTest {
     private static final String PROGRAMS = "busybox-static haproxy nginx postgresql-15 docker-registry";

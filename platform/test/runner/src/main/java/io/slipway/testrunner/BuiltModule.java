@@ -6,6 +6,7 @@ import io.slipway.testing.SystemTest;
 import io.slipway.testrunner.TestClass.Trait;
 import java.io.File;
 import java.io.IOException;
+import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.platform.commons.annotation.Testable;
@@ -78,7 +80,7 @@ record BuiltModule(Path root, String name) {
 
     private TestClass describe(Class<?> type) {
         SystemTest system = type.getAnnotation(SystemTest.class);
-        int longSeconds = longSeconds(type);
+        int longSeconds = longTests(type).mapToInt(LongTest::seconds).sum();
         Set<Trait> traits = EnumSet.noneOf(Trait.class);
         if (type.isAnnotationPresent(LongTest.class)) {
             traits.add(Trait.ONLY_LONG);
@@ -96,24 +98,32 @@ record BuiltModule(Path root, String name) {
         }
         String group = system.shares().isEmpty() ? type.getSimpleName() : system.shares();
         return new TestClass(
-                name, type.getName(), system.part(), group, system.seconds(), longSeconds, methods(type), traits);
+                name,
+                type.getName(),
+                system.part(),
+                group,
+                system.seconds(),
+                longSeconds,
+                methods(type, Testable.class),
+                traits,
+                methods(type, LongTest.class),
+                longTests(type).flatMap(test -> Stream.of(test.guards())).collect(Collectors.toSet()));
     }
 
-    private static List<String> methods(Class<?> type) {
+    private static List<String> methods(Class<?> type, Class<? extends Annotation> marked) {
         if (type.isAnnotationPresent(TestMethodOrder.class)) {
             return List.of();
         }
-        return AnnotationSupport.findAnnotatedMethods(type, Testable.class, HierarchyTraversalMode.TOP_DOWN).stream()
+        return AnnotationSupport.findAnnotatedMethods(type, marked, HierarchyTraversalMode.TOP_DOWN).stream()
                 .map(Method::getName)
                 .distinct()
                 .sorted()
                 .toList();
     }
 
-    private static int longSeconds(Class<?> type) {
+    private static Stream<LongTest> longTests(Class<?> type) {
         return Stream.<AnnotatedElement>concat(Stream.of(type), Stream.of(type.getDeclaredMethods()))
                 .filter(element -> element.isAnnotationPresent(LongTest.class))
-                .mapToInt(element -> element.getAnnotation(LongTest.class).seconds())
-                .sum();
+                .map(element -> element.getAnnotation(LongTest.class));
     }
 }

@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Divides the long tests into shares, of which each run of CI takes one. */
+/** Divides the long tests into shares, of which {@code --long-share} runs one. */
 final class LongShares {
     /** The time for a share. A class that takes longer is a share by itself, or one per method if all are long. */
     static final int SECONDS = 420;
-    /** What takes longer does not fit into a run of CI. Only {@code --long} runs it. */
+    /** What takes longer is in no share. Only {@code --long} runs it. */
     static final int MAX_SECONDS = 600;
 
     private LongShares() {}
@@ -31,7 +31,7 @@ final class LongShares {
         return shares;
     }
 
-    private static boolean isDivided(TestClass test) {
+    static boolean isDivided(TestClass test) {
         return test.has(TestClass.Trait.ONLY_LONG)
                 && test.methods().size() > 1
                 && test.longSeconds() > SECONDS

@@ -41,7 +41,7 @@ record Summary(List<Result> results, boolean skipsFail) {
                     .collect(Collectors.joining(", ", "  in ", "")));
         });
         if (skipsFail && !skips.isEmpty()) {
-            lines.add("With CI=true, a skipped test fails the run. Install what it needs in .ci/run.");
+            lines.add("With CI=true, a skipped test fails the run. Install what it needs in .ci/install.");
         }
         for (Result failure : with(Outcome.FAILED)) {
             lines.add("FAILED " + failure.test());

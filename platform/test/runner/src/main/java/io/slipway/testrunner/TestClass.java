@@ -12,6 +12,8 @@ import java.util.Set;
  * @param seconds the estimated time without its long tests
  * @param longSeconds the estimated time of its long tests; 0 if it has none
  * @param methods the sorted names of a system test's methods; none if they build on each other
+ * @param longMethods those of {@code methods} that are marked as long
+ * @param guards what its long tests name as {@link io.slipway.testing.LongTest#guards}
  */
 record TestClass(
         String module,
@@ -21,7 +23,9 @@ record TestClass(
         int seconds,
         int longSeconds,
         List<String> methods,
-        Set<Trait> traits) {
+        Set<Trait> traits,
+        List<String> longMethods,
+        Set<String> guards) {
     enum Trait {
         JOURNEY,
         ONLY_LONG,
@@ -31,6 +35,25 @@ record TestClass(
     TestClass {
         methods = List.copyOf(methods);
         traits = Set.copyOf(traits);
+        longMethods = List.copyOf(longMethods);
+        guards = Set.copyOf(guards);
+    }
+
+    /** A class that guards nothing. */
+    TestClass(
+            String module,
+            String name,
+            Part part,
+            String group,
+            int seconds,
+            int longSeconds,
+            List<String> methods,
+            Set<Trait> traits) {
+        this(module, name, part, group, seconds, longSeconds, methods, traits, List.of(), Set.of());
+    }
+
+    TestClass inGroup(String other) {
+        return new TestClass(module, name, part, other, seconds, longSeconds, methods, traits, longMethods, guards);
     }
 
     String simpleName() {

@@ -31,7 +31,7 @@ public final class TestRun {
     private final InstantSource clock = InstantSource.system();
     private final List<String> properties;
     private final List<Result> results = new ArrayList<>();
-    private int finishedJobs;
+    private final List<Job> finished = new ArrayList<>();
 
     private TestRun(List<String> properties) {
         this.properties = properties;
@@ -41,18 +41,35 @@ public final class TestRun {
     public static void main(String[] arguments) throws IOException, InterruptedException, ExecutionException {
         TestRun run = new TestRun(List.of(arguments));
         try {
-            System.exit(run.run(run.select()) ? 0 : 1);
+            List<TestClass> classes = run.classes();
+            System.exit(run.run(select(classes), run.fill(classes)) ? 0 : 1);
         } catch (IllegalArgumentException e) {
             System.err.println("slipway test: " + e.getMessage());
             System.exit(2);
         }
     }
 
-    private List<Job> select() throws IOException {
+    private List<TestClass> classes() throws IOException {
         List<TestClass> classes = new ArrayList<>();
         for (String module : ChangedTests.modules(root)) {
             classes.addAll(new BuiltModule(root, module).testClasses());
         }
+        return classes;
+    }
+
+    private LongPlan fill(List<TestClass> classes) throws IOException {
+        if (option("until").isEmpty()) {
+            return LongPlan.NONE;
+        }
+        return new LongPlan(
+                classes.stream()
+                        .filter(test -> option("parts").contains(test.part().label()))
+                        .toList(),
+                Files.readAllLines(logs.resolve("changed.txt")),
+                Integer.getInteger("run.turn", 0));
+    }
+
+    private static List<Job> select(List<TestClass> classes) {
         Predicate<TestClass> filter = test -> true;
         if (Boolean.getBoolean("run.rest")) {
             filter = test -> test.runsPrograms() && !test.has(TestClass.Trait.JOURNEY);
@@ -90,17 +107,22 @@ public final class TestRun {
                 .toList();
     }
 
-    private boolean run(List<Job> jobs) throws IOException, InterruptedException, ExecutionException {
+    private boolean run(List<Job> jobs, LongPlan fill) throws IOException, InterruptedException, ExecutionException {
         int processors = Runtime.getRuntime().availableProcessors();
         int lanes = Integer.getInteger("run.jobs", Math.min(4, processors + 1));
         Files.createDirectories(logs);
         System.out.printf(
                 "Groups of tests: %d, up to %d at a time. Logs: %s%n", jobs.size(), lanes, root.relativize(logs));
-        for (JobQueue queue : JobQueue.inTurn(jobs, processors)) {
-            empty(queue, lanes, jobs.size());
+        Instant until = Instant.ofEpochSecond(Long.getLong("run.until", 0));
+        if (fill.size() > 0) {
+            System.out.printf("Then up to %d groups of long tests, until %s%n", fill.size(), until);
+        }
+        for (JobQueue queue : fill.queues(jobs, processors, () -> Duration.between(clock.instant(), until))) {
+            empty(queue, lanes, jobs.size() + fill.size());
         }
         Summary summary = new Summary(results, inCi);
         System.out.println();
+        fill.leftOut(finished).forEach(System.out::println);
         summary.lines().forEach(System.out::println);
         return summary.isGreen();
     }
@@ -130,10 +152,10 @@ public final class TestRun {
         long seconds = Duration.between(start, clock.instant()).toSeconds();
         synchronized (results) {
             results.addAll(own.results());
-            finishedJobs++;
+            finished.add(job);
             System.out.printf(
                     "[%2d/%d] %-10s %-38s %4d s  %s%s%n",
-                    finishedJobs,
+                    finished.size(),
                     total,
                     job.part().label(),
                     job.name(),

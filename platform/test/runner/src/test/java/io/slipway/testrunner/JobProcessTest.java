@@ -85,7 +85,7 @@ class JobProcessTest {
 
     static class Mixed {
         @Test
-        @LongTest(seconds = 1)
+        @LongTest(seconds = 1, guards = "runner")
         void fails() {
             throw new AssertionError("first line\nsecond line");
         }

@@ -104,10 +104,12 @@ class SelectionTest {
         List<TestClass> all = List.of(onlyLong("Load", 900), onlyLong("Other", 300));
         List<Job> jobs = new Selection(Set.of("services"), List.of(), test -> true, whole(all)).jobs(all);
 
-        assertThat(JobQueue.inTurn(jobs, 2))
+        assertThat(JobQueue.inTurn(jobs, 2, job -> true))
                 .map(SelectionTest::startedAtOnce)
-                .containsExactly(List.of("Load"), List.of("Other"));
-        assertThat(JobQueue.inTurn(jobs, 8)).map(SelectionTest::startedAtOnce).contains(List.of("Load", "Other"));
+                .containsExactly(List.of("Other"), List.of("Load"));
+        assertThat(JobQueue.inTurn(jobs, 8, job -> true))
+                .map(SelectionTest::startedAtOnce)
+                .contains(List.of("Load", "Other"));
     }
 
     private static List<String> startedAtOnce(JobQueue queue) {

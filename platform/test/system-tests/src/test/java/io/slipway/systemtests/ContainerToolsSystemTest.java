@@ -14,7 +14,9 @@ import org.testcontainers.containers.wait.strategy.Wait;
 
 /** Packages that run from images, and other programs that use the cluster or its engine. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES})
-@LongTest(seconds = 70)
+@LongTest(
+        seconds = 70,
+        guards = {"registry", "monitoring"})
 @SystemTest(shares = "containers")
 class ContainerToolsSystemTest extends ContainerApps {
     @Test

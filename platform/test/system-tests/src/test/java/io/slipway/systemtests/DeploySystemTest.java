@@ -229,7 +229,9 @@ class DeploySystemTest {
     }
 
     @Test
-    @LongTest(seconds = 45)
+    @LongTest(
+            seconds = 45,
+            guards = {"delivery", "jobs"})
     @Needs({Need.GIT, Need.CURL, Need.POSTGRESQL})
     void theSampleMigratesItsDatabaseWithFlyway(@TempDir Path own) throws IOException {
         try (Slipway cluster =

@@ -20,7 +20,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kafka acknowledges and keeps every record while its nodes are changed, with failures at each step. */
-@LongTest(seconds = 900)
+@LongTest(
+        seconds = 900,
+        guards = {"kafka", "services"})
 @SystemTest(part = Part.SERVICES)
 class KafkaLoadSystemTest {
     private static final String TOPIC = "orders";

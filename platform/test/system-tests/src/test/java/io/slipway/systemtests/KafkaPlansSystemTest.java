@@ -23,7 +23,9 @@ import org.junit.jupiter.api.io.TempDir;
  * A Kafka service that an earlier release has founded gets a dynamic quorum, is scaled in, and gets the features of the
  * present release, while a client {@link KafkaWriter writes}.
  */
-@LongTest(seconds = 900)
+@LongTest(
+        seconds = 900,
+        guards = {"kafka", "services"})
 @SystemTest(part = Part.SERVICES)
 class KafkaPlansSystemTest {
     /** Five before a release: then controllers also leave one after the other while a majority of others stays. */

@@ -35,7 +35,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Alerts, service discovery and the package, with Debian's Prometheus and Alertmanager. */
 @SystemTest
-@LongTest(seconds = 180)
+@LongTest(
+        seconds = 180,
+        guards = {"monitoring", "alerts", "problems"})
 @Needs({Need.PROMETHEUS, Need.ALERTMANAGER, Need.LOOPBACK_ADDRESSES})
 class MonitoringSystemTest {
     private static final Duration SOON = Duration.ofMinutes(3);

@@ -111,7 +111,7 @@ class PodmanSystemTest {
     }
 
     @Test
-    @LongTest(seconds = 30)
+    @LongTest(seconds = 30, guards = "agent")
     @Needs(Need.CURL)
     void containersFindEachOtherOnUp() throws IOException {
         try (Host laptop = new Host("laptop", folder)) {

@@ -25,7 +25,9 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(OrderAnnotation.class)
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.POSTGRESQL})
 @SystemTest(part = Part.SERVICES)
-@LongTest(seconds = 220)
+@LongTest(
+        seconds = 220,
+        guards = {"postgresql", "services"})
 class PostgresPlansSystemTest {
     private PostgresHosts hosts;
 

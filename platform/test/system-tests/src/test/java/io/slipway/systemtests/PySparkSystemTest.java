@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A real PySpark, which contains Apache's distribution, with the package of its release. */
 @SystemTest(part = Part.SERVICES)
-@LongTest(seconds = 150)
+@LongTest(seconds = 150, guards = "spark")
 @Needs(Need.PYSPARK)
 class PySparkSystemTest {
     private static final Duration LONG = Duration.ofMinutes(15);

@@ -152,7 +152,9 @@ class ReleaseSystemTest {
 
     /** Writes target/releases.md, the table of docs/ci/strategies.md. */
     @Test
-    @LongTest(seconds = 200)
+    @LongTest(
+            seconds = 200,
+            guards = {"scheduler", "routing", "edge", "probes"})
     void eachStrategyWithEachFault() throws IOException {
         List<String> rows = new ArrayList<>(List.of(
                 "| strategy | new version | requests | lost | errors of the app | detected after | result |",
@@ -211,7 +213,9 @@ class ReleaseSystemTest {
     }
 
     @Test
-    @LongTest(seconds = 200)
+    @LongTest(
+            seconds = 200,
+            guards = {"scheduler", "routing", "edge", "probes"})
     void scalingAndDrainingANodeLoseNothingAndAKilledTaskOnlyItsOpenRequests() {
         ConstantLoad load = new ConstantLoad(URLS);
         try (load) {
@@ -301,7 +305,9 @@ class ReleaseSystemTest {
     }
 
     @Test
-    @LongTest(seconds = 90)
+    @LongTest(
+            seconds = 90,
+            guards = {"scheduler", "routing", "edge", "probes"})
     void aPodIsReleasedInStepsRolledBackAndAutoscaled() throws IOException {
         Map<String, String> urls = startPod();
         assertThat(cli("deploy", "-f", pod("second"), "--dry-run"))

@@ -21,7 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Short names between two agents, each on its own host with an engine, nftables and the node's DNS. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES, Need.CURL})
-@LongTest(seconds = 40)
+@LongTest(
+        seconds = 40,
+        guards = {"dns", "vips", "topology"})
 @SystemTest
 class ShortNamesSystemTest {
     private static final String IMAGE = "'docker':{'image':'test-web'}";

@@ -79,7 +79,7 @@ class SsoSystemTest {
     }
 
     @Test
-    @LongTest(seconds = 40)
+    @LongTest(seconds = 40, guards = "access")
     void aLoginOutlivesTheLeaderAndMastersStartWhileAProviderWithAPrivateCaHangs() throws Exception {
         Path first = Files.writeString(folder.resolve("admin"), "admin:" + TlsCluster.ADMIN_HASH);
         try (Glewlwyd provider = new Glewlwyd(folder.resolve("provider"), true);

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** What a test may need beyond a JDK and a POSIX system. {@code .ci/run} provides all of them. */
+/** What a test may need beyond a JDK and a POSIX system. {@code .ci/install} provides all of them. */
 public enum Need {
     LINUX("Linux", "[ \"$(uname)\" = Linux ]"),
     LOOPBACK_ADDRESSES(

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Operations on real Cassandra nodes, and restorations into another number of nodes. */
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
-@LongTest(seconds = 300)
+@LongTest(seconds = 300, guards = "cassandra")
 @SystemTest(part = Part.SERVICES)
 class CassandraOperationsSystemTest {
     @TempDir

@@ -199,7 +199,7 @@ class CassandraSystemTest {
     }
 
     @Test
-    @LongTest(seconds = 300)
+    @LongTest(seconds = 300, guards = "cassandra")
     void threeNodesOnTwoHostsSurviveReplacementAndScaleIn() throws Exception {
         try (Cluster cluster = new Cluster(folder)) {
             List<PackagedNode> nodes =

@@ -176,7 +176,7 @@ class KafkaSystemTest {
     }
 
     @Test
-    @LongTest(seconds = 150)
+    @LongTest(seconds = 150, guards = "kafka")
     void threeNodesSurviveTheLossOfTheirLeaderAndOfItsData() throws Exception {
         try (Cluster cluster = new Cluster(folder)) {
             List<PackagedNode> nodes = cluster.install("kafka", "{'node':{'count':3," + SMALL + "}}");

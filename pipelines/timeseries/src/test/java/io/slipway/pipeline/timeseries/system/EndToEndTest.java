@@ -86,7 +86,7 @@ class EndToEndTest {
     }
 
     @Test
-    @LongTest(seconds = 20)
+    @LongTest(seconds = 20, guards = "timeseries")
     void twoSinksShareThePartitionsAndOneContinuesAlone(Servers servers) throws IOException {
         List<String> lines = new CrimeGenerator(new CrimeGenerator.Plan(20_000, 4, DAY, 100, 0)).lines();
         Path file = Files.write(folder.resolve("crimes.csv"), lines);
@@ -119,7 +119,7 @@ class EndToEndTest {
     }
 
     @Test
-    @LongTest(seconds = 20)
+    @LongTest(seconds = 20, guards = "timeseries")
     void readsGithubEvents(Servers servers) throws IOException {
         var events = new StringBuilder();
         for (int i = 0; i < 40; i++) {

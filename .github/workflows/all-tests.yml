@@ -1,0 +1,37 @@
+name: All tests
+
+# A release needs one complete run at its commit.
+on:
+  schedule:
+    - cron: "17 1 * * *"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  long:
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [unit, simulation, system, services, jenkins, installer]
+        java: [17, 25]
+    uses: ./.github/workflows/debian.yml
+    with:
+      name: ${{ matrix.part }}-${{ matrix.java }}
+      command: .ci/install && ./slipway test --long --only ${{ matrix.part }}
+      minutes: 350
+      java: ${{ matrix.java }}
+
+  coverage:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - run: env -u CI ./slipway test --only unit,simulation --coverage
+      - uses: actions/upload-artifact@v7
+        with:
+          name: coverage
+          path: target/coverage/html
