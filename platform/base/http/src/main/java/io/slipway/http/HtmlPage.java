@@ -41,12 +41,17 @@ public final class HtmlPage {
      * @throws IllegalStateException if there is no such resource
      */
     public static HtmlPage load(Class<?> owner, String name) {
+        return load(owner, name, "'self'");
+    }
+
+    /** @param reaches where its scripts may send requests, as {@code connect-src} of its policy */
+    public static HtmlPage load(Class<?> owner, String name, String reaches) {
         String html = read(owner, name)
                 .replace("{{style}}", theme() + read(HtmlPage.class, "page.css").strip())
                 .replace("{{script}}", read(HtmlPage.class, "page.js").strip());
         return new HtmlPage(
                 html,
-                "default-src 'none'; connect-src 'self'; img-src 'self'; form-action 'self'; base-uri 'none';"
+                "default-src 'none'; connect-src " + reaches + "; img-src 'self'; form-action 'self'; base-uri 'none';"
                         + " frame-ancestors 'none'; style-src" + hashes(html, "style") + "; script-src"
                         + hashes(html, "script"));
     }

@@ -83,7 +83,8 @@ public final class SiteGuard implements HttpHandler {
                 || (ClusterDomains.contain(host) && !plainBrowser);
     }
 
-    private static boolean followsLink(HttpRequest request) {
+    /** Whether a browser wants the response as the page of a tab. */
+    public static boolean followsLink(HttpRequest request) {
         Headers headers = request.headers();
         Optional<String> mode = headers.first("Sec-Fetch-Mode");
         boolean page = mode.isEmpty()

@@ -30,6 +30,17 @@ public final class MasterKeys {
             .or("")
             .list();
 
+    /** The default of {@link #PAGE_PORT}. */
+    public static final int FIRST_PAGE_PORT = 7200;
+
+    public static final Setting<Integer> PAGE_PORT = Setting.number(
+                    "page-port",
+                    1024,
+                    65_000,
+                    "First of the ports at which browsers get the pages of teams, one for each team;"
+                            + " see docs/network/service-names.md.")
+            .or(String.valueOf(FIRST_PAGE_PORT));
+
     public static final Setting<Optional<Path>> TLS_CERTIFICATE = CommonKeys.file(
             "tls-certificate",
             "a file with certificates in PEM, the server's first",
@@ -205,6 +216,7 @@ public final class MasterKeys {
             PLACEMENT,
             PROMETHEUS_URL,
             EXTRA_PORTS,
+            PAGE_PORT,
             HISTORY,
             DnsKeys.ON,
             DnsKeys.PORT,

@@ -205,6 +205,15 @@ public final class Auth implements AutoCloseable {
                 .collect(Collectors.toSet());
     }
 
+    /** Whether a person is a developer of this app by a path other than the root. */
+    public boolean hasDeveloper(PathId app) {
+        return directory.accounts().users().stream()
+                .filter(user -> !user.isService())
+                .flatMap(user -> user.grants().stream())
+                .anyMatch(grant ->
+                        grant.role() == Role.DEVELOPER && !grant.path().isRoot() && app.isWithin(grant.path()));
+    }
+
     /** Authorizes requests to the services of apps. */
     public Visitors visitors() {
         return new Visitors(callers, config.on(), metrics, config.awaited());

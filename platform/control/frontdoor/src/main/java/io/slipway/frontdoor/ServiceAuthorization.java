@@ -11,16 +11,20 @@ import java.util.function.Function;
  * Connects access control with the routing of services: who may use a service behind the front door.
  *
  * @param visitors decides
+ * @param pages decides at which port
  * @param secrets finds the value of a secret
  */
-public record ServiceAuthorization(Visitors visitors, Function<String, Optional<String>> secrets)
+public record ServiceAuthorization(Visitors visitors, TeamPages pages, Function<String, Optional<String>> secrets)
         implements ServiceAccess {
     @Override
     public Decision check(HttpRequest request, PathId app, boolean ownLogin) {
         Visitors.Decision decision = visitors.judge(request, app, ownLogin);
-        return decision instanceof Visitors.Admitted admitted
-                ? new Decision.Allowed(admitted.fields())
-                : new Decision.Denied(((Visitors.Refused) decision).answer());
+        return pages.check(
+                request,
+                app,
+                decision instanceof Visitors.Admitted admitted
+                        ? new Decision.Allowed(admitted.fields())
+                        : new Decision.Denied(((Visitors.Refused) decision).answer()));
     }
 
     @Override

@@ -147,6 +147,10 @@ final class RouteTable implements EndpointFeed.Listener {
         }
     }
 
+    List<PathId> apps() {
+        return services.values().stream().map(service -> service.app.app().id()).toList();
+    }
+
     boolean isEmpty() {
         return services.isEmpty();
     }

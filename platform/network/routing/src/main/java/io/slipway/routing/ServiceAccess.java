@@ -10,8 +10,17 @@ import java.util.Optional;
 public interface ServiceAccess {
     /** Whether a request may go to a service. */
     sealed interface Decision {
-        /** It may; the service gets these header fields. */
-        record Allowed(Headers fields) implements Decision {}
+        /**
+         * It may.
+         *
+         * @param fields what the service gets
+         * @param added to its response
+         */
+        record Allowed(Headers fields, Headers added) implements Decision {
+            public Allowed(Headers fields) {
+                this(fields, Headers.NONE);
+            }
+        }
 
         /** It may not. */
         record Denied(HttpResponse response) implements Decision {}

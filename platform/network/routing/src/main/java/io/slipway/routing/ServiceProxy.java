@@ -56,6 +56,11 @@ public final class ServiceProxy implements HttpHandler {
         return new TrafficReporter.Source(id, host, ProxyKind.FRONT_DOOR, () -> !routes.isEmpty(), routes::traffic);
     }
 
+    /** The apps that have a service name. */
+    public List<PathId> apps() {
+        return routes.apps();
+    }
+
     /** Whether a decoded path is one of a service, so that its request goes on with its body. */
     public static boolean serves(String path) {
         return path.startsWith(PREFIX + "/") && OWN.stream().noneMatch(own -> (path + "/").startsWith(own + "/"));
@@ -95,7 +100,7 @@ public final class ServiceProxy implements HttpHandler {
             return HttpResponse.message(
                     503, "no instance of the service '" + route.labels().name() + "' is ready now");
         }
-        return relay(request, service, route, ((ServiceAccess.Decision.Allowed) decision).fields());
+        return relay(request, service, route, (ServiceAccess.Decision.Allowed) decision);
     }
 
     private static boolean reads(HttpRequest request) {
@@ -112,14 +117,15 @@ public final class ServiceProxy implements HttpHandler {
                                 : ". Requests of browsers that change something must come from a page of this site"));
     }
 
-    private HttpResponse relay(HttpRequest request, RouteTable.Service service, Route route, Headers allowed) {
+    private HttpResponse relay(
+            HttpRequest request, RouteTable.Service service, Route route, ServiceAccess.Decision.Allowed allowed) {
         ProxyHeaders headers =
                 new ProxyHeaders(route, request.headers().first("Host").orElse(""));
         return new HttpResponse.Relay(
-                Headers.NONE,
+                allowed.added(),
                 service.balancer().choose(route.backends(), route.labels().sticky() ? client(request) : null),
                 route.labels().stripped() ? route.segments() : 0,
-                vouched(route, headers.toService(request, allowed, secure)),
+                vouched(route, headers.toService(request, allowed.fields(), secure)),
                 (name, value) ->
                         access.setsSessionCookie(name, value) ? Optional.empty() : headers.toClient(name, value));
     }

@@ -9,6 +9,7 @@ import io.slipway.artifacts.cache.CacheLimits;
 import io.slipway.dns.server.DnsServer;
 import io.slipway.frontdoor.AgentRoutes;
 import io.slipway.frontdoor.FrontDoor;
+import io.slipway.frontdoor.PagePorts;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.jetty.HttpServer;
 import io.slipway.master.MasterConfig;
@@ -134,7 +135,8 @@ public final class LocalCluster implements Node {
                         PrometheusClient.of(settings.prometheusUrl()),
                         MasterKeys.HISTORY_MEGABYTES,
                         Optional.of(DnsSettings.ofUp(settings.host())),
-                        VipSettings.UP),
+                        VipSettings.UP,
+                        new PagePorts(server, MasterKeys.FIRST_PAGE_PORT)),
                 home,
                 onFailure);
         LocalUpgrade.complete(controlPlane.log(), settings.home());

@@ -1,5 +1,6 @@
 package io.slipway.node.master;
 
+import io.slipway.access.enforcement.PageOrigin;
 import io.slipway.access.enforcement.PolicyApi;
 import io.slipway.access.http.AuthApi;
 import io.slipway.access.secrets.Secrets;
@@ -20,6 +21,7 @@ import io.slipway.frontdoor.IndexPage;
 import io.slipway.frontdoor.PrefixRouter;
 import io.slipway.frontdoor.ServiceAuthorization;
 import io.slipway.frontdoor.TaskSecrets;
+import io.slipway.frontdoor.TeamPages;
 import io.slipway.history.History;
 import io.slipway.history.HistoryApi;
 import io.slipway.http.FeedFollower;
@@ -81,6 +83,7 @@ import io.slipway.topology.names.NodeDns;
 import io.slipway.topology.vips.ClusterVips;
 import io.slipway.ui.UiPages;
 import io.slipway.vips.VipsApi;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -284,14 +287,26 @@ public final class Components {
         return Started.serving(new AutoscaleApi(autoscaler)).withHealth(autoscaler::health);
     }
 
+    static TeamPages teamPages(Foundation base, SharedComponents shared) {
+        return new TeamPages(
+                base.config().pagePorts(),
+                app -> shared.auth().isOn()
+                        ? shared.enforcement().pageOrigin(app, shared.auth()::hasDeveloper)
+                        : new PageOrigin.Cluster());
+    }
+
     private static Started serviceProxy(Wiring.Context context) {
         Foundation base = context.base();
         SharedComponents shared = context.shared();
+        TeamPages pages = teamPages(base, shared);
         ServiceProxy proxy = new ServiceProxy(
                 shared.scheduler().endpoints(),
-                new ServiceAuthorization(shared.auth().visitors(), shared.secrets()::find),
+                new ServiceAuthorization(shared.auth().visitors(), pages, shared.secrets()::find),
                 base.process().clock(),
                 base.config().tls().isPresent());
+        if (shared.auth().isOn()) {
+            base.process().loop("pages").every(Duration.ofSeconds(2), () -> pages.serve(proxy.apps()));
+        }
         FeedFollower reporter = TrafficReporter.start(
                 proxy.source(base.process().ids().hex(8), base.config().master().hostname()),
                 () -> List.of(context::leader));

@@ -9,6 +9,7 @@ import io.slipway.endpoints.Prometheus;
 import io.slipway.events.EventFile;
 import io.slipway.frontdoor.AgentRoutes;
 import io.slipway.frontdoor.FrontDoor;
+import io.slipway.frontdoor.PagePorts;
 import io.slipway.http.AuthorizedTransport;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpHandler;
@@ -92,7 +93,8 @@ public final class ControlPlane {
             Prometheus prometheus,
             int historyMegabytes,
             Optional<DnsConfig> dns,
-            VipSettings vips) {
+            VipSettings vips,
+            PagePorts pagePorts) {
         SchedulerConfig scheduler() {
             return SchedulerConfig.of(master.hostname(), this::publicUrl)
                     .withPlacement(placement)
@@ -182,7 +184,8 @@ public final class ControlPlane {
                 : Optional.empty();
         ServicePaths paths = new ServicePaths(scheduler().endpoints());
         door.open(
-                paths.inFrontOf(ofThisCluster(auth().gate(namingMasters(forwarder)))),
+                paths.inFrontOf(Components.teamPages(base, shared)
+                        .inFrontOf(Components.PATHS, ofThisCluster(auth().gate(namingMasters(forwarder))))),
                 revocation,
                 path -> paths.find(path).isPresent());
     }

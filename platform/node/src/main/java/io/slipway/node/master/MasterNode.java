@@ -4,6 +4,7 @@ import io.slipway.admission.CertificateHealth;
 import io.slipway.admission.JoinApi;
 import io.slipway.admission.MasterCertificate;
 import io.slipway.frontdoor.FrontDoor;
+import io.slipway.frontdoor.PagePorts;
 import io.slipway.frontdoor.RemoteAgents;
 import io.slipway.http.Peer;
 import io.slipway.http.jetty.HttpServer;
@@ -94,7 +95,8 @@ public final class MasterNode implements Node {
                         PrometheusClient.of(settings.prometheusUrl()),
                         settings.values().get(MasterKeys.HISTORY),
                         DnsSettings.of(settings.values(), listen),
-                        VipSettings.ofMaster(settings.values(), listen)),
+                        VipSettings.ofMaster(settings.values(), listen),
+                        new PagePorts(server, settings.values().get(MasterKeys.PAGE_PORT))),
                 home,
                 reason -> onFailure.accept(Daemon.Failure.broken(reason)));
         controlPlane.open(

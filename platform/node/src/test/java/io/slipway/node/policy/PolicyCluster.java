@@ -7,12 +7,14 @@ import io.slipway.cli.Cli;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.terminal.Terminal;
 import io.slipway.frontdoor.FrontDoor;
+import io.slipway.frontdoor.PagePorts;
 import io.slipway.http.AuthorizedTransport;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.HttpTransport;
 import io.slipway.http.NetworkTransport;
+import io.slipway.http.jetty.HttpServer;
 import io.slipway.json.Json;
 import io.slipway.master.MasterConfig;
 import io.slipway.mesosapi.TaskInfo;
@@ -69,8 +71,9 @@ final class PolicyCluster implements Node {
         this.folder = folder;
         Home home = process.closers().add("home", Home.open(folder.resolve("home")));
         FrontDoor door = new FrontDoor();
-        int port = process.listen(door.port(HOST, 0, Set.of(), Optional.empty()), OverloadLimits.DEFAULT, door)
-                .port();
+        HttpServer server =
+                process.listen(door.port(HOST, 0, Set.of(), Optional.empty()), OverloadLimits.DEFAULT, door);
+        int port = server.port();
         url = ProcessContext.url(HOST, port);
         ControlPlane.Config config = new ControlPlane.Config(
                 MasterConfig.of("test", HOST, port, Distribution.VERSION),
@@ -86,7 +89,8 @@ final class PolicyCluster implements Node {
                 PrometheusClient.of(Optional.empty()),
                 MasterKeys.HISTORY_MEGABYTES,
                 Optional.empty(),
-                VipSettings.UP);
+                VipSettings.UP,
+                new PagePorts(server, MasterKeys.FIRST_PAGE_PORT));
         ControlPlane master = ControlPlane.start(process, config, home, failure -> {});
         HttpHandler exec = request -> CompletableFuture.completedFuture(HttpResponse.json(201, "{\"exitCode\":0}"));
         master.open(door, id -> CompletableFuture.completedFuture(Optional.of(exec)));

@@ -174,7 +174,7 @@ class PolicyTableTest {
         assertThat(ROWS)
                 .extracting(Row::name)
                 .hasSameElementsAs(Stream.of(Power.values())
-                        .filter(power -> power != Power.UNCONFINED)
+                        .filter(power -> power != Power.UNCONFINED && power != Power.CLUSTER_ORIGIN)
                         .map(Power::word)
                         .toList());
     }

@@ -1,5 +1,7 @@
 package io.slipway.systemtests;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.slipway.testing.Await;
@@ -16,10 +18,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * A {@code slipway up} process with its own home and a free port, used as a user does. Closing it stops the tasks too.
@@ -36,6 +40,7 @@ final class Slipway implements AutoCloseable {
     private Process process;
     private String url;
     private String token = "";
+    private Map<String, String> login = Map.of();
     private String port;
     private List<String> fields = List.of();
 
@@ -49,6 +54,44 @@ final class Slipway implements AutoCloseable {
         Slipway slipway = new Slipway(home, withOwnPorts(List.of(options)));
         slipway.start();
         return slipway;
+    }
+
+    /**
+     * Starts a cluster as users have it: with logins, and the team {@code shop} with a quota. Requests and commands are
+     * the admin's. Use this one unless a test is about clusters without logins, or has clients that cannot log in.
+     */
+    static Slipway withTeam(Path home, String... options) {
+        assertThat(home.getParent().toFile().setExecutable(true, false))
+                .as("the team's user can reach its sandboxes")
+                .isTrue();
+        Slipway slipway =
+                up(home, Stream.concat(Stream.of("--auth"), Stream.of(options)).toArray(String[]::new));
+        slipway.login = Map.of("SLIPWAY_TOKEN", slipway.logIn("admin", AuthSystemTest.passwordIn(slipway)));
+        slipway.put("/slipway/v1/teams/shop", "{'limits':{'cpus':64,'mem':65536}}");
+        return slipway;
+    }
+
+    /** A client for a new developer of a path. Do not close it. */
+    Slipway developer(String name, String path) {
+        String password = "a long password of " + name;
+        put("/acs/api/v1/users/" + name, "{'password':'" + password + "'}");
+        put("/acs/api/v1/users/" + name + "/grants", "{'role':'developer','path':'" + path + "'}");
+        Slipway client = at(url);
+        client.login = Map.of("SLIPWAY_TOKEN", client.logIn(name, password));
+        return client;
+    }
+
+    /** Sends JSON that is written with single quotes; it must be accepted. */
+    void put(String path, String json) {
+        HttpResponse<String> answer = send("PUT", path, json.replace('\'', '"'));
+        assertThat(answer.statusCode()).as(answer.body()).isBetween(200, 204);
+    }
+
+    /** The variables with which commands reach this cluster. */
+    Map<String, String> environment() {
+        Map<String, String> all = new HashMap<>(login);
+        all.put("SLIPWAY_URL", url);
+        return all;
     }
 
     /** Several agents keep their default ports, because {@code --resources} would give all of them the same. */
@@ -168,7 +211,7 @@ final class Slipway implements AutoCloseable {
 
     /** Runs a client command that can take longer. */
     Outcome cli(Duration limit, String... arguments) {
-        return run(Map.of("SLIPWAY_URL", url), limit, arguments);
+        return run(environment(), limit, arguments);
     }
 
     String url() {

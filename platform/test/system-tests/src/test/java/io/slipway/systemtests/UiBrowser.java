@@ -23,6 +23,9 @@ import java.util.stream.Stream;
 final class UiBrowser implements AutoCloseable {
     static final String TIME_ZONE = "Asia/Tokyo";
 
+    /** A name of this machine to which Chromium sends no fetch metadata, as to a remote host without TLS. */
+    static final String PLAIN_HOST = "cluster.test";
+
     private static final double LIMIT_MS = Double.parseDouble(System.getProperty("slipway.ui.wait", "90000"));
     private static final Path PICTURES = Path.of("target/ui");
 
@@ -41,7 +44,10 @@ final class UiBrowser implements AutoCloseable {
                 .chromium()
                 .launch(new BrowserType.LaunchOptions()
                         .setExecutablePath(chromium())
-                        .setArgs(List.of("--no-proxy-server", "--disable-gpu")));
+                        .setArgs(List.of(
+                                "--no-proxy-server",
+                                "--disable-gpu",
+                                "--host-resolver-rules=MAP " + PLAIN_HOST + " 127.0.0.1")));
         PlaywrightAssertions.setDefaultAssertionTimeout(LIMIT_MS);
         forget();
     }

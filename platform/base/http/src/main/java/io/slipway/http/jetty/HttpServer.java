@@ -4,6 +4,7 @@ import io.slipway.http.HeadAsGet;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.MemoryGate;
 import io.slipway.http.SafeHandler;
+import io.slipway.http.SidePort;
 import io.slipway.http.SiteGuard;
 import io.slipway.http.TemporaryErrorPages;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.util.function.UnaryOperator;
 import org.eclipse.jetty.http.UriCompliance;
 import org.eclipse.jetty.http.UriCompliance.Violation;
 import org.eclipse.jetty.server.ConnectionFactory;
+import org.eclipse.jetty.server.Connector;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.Server;
@@ -97,7 +99,7 @@ public final class HttpServer implements AutoCloseable {
         server.setStopTimeout(config.stopTimeout().toMillis());
         server.setErrorHandler(new JsonErrors());
 
-        ServerConnector connector = connector(server, config, config.port(), SELECTORS);
+        ServerConnector connector = connector(server, config, config.port(), 1, SELECTORS);
         server.addConnector(connector);
 
         long heap = Runtime.getRuntime().maxMemory();
@@ -122,7 +124,38 @@ public final class HttpServer implements AutoCloseable {
      * @throws HttpServerException if it is not available
      */
     public int alsoListen(int port) {
-        ServerConnector further = connector(server, config, port, 1);
+        return add(connector(server, config, port, 1, 1));
+    }
+
+    /**
+     * As {@link #alsoListen}, until {@link #closeSidePort}. Requests at this port have a {@link SidePort} attached.
+     *
+     * @throws HttpServerException if it is not available
+     */
+    public synchronized int openSidePort(int port, SidePort mark) {
+        ServerConnector side = connector(server, config, port, 0, 1);
+        side.addBean(mark);
+        int opened = add(side);
+        addThreads(1); // its selector keeps one
+        return opened;
+    }
+
+    /** Ends its connections too. */
+    public synchronized void closeSidePort(SidePort mark) {
+        for (Connector side : server.getConnectors()) {
+            if (mark.equals(side.getBean(SidePort.class))) {
+                server.removeConnector(side);
+                addThreads(-1);
+            }
+        }
+    }
+
+    private void addThreads(int count) {
+        QueuedThreadPool threads = (QueuedThreadPool) server.getThreadPool();
+        threads.setMaxThreads(threads.getMaxThreads() + count);
+    }
+
+    private int add(ServerConnector further) {
         try {
             further.open();
             server.addConnector(further);
@@ -136,12 +169,13 @@ public final class HttpServer implements AutoCloseable {
         return further.getLocalPort();
     }
 
-    private static ServerConnector connector(Server server, HttpServerConfig config, int port, int selectors) {
+    private static ServerConnector connector(
+            Server server, HttpServerConfig config, int port, int acceptors, int selectors) {
         HttpConfiguration http = new HttpConfiguration();
         http.setSendServerVersion(false);
         http.setRequestHeaderSize(REQUEST_HEADER_MAX_BYTES);
         http.setUriCompliance(PATHS);
-        ServerConnector connector = new ServerConnector(server, 1, selectors, connections(config, http));
+        ServerConnector connector = new ServerConnector(server, acceptors, selectors, connections(config, http));
         connector.setHost(config.host());
         connector.setPort(port);
         connector.setAcceptQueueSize(BACKLOG);

@@ -6,6 +6,7 @@ import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.Overload;
 import io.slipway.http.Query;
+import io.slipway.http.SidePort;
 import io.slipway.http.StreamQueue;
 import io.slipway.http.tls.Revocation;
 import io.slipway.http.tls.ServerTls;
@@ -179,7 +180,7 @@ final class RequestHandler extends Handler.Abstract {
             throw new IllegalArgumentException("the path has '..' after decoding: " + uri.getPath());
         }
         String query = withQuery ? uri.getQuery() : null;
-        return new HttpRequest(
+        HttpRequest converted = new HttpRequest(
                 request.getMethod(),
                 path == null || !path.startsWith("/") ? "/" : path,
                 query == null ? Query.NONE : Query.parse(query),
@@ -190,6 +191,8 @@ final class RequestHandler extends Handler.Abstract {
                 body,
                 Request.getRemoteAddr(request),
                 TlsConnections.peer(request));
+        SidePort side = request.getConnectionMetaData().getConnector().getBean(SidePort.class);
+        return side == null ? converted : converted.with(SidePort.class, side);
     }
 
     private HttpResponse tooLong() {

@@ -27,6 +27,8 @@ export async function exchange(method, path, { body, raw, headers, signal } = {}
     response = await fetch(path, {
       method,
       signal,
+      // A team's service could otherwise send this request, with the user's login, on to the API.
+      redirect: path.startsWith('/service/') ? 'error' : 'follow',
       body: raw ?? (body === undefined ? undefined : JSON.stringify(body)),
       headers: {
         Accept: 'application/json',

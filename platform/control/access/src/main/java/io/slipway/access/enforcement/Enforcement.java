@@ -7,6 +7,8 @@ import io.slipway.access.policy.Policies;
 import io.slipway.access.policy.Policy;
 import io.slipway.access.policy.PolicyState;
 import io.slipway.access.teams.Teams;
+import io.slipway.access.teams.TeamsView;
+import io.slipway.access.teams.UnixUser;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
@@ -20,6 +22,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -62,6 +65,23 @@ public final class Enforcement {
 
     Judge judge() {
         return new Judge(policies.state(), teams.view());
+    }
+
+    /**
+     * Where browsers may run the pages of an app. Followers know it too.
+     *
+     * @param developed whether a person is a developer of an app
+     */
+    public PageOrigin pageOrigin(PathId app, Predicate<PathId> developed) {
+        Judge judge = judge();
+        if (!judge.policies().enforces() || !judge.separatesPages(app, developed)) {
+            return new PageOrigin.Cluster();
+        }
+        return judge.teams()
+                .unixUser(app)
+                .<PageOrigin>map(
+                        user -> new PageOrigin.Own("/" + TeamsView.topLevel(app), user.uid() - UnixUser.FIRST_UID))
+                .orElseGet(PageOrigin.None::new);
     }
 
     /** Adds the check of policies to the requests that have passed the gate. */

@@ -8,6 +8,7 @@ import io.slipway.access.teams.TeamsView;
 import io.slipway.marathonapi.PathId;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** The one check of workloads against policies. It says what holds while they are enforced. Pure. */
 record Judge(PolicyState policies, TeamsView teams) {
@@ -47,6 +48,18 @@ record Judge(PolicyState policies, TeamsView teams) {
     /** Whether it runs as the user of its path. */
     boolean isolates(Workload workload) {
         return standing(workload.path(), workload.origin()) != Standing.FREE;
+    }
+
+    /**
+     * Whether the web pages of an app must be kept from the origin of the API.
+     *
+     * @param developed whether a developer can give it content, such as a driver to an admin's Spark
+     */
+    boolean separatesPages(PathId app, Predicate<PathId> developed) {
+        if (policies.allows(app, Permit.of(Power.CLUSTER_ORIGIN)) || policies.allows(app, UNCONFINED)) {
+            return false;
+        }
+        return confines(app) || (teams.unixUser(app).isPresent() && developed.test(app));
     }
 
     /** What a workload asks for and may not have. */

@@ -20,16 +20,15 @@ final class Cookies {
         return value(headers, NAME);
     }
 
+    /** The last one counts. A page at another port can add one with a longer path, which browsers send first. */
     static Optional<String> value(Headers headers, String name) {
-        for (String field : headers.all("Cookie")) {
-            for (String pair : field.split(";")) {
-                String text = pair.strip();
-                if (text.startsWith(name + "=")) {
-                    return Optional.of(text.substring(name.length() + 1)).filter(value -> !value.isEmpty());
-                }
-            }
-        }
-        return Optional.empty();
+        return headers.all("Cookie").stream()
+                .flatMap(field -> Arrays.stream(field.split(";")))
+                .map(String::strip)
+                .filter(pair -> pair.startsWith(name + "="))
+                .reduce((earlier, later) -> later)
+                .map(pair -> pair.substring(name.length() + 1))
+                .filter(value -> !value.isEmpty());
     }
 
     /** A {@code Cookie} field without the token; empty if it has no other cookies. */

@@ -1,5 +1,6 @@
 package io.slipway.access.policy;
 
+import io.slipway.runtime.format.Since;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,7 +24,9 @@ public enum Power {
     REGISTRY("registry.example.com/shop", "an image from"),
     UNLIMITED("mem", "to use far more than its booked"),
     PRIORITY("500", "the priority"),
-    NO_PRIORITY("", "to run without a priority");
+    NO_PRIORITY("", "to run without a priority"),
+    @Since(level = 3, feature = "the power cluster-origin")
+    CLUSTER_ORIGIN("", "to show pages at the address of the cluster's API");
 
     private final String example;
     private final String wish;
