@@ -1,5 +1,6 @@
 package io.slipway.universe.cassandra;
 
+import io.slipway.runtime.text.S3Region;
 import io.slipway.universe.cassandra.backup.BackupStore;
 import io.slipway.universe.cassandra.backup.FolderStore;
 import io.slipway.universe.cassandra.backup.StoreException;
@@ -18,10 +19,11 @@ record BackupSettings(Map<String, String> environment) implements Supplier<Backu
         TaskSettings task = new TaskSettings(environment);
         String location = task.text("CASSANDRA_BACKUP_LOCATION", "");
         if (S3Settings.isS3(location)) {
+            String endpoint = task.text("CASSANDRA_BACKUP_ENDPOINT", "");
             return new S3Store(S3Settings.of(
                     location,
-                    task.text("CASSANDRA_BACKUP_ENDPOINT", ""),
-                    task.text("CASSANDRA_BACKUP_REGION", "us-east-1"),
+                    endpoint,
+                    S3Region.of(endpoint, task.text("CASSANDRA_BACKUP_REGION", "")),
                     task.text("CASSANDRA_BACKUP_CREDENTIALS", "")));
         }
         if (!location.startsWith("/")) {

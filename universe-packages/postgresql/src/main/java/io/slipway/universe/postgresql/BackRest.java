@@ -1,6 +1,7 @@
 package io.slipway.universe.postgresql;
 
 import io.slipway.client.json.Json;
+import io.slipway.runtime.text.S3Region;
 import io.slipway.universe.discovery.TaskSettings;
 import java.io.IOException;
 import java.net.URI;
@@ -52,7 +53,8 @@ final class BackRest {
             options.put("REPO1_S3_KEY", key[0]);
             options.put(SECRET_KEY, key[1]);
         }
-        String region = task.text("POSTGRESQL_BACKUP_REGION", "us-east-1");
+        String region =
+                S3Region.of(task.text("POSTGRESQL_BACKUP_ENDPOINT", ""), task.text("POSTGRESQL_BACKUP_REGION", ""));
         URI endpoint = URI.create(task.text("POSTGRESQL_BACKUP_ENDPOINT", "https://s3." + region + ".amazonaws.com"));
         options.put("REPO1_TYPE", "s3");
         options.put("REPO1_S3_BUCKET", location.split("/", -1)[2]);

@@ -19,7 +19,10 @@ public final class S3Options {
             description = "URL of the S3 service, such as https://s3.eu-west-1.amazonaws.com.")
     private String endpoint = "";
 
-    @Option(names = "--s3-region", paramLabel = "NAME", description = "Region of the bucket. Default: us-east-1.")
+    @Option(
+            names = "--s3-region",
+            paramLabel = "NAME",
+            description = "Region of the bucket, unless an endpoint of Amazon names it. Default: us-east-1.")
     private String region = "";
 
     @Option(

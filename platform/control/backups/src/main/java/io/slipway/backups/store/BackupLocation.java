@@ -1,6 +1,7 @@
 package io.slipway.backups.store;
 
 import io.slipway.backups.file.BackupException;
+import io.slipway.runtime.text.S3Region;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
@@ -39,8 +40,7 @@ public record BackupLocation(String address, String endpoint, String region, Str
         require(
                 credentials.strip().matches("|[!-~&&[^:]]+:\\S.*(\\R[!-~]+)?"),
                 "--s3-credentials-file must have a line ACCESS-KEY:SECRET-KEY, and at most a session token below it");
-        return new BackupLocation(
-                address, endpoint, region.isEmpty() ? "us-east-1" : region, credentials.strip(), authorities);
+        return new BackupLocation(address, endpoint, S3Region.of(endpoint, region), credentials.strip(), authorities);
     }
 
     private static void require(boolean condition, String message) {
