@@ -31,6 +31,11 @@
             <artifactId>slipway-mesos-wire</artifactId>
         </dependency>
         <dependency>
+            <groupId>com.google.protobuf</groupId>
+            <artifactId>protobuf-java</artifactId>
+            <version>${protobuf.version}</version>
+        </dependency>
+        <dependency>
             <groupId>io.slipway</groupId>
             <artifactId>slipway-runtime</artifactId>
         </dependency>

@@ -316,7 +316,11 @@ class DependencyRulesTest {
     void everyLibraryIsUsedInItsOwnPackages() {
         onlyIn("org.apache.ratis..", "io.slipway.replication.raft..");
         onlyIn("org.apache.mesos..", "io.slipway.mesoswire..");
-        onlyIn("com.google.protobuf..", "io.slipway.mesoswire..", "io.slipway.pipeline.timeseries..");
+        onlyIn(
+                "com.google.protobuf..",
+                "io.slipway.agent.logs.forward..",
+                "io.slipway.mesoswire..",
+                "io.slipway.pipeline.timeseries..");
         onlyIn("org.xbill..", "io.slipway.dns.server..");
         onlyIn("org.bouncycastle..", "io.slipway.certificates..", "io.slipway.universe.edge..");
         onlyIn("org.apache.sshd..", "io.slipway.installer.ssh..");

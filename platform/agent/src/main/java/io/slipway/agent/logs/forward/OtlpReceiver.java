@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server for OpenTelemetry's protocol, over HTTP with JSON.
+ * A server for OpenTelemetry's protocol, over HTTP with JSON, or with protobuf once it has asked for that.
  *
  * @see <a href="https://opentelemetry.io/docs/specs/otlp/#otlphttp">OTLP/HTTP</a>
  */
@@ -35,6 +35,7 @@ final class OtlpReceiver implements Receiver {
     private final ForwardSettings settings;
     private final String node;
     private @Nullable WebClient client;
+    private boolean binary;
 
     record Export(List<ResourceLogs> resourceLogs) {}
 
@@ -58,7 +59,7 @@ final class OtlpReceiver implements Receiver {
 
     @Override
     public Optional<Rejection> send(List<Entry> entries) throws IOException {
-        HttpResponse<InputStream> response = post(JsonCodec.PLAIN.bytes(export(entries)));
+        HttpResponse<InputStream> response = post(export(entries));
         byte[] answer;
         try (InputStream body = response.body()) {
             answer = body.readNBytes(ANSWER_BYTES_MAX);
@@ -75,6 +76,13 @@ final class OtlpReceiver implements Receiver {
                     .reduce((one, other) -> new Rejection(one.lines() + other.lines(), one.reason()));
         }
         String reason = "status " + status + " " + shortened(new String(answer, StandardCharsets.UTF_8));
+        if (!binary && (status == 415 || (status == 400 && reason.contains("protobuf")))) {
+            binary = true;
+            return send(entries);
+        }
+        if (status == 415) {
+            binary = false; // it may be another server now
+        }
         // A wrong login or address can be corrected, so its lines wait. Servers answer http at their TLS port with 400.
         if (status == 413 || (status == 400 && !reason.contains("HTTPS"))) {
             return Optional.of(new Rejection(entries.size(), reason));
@@ -82,24 +90,30 @@ final class OtlpReceiver implements Receiver {
         throw new IOException(reason.strip());
     }
 
-    private HttpResponse<InputStream> post(byte[] json) throws IOException {
+    private HttpResponse<InputStream> post(Export export) throws IOException {
+        byte[] body = binary ? OtlpProtobuf.request(export) : JsonCodec.PLAIN.bytes(export);
         HttpRequest.Builder request = HttpRequest.newBuilder(url)
-                .header("Content-Type", "application/json")
-                .POST(HttpRequest.BodyPublishers.ofByteArray(json));
+                .header("Content-Type", binary ? "application/x-protobuf" : "application/json")
+                .POST(HttpRequest.BodyPublishers.ofByteArray(body));
         settings.headers().forEach(header -> request.header(header.getKey(), header.getValue()));
         client = client == null ? new WebClient(TIMEOUT, settings.trust()) : client;
         return client.send(request.build(), Retry.NEVER, () -> {});
     }
 
     private Optional<Rejection> partialSuccess(byte[] answer) {
+        return Optional.of(binary ? OtlpProtobuf.rejection(answer) : rejection(answer))
+                .filter(rejection -> rejection.lines() > 0)
+                .map(rejection -> new Rejection(rejection.lines(), shortened(rejection.reason())));
+    }
+
+    private static Rejection rejection(byte[] json) {
         try {
-            JsonNode partial = Json.parse(answer).path("partialSuccess");
-            return Optional.of(new Rejection(
-                            partial.path("rejectedLogRecords").asLong(),
-                            shortened(partial.path("errorMessage").asText())))
-                    .filter(rejection -> rejection.lines() > 0);
+            JsonNode partial = Json.parse(json).path("partialSuccess");
+            return new Rejection(
+                    partial.path("rejectedLogRecords").asLong(),
+                    partial.path("errorMessage").asText());
         } catch (JsonException e) {
-            return Optional.empty(); // some servers answer with nothing
+            return new Rejection(0, ""); // some servers answer with nothing
         }
     }
 

@@ -26,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -232,5 +233,43 @@ class ForwarderTest {
                     .startsWith("<14>1 ")
                     .endsWith("] a");
         }
+    }
+
+    @Test
+    void otlpChangesToProtobufForAServerThatRefusesJson() throws IOException {
+        List<byte[]> bodies = new CopyOnWriteArrayList<>();
+        try (HttpServer server = HttpServer.start(HttpServerConfig.loopback(0), request -> {
+            boolean binary = request.headers().first("Content-Type").equals(Optional.of("application/x-protobuf"));
+            bodies.add(request.body());
+            return CompletableFuture.completedStage(
+                    binary ? HttpResponse.text(200, "") : HttpResponse.text(400, "no JSON here, send protobuf"));
+        })) {
+            Forwarder forwarder = forwarder(
+                    new OtlpReceiver(URI.create("http://127.0.0.1:" + server.port()), ForwardSettings.NONE, "node"));
+            for (String line : List.of("first", "second")) {
+                node.write(WEB, "stderr", line + "\n");
+                forwarder.round();
+                assertThat(bodies.get(bodies.size() - 1))
+                        .asString(StandardCharsets.UTF_8)
+                        .contains(line)
+                        .doesNotContain("stringValue");
+            }
+            assertThat(bodies).hasSize(3);
+            assertThat(status.problems()).isEmpty();
+        }
+    }
+
+    /** The bytes are those that OpenTelemetry's library for JavaScript writes. */
+    @Test
+    void otlpHasTheBinaryEncodingOfItsSchema() {
+        List<OtlpReceiver.Attribute> attributes = List.of(new OtlpReceiver.Attribute("k", new OtlpReceiver.Text("v")));
+        OtlpReceiver.LogRecord line = new OtlpReceiver.LogRecord("7", new OtlpReceiver.Text("ö"), attributes);
+        OtlpReceiver.Export export = new OtlpReceiver.Export(List.of(new OtlpReceiver.ResourceLogs(
+                new OtlpReceiver.Resource(attributes), List.of(new OtlpReceiver.ScopeLogs(List.of(line))))));
+
+        assertThat(HexFormat.of().formatHex(OtlpProtobuf.request(export)))
+                .isEqualTo("0a290a0a0a080a016b12030a0176121b12190907000000000000002a040a02c3b632080a016b12030a0176");
+        assertThat(OtlpProtobuf.rejection(HexFormat.of().parseHex("0a07080212036f6c64")))
+                .isEqualTo(new Receiver.Rejection(2, "old"));
     }
 }
