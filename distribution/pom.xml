@@ -171,7 +171,7 @@
                         </configuration>
                     </execution>
                     <execution>
-                        <!-- What programs have gained since a released lock, in the versions of their newest locks. -->
+                        <!-- What edge needs beside lib, and what programs have gained since a released lock. -->
                         <id>lib-programs</id>
                         <phase>package</phase>
                         <goals>
@@ -183,6 +183,21 @@
                                     <groupId>com.google.re2j</groupId>
                                     <artifactId>re2j</artifactId>
                                     <version>1.8</version>
+                                </artifactItem>
+                                <artifactItem>
+                                    <groupId>org.hdrhistogram</groupId>
+                                    <artifactId>HdrHistogram</artifactId>
+                                    <version>2.2.2</version>
+                                </artifactItem>
+                                <artifactItem>
+                                    <groupId>org.shredzone.acme4j</groupId>
+                                    <artifactId>acme4j-client</artifactId>
+                                    <version>3.5.1</version>
+                                </artifactItem>
+                                <artifactItem>
+                                    <groupId>org.bitbucket.b_c</groupId>
+                                    <artifactId>jose4j</artifactId>
+                                    <version>0.9.6</version>
                                 </artifactItem>
                             </artifactItems>
                             <outputDirectory>${slipway.layout}/lib/programs</outputDirectory>

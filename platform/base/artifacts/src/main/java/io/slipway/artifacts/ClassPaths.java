@@ -220,6 +220,10 @@ final class ClassPaths {
         if (known.isPresent()) {
             return counted(entry, known.get());
         }
+        Optional<Path> shipped = ProgramLibraries.shipped(entry, maven.bundledFolder());
+        if (shipped.isPresent()) {
+            return counted(entry, copied(entry, shipped.get()));
+        }
         return cache.holding(key, job.cancellation(), () -> {
             Optional<StoredFile> meanwhile = known(entry, key);
             return meanwhile.isPresent() ? counted(entry, meanwhile.get()) : download(entry, key);

@@ -3,6 +3,7 @@ package io.slipway.artifacts;
 import io.slipway.artifacts.maven.Coordinate;
 import io.slipway.artifacts.maven.LockFile;
 import io.slipway.artifacts.transfer.ArtifactException;
+import io.slipway.runtime.files.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,17 +50,25 @@ public final class ProgramLibraries {
         return missing;
     }
 
-    /** The distribution's own copy of a third-party library, below {@code lib} beside its repository. */
+    /** The distribution's own copy of a locked third-party library, below {@code lib} beside its repository. */
     public static Optional<Path> shipped(LockFile.Entry library, @Nullable Path repository) {
-        if (repository == null) {
+        if (repository == null || library.sha256() == null) {
             return Optional.empty();
         }
         return Stream.of("lib", "lib/client", "lib/programs")
                 .map(folder -> repository
                         .resolveSibling(folder)
                         .resolve(library.coordinate().fileName()))
-                .filter(Files::isRegularFile)
+                .filter(file -> Files.isRegularFile(file) && sha256(file).equals(library.sha256()))
                 .findFirst();
+    }
+
+    private static String sha256(Path file) {
+        try {
+            return Sha256.of(file);
+        } catch (IOException e) {
+            throw ArtifactException.local("read", file, e);
+        }
     }
 
     private static List<LockFile> newestLocks(Path sources) {
