@@ -9,7 +9,8 @@ commit=${GIT_COMMIT:-$(git rev-parse HEAD)}
 # shellcheck disable=SC2086
 mvn -B -q ${MAVEN_OPTIONS:-} package
 
-sha256=$(sha256sum target/greeting.jar | cut -d ' ' -f 1)
+if command -v sha256sum >/dev/null; then sum=sha256sum; else sum='shasum -a 256'; fi # macOS
+sha256=$($sum target/greeting.jar | cut -d ' ' -f 1)
 artifact=$ARTIFACTS/greeting-$sha256.jar
 mkdir -p "$ARTIFACTS"
 cp target/greeting.jar "$artifact"

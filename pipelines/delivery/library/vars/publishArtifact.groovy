@@ -12,7 +12,9 @@ import io.slipway.delivery.CommandLine
 def call(Map options) {
     String file = options.file
     String to = options.to
-    String sum = sh(label: 'sha256 of ' + file, script: CommandLine.quoted(['sha256sum', file]), returnStdout: true)
+    // macOS may have only the second.
+    String hash = CommandLine.quoted(['sha256sum', file]) + ' || ' + CommandLine.quoted(['shasum', '-a', '256', file])
+    String sum = sh(label: 'sha256 of ' + file, script: hash, returnStdout: true)
     String sha256 = sum.trim().tokenize(' ')[0]
     String folder = to + '/' + sha256.substring(0, 12)
     String url = folder + '/' + file.tokenize('/')[-1]

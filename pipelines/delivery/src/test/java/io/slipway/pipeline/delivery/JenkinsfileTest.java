@@ -41,7 +41,7 @@ class JenkinsfileTest {
                         "mvn -B -q verify",
                         "junit target/surefire-reports/*.xml",
                         "[Publish]",
-                        "sha256sum target/greeting.jar",
+                        "sha256sum target/greeting.jar || shasum -a 256 target/greeting.jar",
                         "curl -fsS --netrc-optional --upload-file target/greeting.jar " + artifact,
                         "[Staging]",
                         "slipway deploy -f app.json --var stage=staging --var instances=1 --var artifact=" + artifact
