@@ -3,6 +3,7 @@ package io.slipway.agent;
 import io.slipway.agent.check.NetworkProber;
 import io.slipway.agent.checkpoint.Checkpoints;
 import io.slipway.agent.cleanup.DiskCleanup;
+import io.slipway.agent.container.ContainerKind;
 import io.slipway.agent.container.Containerizers;
 import io.slipway.agent.container.docker.SharedGateway;
 import io.slipway.agent.container.process.NodeFolders;
@@ -21,7 +22,9 @@ import io.slipway.agent.http.JavaApi;
 import io.slipway.agent.identity.AgentEvents;
 import io.slipway.agent.identity.AgentIdentity;
 import io.slipway.agent.jdk.JdkSearch;
+import io.slipway.agent.jdk.JdkWatch;
 import io.slipway.agent.jdk.Jdks;
+import io.slipway.agent.jdk.MachineJdks;
 import io.slipway.agent.lending.Lender;
 import io.slipway.agent.machine.Boot;
 import io.slipway.agent.machine.FolderSizes;
@@ -39,6 +42,7 @@ import io.slipway.agent.sandbox.Sandboxes;
 import io.slipway.agent.secret.SecretFiles;
 import io.slipway.agent.task.TaskOrders;
 import io.slipway.agent.task.TaskRegistry;
+import io.slipway.agent.task.TaskRun;
 import io.slipway.agent.task.TaskServices;
 import io.slipway.agent.task.VolumeDeletion;
 import io.slipway.agent.usage.UsageMonitor;
@@ -54,6 +58,7 @@ import io.slipway.resources.Attributes;
 import io.slipway.resources.Resources;
 import io.slipway.resources.Value;
 import io.slipway.runtime.component.ComponentContext;
+import io.slipway.runtime.jdk.JdkCopies;
 import io.slipway.runtime.loop.EventLoop;
 import java.io.IOException;
 import java.util.List;
@@ -66,6 +71,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -89,6 +95,7 @@ public final class Agent {
     private final TaskRegistry tasks;
     private final PressureMonitor pressure;
     private final SpaceWatch spaces;
+    private final JdkWatch jdkWatch;
     private final UsageMonitor usageMonitor;
     private final DiskCleanup cleanup;
     private final MasterConnection connection;
@@ -120,6 +127,7 @@ public final class Agent {
         MachineReader machine = MachineReader.of(config.work());
         this.pressure = new PressureMonitor(loop, threads.executor(), machine, events, this::send, this::update);
         this.spaces = new SpaceWatch(services.volumes(), threads.executor(), loop.clock());
+        this.jdkWatch = new JdkWatch(services.jdks(), services.host(), services.blocking());
         this.usageMonitor = new UsageMonitor(
                 new Lender(known.resources(), config.lending()), services, tasks, machine, events, this::send);
         this.cleanup = new DiskCleanup(
@@ -148,7 +156,15 @@ public final class Agent {
 
     private HttpHandler api(AgentConfig config, MachineReader machine) {
         AgentSnapshots snapshots = new AgentSnapshots(
-                identity, loop.clock().now(), connection, services, tasks, pressure, spaces, logs.forwarding()::health);
+                identity,
+                loop.clock().now(),
+                connection,
+                services,
+                tasks,
+                pressure,
+                spaces,
+                () -> Stream.concat(logs.forwarding().health().stream(), Stream.of(jdkWatch.health()))
+                        .toList());
         FolderSizes sizes = new FolderSizes(loop.clock());
         DcosMetrics usage = new DcosMetrics(snapshots, machine, sizes, threads.executor(), loop.clock());
         DiskApi disk = new DiskApi(services.sandboxes().root(), services.volumes(), sizes, threads.executor());
@@ -213,9 +229,10 @@ public final class Agent {
             Optional<AgentId> known = checkpoints.agentId(found);
             Boot boot = Boot.ofThisMachine();
             boolean rebooted = boot.isAfter(checkpoints.boot());
-            Jdks jdks = JdkSearch.ofThisMachine().find();
+            MachineJdks java = new MachineJdks(JdkSearch.ofThisMachine(), JdkCopies.of(environment), node.programs());
+            Jdks jdks = java.installed();
             Resources resources = config.resources() == null ? DetectedResources.of(config.work()) : config.resources();
-            ContainerSetup containers = ContainerSetup.of(config, checkpoints.folder(), environment, node, jdks);
+            ContainerSetup containers = ContainerSetup.of(config, checkpoints.folder(), environment, node, java);
             Attributes attributes = attributes(config.attributes(), resources);
             AgentInfo info = new AgentInfo(
                     known.orElse(null),
@@ -237,7 +254,7 @@ public final class Agent {
                     new Sandboxes(config.work()),
                     Volumes.of(config.work(), config.resources()).with(containerizers.files()),
                     new SecretFiles(config.work()),
-                    jdks,
+                    java,
                     new NetworkProber(threads.executor()),
                     context.ids(),
                     context.metrics(),
@@ -348,6 +365,15 @@ public final class Agent {
         cleanup.check(reading);
         tasks.all().forEach(run -> spaces.watch(run.record()));
         var unused = spaces.renew();
+        jdkWatch.check(tasks.all().stream()
+                .filter(TaskRun::active)
+                .map(TaskRun::record)
+                .filter(record -> ContainerKind.of(record.task()) == ContainerKind.PROCESS)
+                .map(record -> new JdkWatch.Task(
+                        record.task().taskId().value(),
+                        services.checkpoints().folder(record.containerId()),
+                        !record.task().volumes().isEmpty()))
+                .toList());
         meters.update(reading, pressure.pressures(), tasks.all());
     }
 

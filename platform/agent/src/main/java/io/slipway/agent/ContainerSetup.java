@@ -12,8 +12,7 @@ import io.slipway.agent.container.process.NodeFolders;
 import io.slipway.agent.container.process.ProcessContainerizer;
 import io.slipway.agent.container.process.ProcessSettings;
 import io.slipway.agent.container.process.TaskIsolation;
-import io.slipway.agent.jdk.Jdk;
-import io.slipway.agent.jdk.Jdks;
+import io.slipway.agent.jdk.MachineJdks;
 import io.slipway.agent.logs.TaskOutputs;
 import io.slipway.agent.volume.Volumes;
 import io.slipway.mesosapi.AgentFeature;
@@ -42,13 +41,11 @@ record ContainerSetup(
         @Nullable Path socket) {
     /** Looks for an engine, and tries how tasks can be isolated. Blocks. */
     static ContainerSetup of(
-            AgentConfig config, Path state, Map<String, String> environment, NodeFolders node, Jdks jdks)
+            AgentConfig config, Path state, Map<String, String> environment, NodeFolders node, MachineJdks jdks)
             throws IOException {
         TaskIsolation isolation = TaskIsolation.detect(
                 config.work(),
-                node.plus(
-                        Volumes.of(config.work(), config.resources()).foldersOnDisks(),
-                        jdks.all().stream().map(Jdk::home).toList()));
+                node.plus(Volumes.of(config.work(), config.resources()).foldersOnDisks(), jdks.folders()));
         AgentConfig.Docker docker = config.docker();
         if (!docker.enabled()) {
             return new ContainerSetup(config, state, isolation, null);

@@ -47,7 +47,7 @@ public record AgentSnapshots(
                 connection.isRegistered(),
                 connection.describe(),
                 services.containerizers().isolation(),
-                services.jdks(),
+                services.jdks().installed(),
                 Stream.concat(
                                 AgentUnits.of(services, connection, pressure.pressures(), spaces.spaces(), all.size())
                                         .stream(),

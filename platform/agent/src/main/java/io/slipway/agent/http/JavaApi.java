@@ -3,6 +3,7 @@ package io.slipway.agent.http;
 import io.slipway.agent.fetch.JavaFetcher;
 import io.slipway.agent.jdk.JdkRange;
 import io.slipway.agent.jdk.Jdks;
+import io.slipway.agent.jdk.MachineJdks;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.Router;
@@ -18,7 +19,7 @@ import java.util.concurrent.Executor;
  * {@code /java?versions=11-17}: whether the agent has one of these versions or can fetch one. The response has a
  * {@code problem}, which is empty if so. The parameter {@code bundled} lists the archives that the masters have.
  */
-public record JavaApi(Jdks jdks, Optional<JavaFetcher> fetcher, Executor blocking) {
+public record JavaApi(MachineJdks machine, Optional<JavaFetcher> fetcher, Executor blocking) {
     /** Adds its route. */
     public void register(Router router) {
         router.on("GET", "/java", (request, path) -> CompletableFuture.supplyAsync(() -> answer(request), blocking));
@@ -37,6 +38,8 @@ public record JavaApi(Jdks jdks, Optional<JavaFetcher> fetcher, Executor blockin
     }
 
     private String problem(JdkRange range, List<String> bundled) {
+        machine.refresh();
+        Jdks jdks = machine.usable();
         if (jdks.all().stream().anyMatch(jdk -> range.contains(jdk.major()))) {
             return "";
         }

@@ -1,10 +1,12 @@
 package io.slipway.agent.jdk;
 
+import io.slipway.runtime.jdk.JdkCopy;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -63,23 +65,51 @@ public final class JdkSearch {
                 home.resolve(".sdkman/candidates/java"),
                 home.resolve(".jdks"),
                 home.resolve(".local/share/mise/installs/java"));
-        return new JdkSearch(System.getenv(), folders, Path.of(System.getProperty("java.home")));
+        Path own = Path.of(System.getProperty("java.home"));
+        return new JdkSearch(
+                System.getenv(), folders, JdkCopy.at(own).map(JdkCopy::origin).orElse(own));
     }
 
     /** All JDKs that were found. */
     public Jdks find() {
-        Map<Path, Jdk> found = new LinkedHashMap<>();
-        Set<Path> examined = new LinkedHashSet<>();
-        for (Path candidate : candidates()) {
-            try {
-                Path java = candidate.toRealPath();
-                if (Files.isExecutable(java) && examined.add(java)) {
-                    describe(java).ifPresent(jdk -> found.putIfAbsent(jdk.home(), jdk));
-                }
-            } catch (IOException e) {
-                LOG.debug("no JDK in {}", candidate, e); // most candidates do not exist
+        return ofPrograms(programs(Set.of()));
+    }
+
+    /** @param earlier homes that earlier searches have found; one that is gone may have got another name */
+    Set<Path> programs(Set<Path> earlier) {
+        Set<Path> candidates = candidates();
+        for (Path home : earlier) {
+            candidates.add(home.resolve(JAVA));
+            Path parent = home.resolveSibling("");
+            if (!Files.exists(home.resolve(JAVA)) && isClosedToOthers(parent)) {
+                children(parent).forEach(child -> candidates.add(child.resolve(JAVA)));
             }
         }
+        Set<Path> programs = new LinkedHashSet<>();
+        for (Path candidate : candidates) {
+            try {
+                if (Files.isExecutable(candidate)) {
+                    programs.add(candidate.toRealPath());
+                }
+            } catch (IOException e) {
+                LOG.debug("{} was just removed", candidate, e);
+            }
+        }
+        return programs;
+    }
+
+    /** In a folder such as {@code /tmp}, any user could offer a program to the agent. */
+    private static boolean isClosedToOthers(Path folder) {
+        try {
+            return !Files.getPosixFilePermissions(folder).contains(PosixFilePermission.OTHERS_WRITE);
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    static Jdks ofPrograms(Set<Path> programs) {
+        Map<Path, Jdk> found = new LinkedHashMap<>();
+        programs.forEach(java -> describe(java).ifPresent(jdk -> found.putIfAbsent(jdk.home(), jdk)));
         return new Jdks(List.copyOf(found.values()));
     }
 
@@ -117,7 +147,7 @@ public final class JdkSearch {
         try (DirectoryStream<Path> stream = Files.newDirectoryStream(folder, Files::isDirectory)) {
             stream.forEach(children::add);
         } catch (IOException e) {
-            LOG.warn("cannot look for JDKs in {}: {}", folder, e.getMessage());
+            LOG.debug("cannot look for JDKs in {}: {}", folder, e.getMessage());
         }
         children.sort(null);
         return children;

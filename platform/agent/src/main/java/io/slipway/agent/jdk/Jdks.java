@@ -5,11 +5,16 @@ import io.slipway.resources.Attributes;
 import io.slipway.resources.Value;
 import io.slipway.runtime.jdk.JavaAdvice;
 import io.slipway.runtime.jdk.JavaBuild;
+import io.slipway.runtime.jdk.JdkCopy;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,12 +23,14 @@ import org.jspecify.annotations.Nullable;
  * @param all in any order
  */
 public record Jdks(List<Jdk> all) {
+    private static final Pattern NUMBER = Pattern.compile("[0-9]+");
+
     /** Sorts. */
     public Jdks {
         List<Jdk> sorted = new ArrayList<>(all);
         sorted.sort(Comparator.comparingInt(Jdk::major)
                 .thenComparing(Jdk::compiler)
-                .thenComparing(Jdk::version)
+                .thenComparing(Jdks::padded)
                 .reversed());
         all = List.copyOf(sorted);
     }
@@ -99,6 +106,21 @@ public record Jdks(List<Jdk> all) {
         TreeSet<String> majors = new TreeSet<>();
         majors().forEach(major -> majors.add(Integer.toString(major)));
         return attributes.with(TaskInfo.JDK_ATTRIBUTE, new Value.Items(majors));
+    }
+
+    boolean fits(@Nullable String label) {
+        return all.stream()
+                .anyMatch(jdk -> label == null || JdkRange.parse(label).contains(jdk.major()));
+    }
+
+    /** What is in their folders now. Blocks. */
+    Map<Path, String> builds() {
+        return all.stream().collect(Collectors.toMap(Jdk::home, jdk -> JdkCopy.buildOf(jdk.home())));
+    }
+
+    /** So that 17.0.21 sorts after 17.0.9. */
+    private static String padded(Jdk jdk) {
+        return NUMBER.matcher(jdk.version()).replaceAll(number -> "%9s".formatted(number.group()));
     }
 
     private TreeSet<Integer> majors() {

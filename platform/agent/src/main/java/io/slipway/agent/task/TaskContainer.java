@@ -45,7 +45,8 @@ final class TaskContainer {
     private final TaskThreads threads;
     private final TaskSecrets secrets;
     private final Listener listener;
-    private @Nullable Jdk jdk;
+    private final List<Integer> javaToFetch;
+    private volatile @Nullable Jdk jdk;
     private @Nullable Container container;
 
     /** Called on the agent's loop. */
@@ -76,23 +77,37 @@ final class TaskContainer {
         this.threads = threads;
         this.secrets = secrets;
         this.listener = listener;
+        this.javaToFetch = ContainerKind.of(record.task()) == ContainerKind.PROCESS
+                        && services.fetcher().java().isPresent()
+                ? services.jdks().usable().toFetch(record.task().labels().get(TaskInfo.JDK_LABEL))
+                : List.of();
     }
 
     /**
-     * Checks that this agent can run the container, and chooses the JDK.
+     * Checks that this agent can run the container.
      *
      * @throws LaunchException when this agent cannot
      */
     void check() {
         containerizer();
         holder().ifPresent(any -> services.containerizers().networks());
+    }
+
+    /**
+     * Chooses among the JDKs that the machine has now. Blocks; any thread.
+     *
+     * @throws LaunchException when none fits
+     */
+    void provideJdk() {
         if (ContainerKind.of(record.task()) != ContainerKind.PROCESS
                 || !javaToFetch().isEmpty()) {
             return;
         }
         try {
             jdk = services.jdks()
-                    .choose(record.task().labels().get(TaskInfo.JDK_LABEL))
+                    .provide(
+                            record.task().labels().get(TaskInfo.JDK_LABEL),
+                            services.checkpoints().folder(record.containerId()))
                     .orElse(null);
         } catch (IllegalArgumentException e) {
             throw new LaunchException(String.valueOf(e.getMessage()), e);
@@ -101,10 +116,7 @@ final class TaskContainer {
 
     /** The versions of Java of which one has to be fetched before the launch; empty if none has. */
     List<Integer> javaToFetch() {
-        return ContainerKind.of(record.task()) == ContainerKind.PROCESS
-                        && services.fetcher().java().isPresent()
-                ? services.jdks().toFetch(record.task().labels().get(TaskInfo.JDK_LABEL))
-                : List.of();
+        return javaToFetch;
     }
 
     /** Launches the task with a Java that was fetched for it. */

@@ -391,7 +391,12 @@ public final class TaskRun {
             launchFailed(String.valueOf(e.getMessage()));
             return;
         }
-        write(() -> TaskPreparation.prepare(record, services), () -> perform(machine.prepared()));
+        write(
+                () -> {
+                    TaskPreparation.prepare(record, services);
+                    container.provideJdk();
+                },
+                () -> perform(machine.prepared()));
     }
 
     private void launch() {

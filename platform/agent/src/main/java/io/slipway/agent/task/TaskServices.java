@@ -5,7 +5,7 @@ import io.slipway.agent.checkpoint.Checkpoints;
 import io.slipway.agent.container.Containerizers;
 import io.slipway.agent.executor.ExecutorPort;
 import io.slipway.agent.fetch.TaskFetcher;
-import io.slipway.agent.jdk.Jdks;
+import io.slipway.agent.jdk.MachineJdks;
 import io.slipway.agent.sandbox.Sandboxes;
 import io.slipway.agent.secret.SecretFiles;
 import io.slipway.agent.volume.GroupFolders;
@@ -35,7 +35,7 @@ public record TaskServices(
         Sandboxes sandboxes,
         Volumes volumes,
         SecretFiles secretFiles,
-        Jdks jdks,
+        MachineJdks jdks,
         NetworkProber prober,
         Ids ids,
         Metrics metrics,

@@ -7,7 +7,8 @@ import io.slipway.agent.container.Containerizer;
 import io.slipway.agent.container.Containerizers;
 import io.slipway.agent.executor.ExecutorPort;
 import io.slipway.agent.fetch.TaskFetcher;
-import io.slipway.agent.jdk.Jdks;
+import io.slipway.agent.jdk.JdkSearch;
+import io.slipway.agent.jdk.MachineJdks;
 import io.slipway.agent.sandbox.Sandboxes;
 import io.slipway.agent.secret.SecretFiles;
 import io.slipway.agent.task.TaskServices;
@@ -20,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 
 /** The services of tasks on one thread with simulated time: work that blocks is done at once. */
@@ -39,7 +41,7 @@ public final class SimulatedServices {
                 new Sandboxes(work),
                 new Volumes(work),
                 new SecretFiles(work),
-                new Jdks(List.of()),
+                new MachineJdks(new JdkSearch(Map.of(), List.of(), null), Optional.empty(), List.of()),
                 new NetworkProber(Runnable::run),
                 new Ids(new Random(1)),
                 new Metrics(),

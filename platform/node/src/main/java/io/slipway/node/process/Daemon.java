@@ -1,5 +1,6 @@
 package io.slipway.node.process;
 
+import io.slipway.runtime.jdk.LaunchMechanism;
 import java.io.PrintWriter;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
@@ -49,6 +50,7 @@ public final class Daemon {
      * @param onStop called when the process begins to stop
      */
     public static int run(String command, PrintWriter err, SystemdNotifier systemd, Starter starter, Runnable onStop) {
+        LaunchMechanism.choose();
         CountDownLatch failed = new CountDownLatch(1);
         AtomicReference<@Nullable Failure> failure = new AtomicReference<>();
         Node node;

@@ -92,7 +92,7 @@ class LauncherTest {
 
         assertThat(run(jdk.toString(), "up").orFail())
                 .startsWith(jdk + "/bin/java ")
-                .contains("VFORK");
+                .doesNotContain("launchMechanism");
         assertThat(jdk.resolve("asked")).doesNotExist();
     }
 

@@ -48,9 +48,6 @@ public final class ProcessContainerizer implements Containerizer {
     /** How long a task may take to end when nothing is known of it. */
     private static final Duration UNKNOWN_GRACE = Duration.ofSeconds(3);
 
-    private static final String LAUNCH_MECHANISM = "jdk.lang.Process.launchMechanism";
-
-    private static final int LAST_WITH_VFORK = 23;
     private static final Exec.Terminal FIRST_SIZE = new Exec.Terminal(24, 80);
 
     private final ProcessSettings settings;
@@ -68,12 +65,7 @@ public final class ProcessContainerizer implements Containerizer {
      */
     public ProcessContainerizer(ProcessSettings settings, TaskIsolation isolation, EventLoop loop, Executor blocking)
             throws IOException {
-        if (System.getProperty(LAUNCH_MECHANISM) == null
-                && Runtime.version().feature() <= LAST_WITH_VFORK
-                && Files.isDirectory(Path.of("/proc/self"))) {
-            // Without the JDK's helper program a launch takes half the time. Later Java versions warn about VFORK.
-            System.setProperty(LAUNCH_MECHANISM, "VFORK");
-        }
+
         this.settings = settings;
         this.isolation = isolation;
         this.runtime = new ProcessRuntime(
