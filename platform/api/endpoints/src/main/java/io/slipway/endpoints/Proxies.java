@@ -74,8 +74,9 @@ public final class Proxies {
      * Something that a load balancer cannot do.
      *
      * @param app whose route it leaves out; empty for a fault of the load balancer itself
+     * @param critical whether it cannot apply its configuration
      */
-    public record Fault(String app, String reason) {}
+    public record Fault(String app, String reason, boolean critical) {}
 
     /** @param due when it should have asked again, in nanoseconds */
     private record Proxy(String name, ProxyKind kind, Map<String, TaskTraffic> tasks, About about, long due) {

@@ -23,6 +23,7 @@ final class RouteProblems {
         return byApp.entrySet().stream()
                 .map(app -> app.getKey().isEmpty()
                         ? Problem.warning("edge-failing", edge, app.getValue(), next)
+                                .criticalIf(balancer.faults().stream().anyMatch(Proxies.Fault::critical))
                                 .withPath(edge)
                         : Problem.warning("route-refused", app.getKey(), app.getValue(), next)
                                 .withPath(app.getKey()))

@@ -287,9 +287,9 @@ class ClusterProblemsTest {
                 "edge_inner.instance-e1b725f9-0162-11f2-b641-4595892efcd2._app.1",
                 List.of(),
                 List.of(
-                        new Proxies.Fault("/web", "no host"),
-                        new Proxies.Fault("", "no certificate"),
-                        new Proxies.Fault("/web", "no port")));
+                        new Proxies.Fault("/web", "no host", false),
+                        new Proxies.Fault("", "no certificate", false),
+                        new Proxies.Fault("/web", "no port", false)));
         String next = "slipway edge list --name edge/inner";
         assertThat(RouteProblems.find(edge).map(Finding::problem))
                 .containsExactly(
@@ -297,5 +297,18 @@ class ClusterProblemsTest {
                                 .withPath("/edge/inner"),
                         Problem.warning("route-refused", "/web", "no host; no port", next)
                                 .withPath("/web"));
+    }
+
+    @Test
+    void aLoadBalancerThatCannotApplyItsConfigurationIsCritical() {
+        Proxies.About edge = new Proxies.About(
+                "",
+                List.of(),
+                List.of(new Proxies.Fault("", "no reload", true), new Proxies.Fault("/web", "no host", false)));
+        assertThat(RouteProblems.find(edge)
+                        .map(Finding::problem)
+                        .filter(Problem::isCritical)
+                        .map(Problem::kind))
+                .containsExactly("edge-failing");
     }
 }

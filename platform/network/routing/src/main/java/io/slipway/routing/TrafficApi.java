@@ -118,7 +118,9 @@ public final class TrafficApi implements HttpHandler, AutoCloseable {
                 report.list(
                         "faults",
                         one -> new Proxies.Fault(
-                                one.get("app").text(), one.get("reason").text())));
+                                one.get("app").text(),
+                                one.get("reason").text(),
+                                one.get("critical", JsonPart::bool, false))));
     }
 
     private static String name(JsonPart json) {

@@ -27,6 +27,7 @@ import org.slf4j.LoggerFactory;
 /** Joins apps and certificates, which arrive on threads of their own, and gives them to HAProxy. Thread-safe. */
 final class Edge {
     private static final Logger LOG = LoggerFactory.getLogger(Edge.class);
+    private static final String NOT_APPLIED = "HAProxy does not have the present routes: ";
 
     private final Front ports;
     private final Balancer balancer;
@@ -100,6 +101,11 @@ final class Edge {
         return all;
     }
 
+    /** Whether this one of the {@link #faults} holds up all new routes and certificates. */
+    static boolean isCritical(String fault) {
+        return fault.startsWith(NOT_APPLIED);
+    }
+
     List<Routes.Refused> refused() {
         return routes.refused();
     }
@@ -125,7 +131,7 @@ final class Edge {
                     routes.all());
             serves = true;
         } catch (IOException e) {
-            problems.add("HAProxy does not have the present routes: " + e.getMessage());
+            problems.add(NOT_APPLIED + e.getMessage());
         }
         problems.stream()
                 .filter(problem -> !state.problems().contains(problem))

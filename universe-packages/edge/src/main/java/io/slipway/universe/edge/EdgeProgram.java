@@ -8,6 +8,7 @@ import io.slipway.http.HttpResponse;
 import io.slipway.http.HttpTransport;
 import io.slipway.runtime.files.FileTree;
 import io.slipway.runtime.files.Sha256;
+import io.slipway.runtime.jdk.LaunchMechanism;
 import io.slipway.runtime.time.Clock;
 import io.slipway.runtime.time.Pause;
 import io.slipway.universe.discovery.TaskConnection;
@@ -80,6 +81,7 @@ public final class EdgeProgram {
 
     /** Runs until it is stopped or HAProxy ends. */
     public static void main(String[] arguments) throws IOException, InterruptedException, GeneralSecurityException {
+        LaunchMechanism.choose();
         Front ports = new Front(
                 setting("EDGE_ADDRESS", "*"),
                 Integer.parseInt(setting("EDGE_HTTP_PORT", "80")),

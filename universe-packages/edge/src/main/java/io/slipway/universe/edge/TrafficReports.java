@@ -48,7 +48,8 @@ final class TrafficReports {
                         Json.array(edge.faults().entrySet().stream()
                                 .map(fault -> Json.object()
                                         .with("app", fault.getValue())
-                                        .with("reason", fault.getKey()))
+                                        .with("reason", fault.getKey())
+                                        .with("critical", Edge.isCritical(fault.getKey())))
                                 .toList()))
                 .with(
                         "tasks",
