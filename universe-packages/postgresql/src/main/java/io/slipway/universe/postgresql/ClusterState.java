@@ -24,8 +24,22 @@ record ClusterState(
     /** Positions are up to two seconds old, so this has to be more than a busy primary writes in that time. */
     static final long MAX_LAG_BYTES = 256L << 20;
 
-    /** @param position in the WAL, in bytes */
-    record Member(String name, String address, String state, long timeline, long position, boolean needsRestart) {
+    /**
+     * @param position in the WAL, in bytes
+     * @param patroni its version of Patroni
+     */
+    record Member(
+            String name,
+            String address,
+            String state,
+            long timeline,
+            long position,
+            boolean needsRestart,
+            String patroni) {
+        boolean raisesShortLease() {
+            return !patroni.matches("|([12]|3[.][01])[.].*");
+        }
+
         boolean runs() {
             return state.equals("running");
         }
@@ -62,7 +76,8 @@ record ClusterState(
                 json.get("state").text(""),
                 json.get("timeline").number(0),
                 json.get("xlog_location").number(0),
-                json.get("pending_restart").flag(false));
+                json.get("pending_restart").flag(false),
+                json.get("version").text(""));
     }
 
     Optional<Member> primary() {

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -138,13 +139,15 @@ final class EtcdServer {
                     side + "cert-file=" + node.file(Identity.CERTIFICATE),
                     side + "key-file=" + node.file(Identity.KEY)));
         }
-        // A host with several addresses may call from another one. Unlike flags, unknown variables are no error.
-        process = programs.start(
-                command,
-                Map.of(
-                        "ETCD_EXPERIMENTAL_PEER_SKIP_CLIENT_SAN_VERIFICATION",
-                        "true",
-                        "ETCD_UNSUPPORTED_ARCH",
-                        "arm64"));
+        process = programs.start(command, variables(programs));
+    }
+
+    /** A host with several addresses may call from another one. etcd 3.6 has renamed the setting for that. */
+    static Map<String, String> variables(Programs programs) {
+        Map<String, String> all = new HashMap<>(Map.of("ETCD_UNSUPPORTED_ARCH", "arm64"));
+        boolean early =
+                programs.run(List.of("etcd", "--version"), all, "").matches("(?s).*etcd Version: 3[.][0-5][.].*");
+        all.put("ETCD_" + (early ? "EXPERIMENTAL_" : "") + "PEER_SKIP_CLIENT_SAN_VERIFICATION", "true");
+        return all;
     }
 }

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -31,6 +32,7 @@ record NodeSettings(
         boolean synchronous,
         int leaseSeconds,
         Map<String, String> parameters) {
+    private static final int LEASE_SECONDS = 20;
     private static final List<String> PORTS = List.of("sql", "health", "patroni", "etcd", "peer", "writes", "reads");
     private static final Pattern PARAMETER =
             Pattern.compile("([A-Za-z][\\w.]*)\\s*=\\s*(?:'((?:[^']|'')*)'|([^'#]*?))\\s*(?:#.*)?");
@@ -49,7 +51,7 @@ record NodeSettings(
                 names(task.text("POSTGRESQL_DATABASES", "") + "," + String.join(",", capture)),
                 capture,
                 task.text("POSTGRESQL_SYNCHRONOUS", "true").equals("true"),
-                task.number("POSTGRESQL_LEASE_SECONDS", 15, 10, 600),
+                task.number("POSTGRESQL_LEASE_SECONDS", LEASE_SECONDS, 10, 600),
                 parameters(task.text("POSTGRESQL_PARAMETERS", "")));
         task.throwIfAny();
         return settings;
@@ -90,6 +92,14 @@ record NodeSettings(
 
     static String addressOf(Instance node, String port) {
         return node.host() + ":" + node.port(port).orElse(0);
+    }
+
+    /** A warning if the lease is shorter than current versions of Patroni allow. */
+    Optional<String> shortLease() {
+        return leaseSeconds >= LEASE_SECONDS
+                ? Optional.empty()
+                : Optional.of("postgresql.lease-seconds is " + leaseSeconds
+                        + ", but Patroni 3.2 and later use at least " + LEASE_SECONDS + "; set it to " + LEASE_SECONDS);
     }
 
     String name() {

@@ -1,6 +1,7 @@
 package io.slipway.universe.postgresql;
 
 import io.slipway.client.SlipwayClient;
+import io.slipway.runtime.jdk.LaunchMechanism;
 import io.slipway.runtime.time.Clock;
 import io.slipway.universe.discovery.TaskConnection;
 import io.slipway.universe.discovery.TaskSettings;
@@ -64,6 +65,7 @@ public final class PostgresNode {
 
     /** Runs until SIGTERM. */
     public static void main(String[] args) throws InterruptedException {
+        LaunchMechanism.choose();
         try {
             // The path of the volume is too long for a socket.
             Path sockets = Files.createTempDirectory("slipway-postgresql");
@@ -78,6 +80,7 @@ public final class PostgresNode {
 
     private void start(Map<String, String> environment) throws IOException {
         patroni.checkParameters();
+        node.shortLease().ifPresent(warning -> System.err.println("warning: " + warning));
         Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "stop"));
         GracefulShutdown.onSigterm(environment, node.app(), node.self().index(), departure);
         Duty.start("watchdog", ROUND.dividedBy(4), role::guard);
@@ -91,7 +94,7 @@ public final class PostgresNode {
                 backups.round();
             }
         });
-        Supplier<Optional<String>> problem = () -> upkeep.isReady()
+        Supplier<Optional<String>> problem = () -> upkeep.isReady() && !role.lacksPrimary()
                 ? Optional.empty()
                 : duties.stream()
                         .flatMap(duty -> duty.problem().stream())
@@ -169,7 +172,7 @@ public final class PostgresNode {
     }
 
     private Map<String, NodeOperation> reports() {
-        Reports reports = new Reports(role, accounts.sql(), backups, node.diskMb());
+        Reports reports = new Reports(role, accounts.sql(), backups, node);
         return Map.of(
                 "show-members",
                 (values, progress) -> reports.members(),

@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 final class Programs {
     private static final int NEWEST = 40;
     private static final int OLDEST = 14;
+    private static final Map<String, String> RPMS =
+            Map.of("postgresql", "postgresql17-server", "etcd-server", "etcd", "python3-etcd", "patroni-etcd");
 
     /** Patroni's packages do not require these. With pyOpenSSL, it needs idna for a host's name in a certificate. */
     private static final String MODULES = """
@@ -82,10 +84,27 @@ final class Programs {
             missing.put("postgres " + OLDEST + " or later", "postgresql");
         }
         if (!missing.isEmpty()) {
-            throw new IllegalStateException("missing programs: " + String.join(", ", missing.keySet())
-                    + ". Run 'apt-get install " + String.join(" ", missing.values())
-                    + "' on the agents, or set the option node.programs or node.image");
+            throw new IllegalStateException("missing programs: " + String.join(", ", missing.keySet()) + ". "
+                    + remedy(String.join(" ", missing.values()), System.getProperty("os.name")));
         }
+    }
+
+    /** @param packages as Debian names them, with spaces between them */
+    String remedy(String packages, String system) {
+        if (!system.equals("Linux")) {
+            return "The package runs on Linux; on this agent, set the option node.image";
+        }
+        String command = usesDnf()
+                ? "Enable the repositories of yum.postgresql.org with their extras, and run 'dnf install "
+                        + Stream.of(packages.split(" "))
+                                .map(name -> RPMS.getOrDefault(name, name))
+                                .collect(Collectors.joining(" "))
+                : "Run 'apt-get install " + packages;
+        return command + "' on the agents, or set the option node.programs or node.image";
+    }
+
+    private boolean usesDnf() {
+        return find("dnf").isPresent() && find("apt-get").isEmpty();
     }
 
     private Optional<Path> find(String name) {
@@ -127,7 +146,11 @@ final class Programs {
                 .filter(folder -> version(folder) == major)
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("the data needs PostgreSQL " + major
-                        + ", which this node lacks. Install postgresql-" + major + ", or use an image with it"));
+                        + ", which this node lacks. Install "
+                        + (usesDnf() ? "postgresql" + major + "-server" : "postgresql-" + major)
+                        + ", or use an image with it"
+                        + (major == 15 ? ": the package's Dockerfile with --build-arg BASE=debian:12-slim" : "")
+                        + ". The data is unchanged"));
     }
 
     int version(Path server) {

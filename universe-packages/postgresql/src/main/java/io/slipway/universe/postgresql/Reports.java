@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** What a node tells users about its service. */
-record Reports(Role role, Sql sql, Backups backups, int diskMb) {
+record Reports(Role role, Sql sql, Backups backups, NodeSettings node) {
     private static final String WARNINGS = """
             SELECT 'WAL is not archived, and fills the disk; the log of the primary says why' FROM pg_stat_archiver
               WHERE current_setting('archive_mode') = 'on'
@@ -48,13 +48,16 @@ record Reports(Role role, Sql sql, Backups backups, int diskMb) {
         List<String> all = new ArrayList<>(
                 state.primary().isEmpty()
                         ? List.of("there is no primary")
-                        : sql.atPrimary(state, "\\set disk " + diskMb + "\n" + WARNINGS));
+                        : sql.atPrimary(state, "\\set disk " + node.diskMb() + "\n" + WARNINGS));
         if (state.isStrict() && state.synchronous().isEmpty()) {
             all.add("no replica is synchronous, so commits wait");
         }
         state.members().values().stream()
                 .filter(ClusterState.Member::needsRestart)
                 .forEach(one -> all.add(one.name() + " needs a restart for changed parameters"));
+        if (state.members().values().stream().anyMatch(ClusterState.Member::raisesShortLease)) {
+            node.shortLease().ifPresent(all::add);
+        }
         String failure = backups.outcome().failure();
         if (backups.backRest().isOn() && !failure.isEmpty()) {
             all.add("the last backup has failed: " + failure);

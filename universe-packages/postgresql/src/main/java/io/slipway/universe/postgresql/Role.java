@@ -24,6 +24,7 @@ final class Role {
     private final Gate writes;
     private final Gate reads;
     private final Watchdog watchdog;
+    private final Vacancy vacancy;
 
     private volatile @Nullable ClusterState state;
     private volatile long seenAt;
@@ -39,6 +40,7 @@ final class Role {
         this.password = password;
         this.clock = clock;
         this.watchdog = new Watchdog(clock::nanoTime);
+        this.vacancy = new Vacancy(clock::nanoTime);
         this.writes = new Gate(node, "writes");
         this.reads = new Gate(node, "reads");
     }
@@ -62,6 +64,11 @@ final class Role {
 
     boolean isPrimary() {
         return primary;
+    }
+
+    /** A failover does not count: unhealthy nodes get no clients, and the new primary needs them at once. */
+    boolean lacksPrimary() {
+        return vacancy.hasLasted(Duration.ofSeconds(voters() == 1 ? 0 : node.leaseSeconds()));
     }
 
     boolean serves() {
@@ -125,6 +132,7 @@ final class Role {
         boolean leads = now != null && now.leader().equals(node.name());
         boolean was = primary;
         primary = now != null && leads && isWritable(now.history());
+        vacancy.note(leads ? primary : now != null && now.primary().isPresent());
         writes.set(primary);
         reads.set(now != null && folders.serves(now.history()) && now.servesReads(node.name()));
         if (was != primary) {

@@ -48,4 +48,19 @@ class ClusterStateTest {
     void whileAReplicaIsBehindOnlyThatOneMayStop() {
         assertThat(mayStop(state("n1", true, FAR, FAR, 0), false)).containsExactly("n2");
     }
+
+    @Test
+    void patroniRaisesAShortLeaseSinceItsVersion32() {
+        assertThat(Stream.of("2.1.7", "3.0.2", "3.1.2", "3.2.0", "4.0.7", "10.0.0")
+                        .filter(version -> ClusterState.of(Map.of(
+                                        History.KEY,
+                                        HISTORY.text(),
+                                        HISTORY.key("members/n0"),
+                                        "{\"version\":\"" + version + "\"}"))
+                                .orElseThrow()
+                                .members()
+                                .get("n0")
+                                .raisesShortLease()))
+                .containsExactly("3.2.0", "4.0.7", "10.0.0");
+    }
 }
