@@ -42,6 +42,7 @@ final class Slipway implements AutoCloseable {
     private String token = "";
     private Map<String, String> login = Map.of();
     private String port;
+    private Map<String, String> variables = Map.of();
     private List<String> fields = List.of();
 
     private Slipway(Path home, List<String> options) {
@@ -51,7 +52,13 @@ final class Slipway implements AutoCloseable {
 
     /** Starts a cluster on {@code home} and waits until it says that it is ready. */
     static Slipway up(Path home, String... options) {
+        return up(Map.of(), home, options);
+    }
+
+    /** The same with more environment variables. */
+    static Slipway up(Map<String, String> variables, Path home, String... options) {
         Slipway slipway = new Slipway(home, withOwnPorts(List.of(options)));
+        slipway.variables = variables;
         slipway.start();
         return slipway;
     }
@@ -150,13 +157,14 @@ final class Slipway implements AutoCloseable {
         });
     }
 
-    private static Process launch(Path output, List<String> arguments) {
+    private Process launch(Path output, List<String> arguments) {
         List<String> command = new ArrayList<>(List.of(LAUNCHER.toString()));
         command.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()));
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        builder.environment().putAll(variables);
         try {
             return builder.start();
         } catch (IOException e) {
