@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Finds the JVMs of tasks that have no copy of their JDK, such as those of an earlier release. Only Linux shows them. */
+/** Finds the JVMs of tasks that have no copy of their JDK. Only Linux shows them. */
 final class JavaProcesses {
     private static final String JAVA = "/bin/java";
 

@@ -20,4 +20,5 @@ if [ -n "${SLIPWAY_ENGINE:-}" ]; then
     sleep 0.2
   done
 fi
+export SLIPWAY_JDK_COPIES="${SLIPWAY_JDK_COPIES:-none}" # nothing updates the JDK of an image
 exec sh /opt/slipway/bin/slipway up --home /var/lib/slipway --host 0.0.0.0 "$@"

@@ -56,8 +56,9 @@ public record JdkCopy(Path folder, Path origin, String build) {
         Files.write(folder.resolve(DESCRIPTION), List.of(origin.toString(), build));
     }
 
-    void hold(JdkUser user) throws IOException {
-        WholeFile.replace(users().resolve(user.fileName()), user.id());
+    /** Does not wait for the disk: a power cut ends all users. */
+void hold(JdkUser user) throws IOException {
+        Files.writeString(users().resolve(user.fileName()), user.id());
     }
 
     /** Forgets the users that have ended, and returns whether any is left. */

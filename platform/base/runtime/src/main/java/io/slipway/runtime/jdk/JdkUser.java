@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * What keeps a {@link JdkCopy} from being deleted, for as long as it exists. So nothing has to be released after a crash.
+ * What keeps a {@link JdkCopy} from being deleted, for as long as it exists. Nothing has to be released.
  *
  * @param id the id of a process, or an absolute path
  */
