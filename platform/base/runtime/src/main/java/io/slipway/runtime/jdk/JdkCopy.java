@@ -1,6 +1,5 @@
 package io.slipway.runtime.jdk;
 
-import io.slipway.runtime.files.WholeFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,7 +56,7 @@ public record JdkCopy(Path folder, Path origin, String build) {
     }
 
     /** Does not wait for the disk: a power cut ends all users. */
-void hold(JdkUser user) throws IOException {
+    void hold(JdkUser user) throws IOException {
         Files.writeString(users().resolve(user.fileName()), user.id());
     }
 
