@@ -5,12 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.access.Auth;
 import io.slipway.access.AuthConfig;
+import io.slipway.access.audit.ClusterAudit;
 import io.slipway.access.policy.Policies;
 import io.slipway.access.secrets.Secrets;
+import io.slipway.access.teams.Teams;
 import io.slipway.admission.Admission;
+import io.slipway.alerts.Alerts;
+import io.slipway.alerts.message.Origin;
 import io.slipway.autoscale.AutoscaleApi;
 import io.slipway.autoscale.Autoscaler;
 import io.slipway.autoscale.measure.Sources;
+import io.slipway.backups.ScheduledBackups;
+import io.slipway.endpoints.UsageFeed;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
@@ -30,6 +36,8 @@ import io.slipway.node.master.Components;
 import io.slipway.packages.Packages;
 import io.slipway.packages.PackagesConfig;
 import io.slipway.probes.PrometheusClient;
+import io.slipway.problems.ClusterProblems;
+import io.slipway.problems.ProblemSources;
 import io.slipway.replication.ReplicatedLog;
 import io.slipway.replication.raft.RaftLog;
 import io.slipway.replication.raft.RaftLogConfig;
@@ -56,6 +64,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -82,7 +91,9 @@ record EarlierHome(
         HttpHandler gate,
         HttpHandler jobs,
         HttpHandler plans,
-        HttpHandler autoscale)
+        HttpHandler autoscale,
+        Teams teams,
+        HttpHandler backups)
         implements AutoCloseable {
     private static final String URL = "http://localhost:7070";
 
@@ -117,17 +128,13 @@ record EarlierHome(
         EventHub hub = new EventHub(loop(closers, "events", clock), metrics, "test");
         ServerInfo info = new ServerInfo("0.1.0", "localhost:7070", 7070, false, "marathon", "slave_public", 0);
         MarathonApi marathon = new MarathonApi(scheduler.api(), hub, info, metrics, clock);
-        Packages packages = Packages.start(
-                PackagesConfig.of(home, home.resolve("bundles"), "m1", "0.1.0", "marathon"),
-                context(closers, "packages", clock, ids, metrics),
-                log,
-                new LoopbackTransport(marathon.whileLeading()),
-                new LoopbackTransport(marathon.whileLeading()),
-                new LoopbackTransport(master.handler()));
+        Packages packages = packages(home, context(closers, "packages", clock, ids, metrics), log, marathon, master);
         ComponentContext node = context(closers, "node", clock, ids, metrics);
         Secrets secrets = Secrets.start(node, log);
         Admission.start(node, log);
         Policies policies = Policies.start(node, log, true, raft::isFounding);
+        Teams teams = Teams.start(node, log);
+        HttpHandler backups = observers(node, log);
         Jobs jobs = jobs(node, log, master);
         Started services = Services.start(node, log, scheduler.view(), scheduler.endpoints());
         HttpHandler autoscale = autoscale(node, log, scheduler, services);
@@ -160,7 +167,40 @@ record EarlierHome(
                 auth.gate(marathon),
                 jobsApi,
                 services.handler(),
-                autoscale);
+                autoscale,
+                teams,
+                backups);
+    }
+
+    private static Packages packages(
+            Path home, ComponentContext context, ReplicatedLog log, MarathonApi marathon, Master master) {
+        return Packages.start(
+                PackagesConfig.of(home, home.resolve("bundles"), "m1", "0.1.0", "marathon"),
+                context,
+                log,
+                new LoopbackTransport(marathon.whileLeading()),
+                new LoopbackTransport(marathon.whileLeading()),
+                new LoopbackTransport(master.handler()));
+    }
+
+    /** Starts audit log, problems, alerts and backups, which send and store nothing. Returns the API of the last. */
+    private static HttpHandler observers(ComponentContext node, ReplicatedLog log) {
+        ClusterAudit.keepOnly(node.loop(), log);
+        var silent = new ProblemSources(
+                Optional::empty,
+                List::of,
+                CompletableFuture::new,
+                run -> "",
+                CompletableFuture::new,
+                view -> new CompletableFuture<>());
+        var unusedProblems = new ClusterProblems(node, log).watch(silent, new UsageFeed());
+        var unusedAlerts =
+                new Alerts(node, log, Optional::empty, message -> new CompletableFuture<>(), new Origin("test", URL));
+        return ScheduledBackups.start(
+                        node,
+                        log,
+                        new ScheduledBackups.Cluster("/srv/home", "localhost", CompletableFuture::new, () -> {}))
+                .handler();
     }
 
     private static Scheduler scheduler(ComponentContext context, ReplicatedLog log, Master master) {

@@ -1,0 +1,38 @@
+package io.slipway.pipeline.timeseries.system;
+
+import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
+import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
+import io.slipway.testing.Checkout;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+
+/**
+ * All tables and rows of a keyspace that release 0.2.0 wrote, from {@code DESCRIBE} and {@code SELECT JSON}: points,
+ * roll-ups of both kinds, a corrected event, the end of a series, a deleted metric, the report of a sink and Flyway's
+ * history. The files are never replaced.
+ */
+final class SavedKeyspace {
+    static final Path FOLDER = Checkout.path("pipelines/timeseries/src/test/resources/saved");
+
+    private SavedKeyspace() {}
+
+    static void loadAs(String keyspace, Servers servers) throws IOException {
+        String[] node = servers.cassandra().address().split(":");
+        try (CqlSession session = CqlSession.builder()
+                .addContactPoint(new InetSocketAddress(node[0], Integer.parseInt(node[1])))
+                .withLocalDatacenter("datacenter1")
+                .withConfigLoader(DriverConfigLoader.programmaticBuilder()
+                        .withBoolean(DefaultDriverOption.METADATA_SCHEMA_ENABLED, false)
+                        .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, Duration.ofMinutes(1))
+                        .build())
+                .build()) {
+            for (String line : Files.readAllLines(FOLDER.resolve("keyspace-0.2.0.cql"))) {
+                session.execute(line.replaceFirst("timeseries", keyspace));
+            }
+        }
+    }
+}

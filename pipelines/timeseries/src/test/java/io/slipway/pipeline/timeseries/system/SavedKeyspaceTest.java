@@ -1,0 +1,50 @@
+package io.slipway.pipeline.timeseries.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.slipway.pipeline.timeseries.testing.ProgramProcess;
+import io.slipway.testing.Part;
+import io.slipway.testing.SystemTest;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Today's programs on the {@link SavedKeyspace}. */
+@ExtendWith(Servers.Extension.class)
+@SystemTest(part = Part.SERVICES, shares = "timeseries-servers", seconds = 15)
+class SavedKeyspaceTest {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    @Test
+    void migratesItAndAnswersAsTheReleaseDid(Servers servers, @TempDir Path folder) throws IOException {
+        SavedKeyspace.loadAs("saved", servers);
+        JsonNode answers =
+                JSON.readTree(SavedKeyspace.FOLDER.resolve("answers-0.2.0.json").toFile());
+        assertThat(answers).hasSize(16);
+        try (var pipeline = new Pipeline(
+                folder, "saved", servers.kafka().address(), servers.cassandra().address())) {
+            ProgramProcess query = pipeline.migrated().start("QueryProgram").awaitHealthy();
+            for (var answer : answers.properties()) {
+                try (InputStream in = URI.create(query.http().root() + answer.getKey())
+                        .toURL()
+                        .openStream()) {
+                    assertThat(parsed(new String(in.readAllBytes(), StandardCharsets.UTF_8)))
+                            .as(answer.getKey())
+                            .isEqualTo(parsed(answer.getValue().asText()));
+                }
+            }
+            assertThat(query.http().get("/api/v1/sinks").toString()).contains("timeseries-points");
+        }
+    }
+
+    private static Object parsed(String body) throws IOException {
+        return body.startsWith("{") ? JSON.readTree(body) : body;
+    }
+}

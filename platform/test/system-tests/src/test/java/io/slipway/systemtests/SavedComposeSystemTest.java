@@ -1,0 +1,52 @@
+package io.slipway.systemtests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slipway.testing.Checkout;
+import io.slipway.testing.LongTest;
+import io.slipway.testing.Need;
+import io.slipway.testing.Needs;
+import io.slipway.testing.SystemTest;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A Compose group that release 0.2.0 deployed on {@code slipway up}, after a reboot. {@code home.tar.gz} has log,
+ * checkpoints and the persistent volume; {@code uploads.tar.gz} has the engine's volume. They are never replaced.
+ */
+@Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES, Need.CURL})
+@LongTest(seconds = 50)
+@SystemTest
+class SavedComposeSystemTest {
+    private static final Path SAVED = Checkout.path("platform/test/system-tests/src/test/resources/saved-compose");
+
+    @Test
+    void bothKindsOfVolumeKeepTheirDataThroughAStartAndADeployment(@TempDir Path folder) throws IOException {
+        try (Laptop laptop = new Laptop(folder, Laptop.ROOT)) {
+            laptop.shell("""
+                    set -e
+                    cp -r '%s' ~/project && cd ~/project
+                    tar -xzf home.tar.gz -C ~
+                    docker run --rm -i -v shop_uploads:/www test-web tar -xz -C /www <uploads.tar.gz
+                    """.formatted(SAVED)).orFail();
+            laptop.up("--resources", "cpus:4;mem:4096;disk:20480");
+            servesTheData(laptop);
+
+            laptop.shell("cd ~/project && sed -i s/64m/80m/ compose.yaml && slipway deploy -f . --timeout 2m 2>&1")
+                    .orFail();
+            assertThat(laptop.get("/v2/apps/shop/db")).contains("\"mem\":80");
+            servesTheData(laptop);
+        }
+    }
+
+    private static void servesTheData(Laptop laptop) {
+        Map.of(8081, "saved rows", 8082, "saved upload", 8083, "saved upload")
+                .forEach((port, text) -> laptop.await(
+                        text,
+                        () -> laptop.run("curl", "-s", "--noproxy", "*", "http://127.0.0.1:" + port + "/saved")
+                                .out()));
+    }
+}
