@@ -2,6 +2,8 @@ package io.slipway.pipeline.timeseries;
 
 import io.slipway.pipeline.timeseries.cassandra.PointStore;
 import io.slipway.pipeline.timeseries.cassandra.StoreAddress;
+import io.slipway.pipeline.timeseries.core.StoreException;
+import io.slipway.pipeline.timeseries.installations.Placement;
 import io.slipway.pipeline.timeseries.serving.ProgramStatus;
 import io.slipway.pipeline.timeseries.serving.Request;
 import io.slipway.pipeline.timeseries.serving.Response;
@@ -27,14 +29,15 @@ public final class QueryProgram {
 
     private static void run(Program program, Settings settings) throws InterruptedException {
         WebServer.Address address = WebServer.Address.from(settings, 7180);
-        StoreAddress storeAddress = StoreAddress.from(settings);
+        Placement placement = Placement.from(settings, System.getenv());
         int maxPoints = settings.number("MAX_POINTS", 1_000_000, 1, Integer.MAX_VALUE);
         settings.check();
         var status = new ProgramStatus("query", InstantSource.system());
         var api = new AtomicReference<@Nullable DataApi>();
         WebServer web = program.closeAtEnd(WebServer.start(
                 address, status, () -> counters(api.get()), request -> respond(api.get(), request, status)));
-        PointStore store = program.openStore(storeAddress, status);
+        StoreAddress storeAddress = program.retry(placement::store, StoreException.class, status);
+        PointStore store = storeAddress == null ? null : program.openStore(storeAddress, status);
         if (store != null) {
             Path folder = Path.of(System.getProperty("java.io.tmpdir"));
             program.closeAtEnd(store);

@@ -1,12 +1,20 @@
 package io.slipway.pipeline.timeseries;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.pipeline.timeseries.cassandra.PointStore;
 import io.slipway.pipeline.timeseries.cassandra.StoreAddress;
 import io.slipway.pipeline.timeseries.core.StoreException;
+import io.slipway.pipeline.timeseries.installations.Placement;
+import io.slipway.pipeline.timeseries.installations.Registration;
+import io.slipway.pipeline.timeseries.kafka.TopicAddress;
+import io.slipway.pipeline.timeseries.kafka.Topics;
 import io.slipway.pipeline.timeseries.retention.Expiry;
 import io.slipway.pipeline.timeseries.retention.RetentionRules;
+import io.slipway.pipeline.timeseries.retention.SharedRetention;
 import io.slipway.pipeline.timeseries.schema.Migrator;
 import io.slipway.pipeline.timeseries.serving.ProgramStatus;
+import io.slipway.pipeline.timeseries.serving.Request;
 import io.slipway.pipeline.timeseries.serving.Response;
 import io.slipway.pipeline.timeseries.serving.WebServer;
 import io.slipway.pipeline.timeseries.settings.Settings;
@@ -14,9 +22,11 @@ import io.slipway.runtime.time.Retry;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,68 +40,134 @@ public final class SchemaProgram {
     private static final Duration LEASE_RETRY_INTERVAL = Duration.ofSeconds(3);
     private static final int MAX_ATTEMPTS = 5;
     private static final Duration EXPIRY_INTERVAL = Duration.ofHours(6);
+    private static final Duration REVIEW_INTERVAL = Duration.ofMinutes(5);
 
-    private SchemaProgram() {}
+    private final Program program;
+    private final ProgramStatus status = new ProgramStatus("schema", InstantSource.system());
+    private final Registration registration;
+    private final RetentionRules rules;
+    private final List<String> alsoFor;
+    private volatile StoreAddress store;
+    private volatile Migrator.@Nullable Outcome outcome;
+    private volatile List<String> warnings = List.of();
 
-    public static void main(String[] arguments) {
-        Program.main("schema", program -> run(program, new Settings(arguments, System.getenv())));
+    private SchemaProgram(Program program, Settings settings) {
+        this.program = program;
+        Placement placement = Placement.from(settings, System.getenv());
+        store = placement.given();
+        rules = RetentionRules.from(settings);
+        alsoFor = settings.list("RETENTION_ALSO_FOR");
+        registration = new Registration(
+                placement, Set.copyOf(settings.list("KAFKA_TOPIC")), settings.text("RETENTION", ""), System.getenv());
     }
 
-    private static void run(Program program, Settings settings) throws InterruptedException {
+    public static void main(String[] arguments) {
+        var settings = new Settings(arguments, System.getenv());
+        Program.main("schema", program -> new SchemaProgram(program, settings).run(settings));
+    }
+
+    private void run(Settings settings) throws InterruptedException {
         WebServer.Address address = WebServer.Address.from(settings, 7181);
-        StoreAddress store = StoreAddress.from(settings);
+        int questionsPort = settings.number("PORT_HEALTH", address.port(), 0, 65535);
         int replicas = settings.number("CASSANDRA_REPLICATION", 1, 1, 100);
-        RetentionRules retention = RetentionRules.from(settings);
         settings.check();
-        var status = new ProgramStatus("schema", InstantSource.system());
-        var outcome = new AtomicReference<Migrator.@Nullable Outcome>();
-        program.closeAtEnd(WebServer.start(
-                address,
-                status,
-                () -> counters(store, outcome.get()),
-                request -> Response.error(404, "unknown path " + request.path())));
-        var migrator = new Migrator(store, replicas, UUID.randomUUID().toString());
-        Migrator.Outcome done = migrate(program, migrator, status);
+
+        IntStream.of(address.port(), questionsPort)
+                .distinct()
+                .mapToObj(port -> new WebServer.Address(address.host(), port, address.names()))
+                .forEach(each -> program.closeAtEnd(WebServer.start(each, status, this::counters, this::respond)));
+        StoreAddress chosen =
+                program.retry(() -> registration.choose(() -> topicWasRead(settings)), StoreException.class, status);
+        if (chosen == null) {
+            return;
+        }
+        store = chosen;
+        Migrator.Outcome done =
+                migrate(new Migrator(store, replicas, UUID.randomUUID().toString()));
         if (done != null) {
             LOG.info("keyspace {} is at version {} after {} migrations", store.keyspace(), done.version(), done.run());
-            outcome.set(done);
+            outcome = done;
             status.done();
-            expire(program, store, retention, status);
+            expire();
             program.awaitStop();
         }
     }
 
-    /** Applies the retention until the program is stopped. Returns at once if there is none. */
-    private static void expire(Program program, StoreAddress address, RetentionRules rules, ProgramStatus status) {
-        if (rules.rules().isEmpty()) {
-            return;
+    /** Without Kafka the program fails, because only its next start looks for the brokers again. */
+    private static boolean topicWasRead(Settings settings) {
+        TopicAddress address = TopicAddress.from(settings);
+        if (address.servers().isEmpty()) {
+            throw new IllegalStateException("no broker is ready to tell whether an earlier installation has read topic "
+                    + address.topic() + "; start Kafka, or set the option cassandra.keyspace");
         }
-        PointStore store = program.retry(() -> PointStore.open(address), StoreException.class, status);
-        if (store == null) {
-            return;
-        }
-        status.done();
-        var expiry = new Expiry(program.closeAtEnd(store), rules);
-        while (!program.isStopping()) {
-            try {
-                long rollUps = expiry.run(InstantSource.system().millis());
-                LOG.info("points beyond their retention were removed, {} roll-ups were written", rollUps);
-                status.setError(null);
-            } catch (StoreException e) {
-                LOG.warn("the retention could not be applied, it will be repeated: {}", e.getMessage());
-                status.setError(e.getMessage());
-            }
-            program.pause(EXPIRY_INTERVAL);
+        try (var topics = new Topics(address)) {
+            return topics.wereUsed();
         }
     }
 
-    private static Migrator.@Nullable Outcome migrate(Program program, Migrator migrator, ProgramStatus status) {
+    /** Answers the leader's question for the list of problems. */
+    private Response respond(Request request) {
+        if (!request.path().equals("/questions/show-warnings")) {
+            return Response.error(404, "unknown path " + request.path());
+        }
+        ObjectNode report = JsonNodeFactory.instance.objectNode();
+        warnings.forEach(report.putArray("warnings")::add);
+        return Response.json(200, Map.of("yes", true, "reason", report.toString()));
+    }
+
+    /** Applies the retention until the program is stopped. Returns at once if there is none. */
+    private void expire() {
+        if (rules.rules().isEmpty()) {
+            return;
+        }
+        PointStore points = program.retry(() -> PointStore.open(store), StoreException.class, status);
+        if (points == null) {
+            return;
+        }
+        status.done();
+        program.closeAtEnd(points);
+        long dueMs = 0;
+        while (!program.isStopping()) {
+            try {
+                SharedRetention shared = review(points);
+                long nowMs = InstantSource.system().millis();
+                if (nowMs >= dueMs) {
+                    dueMs = nowMs + EXPIRY_INTERVAL.toMillis();
+                    long rollUps = new Expiry(points, shared).run(nowMs);
+                    LOG.info("points beyond their retention were removed, {} roll-ups were written", rollUps);
+                    status.setError(null);
+                }
+            } catch (StoreException e) {
+                LOG.warn("the retention could not be applied, it will be repeated: {}", e.getMessage());
+                status.setError(e.getMessage());
+                dueMs = 0;
+            }
+            program.pause(REVIEW_INTERVAL);
+        }
+    }
+
+    /** Finds the other users of the keyspace, and warns if they hold points back. */
+    private SharedRetention review(PointStore points) {
+        var shared = new SharedRetention(rules, registration.others(store, points), alsoFor);
+        List<String> found =
+                shared.warning(store.keyspace(), points.metricNames()).stream().toList();
+        if (!found.equals(warnings)) {
+            found.forEach(LOG::warn);
+        }
+        warnings = found;
+        return shared;
+    }
+
+    private Migrator.@Nullable Outcome migrate(Migrator migrator) {
         Retry.Attempts attempts = program.attempts();
         while (!program.isStopping()) {
             try {
-                Migrator.Outcome outcome = program.retry(migrator::migrate, StoreException.class, status);
-                if (outcome != null) {
-                    return outcome;
+                Migrator.Outcome done = program.retry(
+                        () -> migrator.migrate(table -> registration.record(store, table)),
+                        StoreException.class,
+                        status);
+                if (done != null) {
+                    return done;
                 }
                 status.waiting("waiting for the lease of another migrator");
                 program.pause(LEASE_RETRY_INTERVAL);
@@ -108,7 +184,8 @@ public final class SchemaProgram {
         return null;
     }
 
-    private static Map<String, @Nullable Object> counters(StoreAddress store, Migrator.@Nullable Outcome outcome) {
+    private Map<String, @Nullable Object> counters() {
+        Migrator.Outcome outcome = this.outcome;
         var counters = new LinkedHashMap<String, @Nullable Object>();
         counters.put("keyspace", store.keyspace());
         counters.put("migrationsRun", outcome == null ? 0 : outcome.run());

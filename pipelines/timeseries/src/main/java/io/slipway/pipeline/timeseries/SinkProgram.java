@@ -2,6 +2,8 @@ package io.slipway.pipeline.timeseries;
 
 import io.slipway.pipeline.timeseries.cassandra.PointStore;
 import io.slipway.pipeline.timeseries.cassandra.StoreAddress;
+import io.slipway.pipeline.timeseries.core.StoreException;
+import io.slipway.pipeline.timeseries.installations.Placement;
 import io.slipway.pipeline.timeseries.kafka.DeadLetters;
 import io.slipway.pipeline.timeseries.kafka.KafkaUnavailableException;
 import io.slipway.pipeline.timeseries.kafka.Sink;
@@ -39,32 +41,41 @@ public final class SinkProgram {
     private static void run(Program program, Settings settings) throws Exception {
         WebServer.Address address = WebServer.Address.from(settings, 7183);
         TopicAddress topicAddress = TopicAddress.from(settings);
-        StoreAddress storeAddress = StoreAddress.from(settings);
-        var plan = new Sink.Plan(
-                topicAddress,
-                settings.text("KAFKA_GROUP", "timeseries-sink"),
-                settings.number("BATCH_ROWS", 100, 1, 10_000),
-                settings.number("MAX_IN_FLIGHT", 128, 1, 10_000),
-                Runtime.getRuntime().maxMemory() / 4,
-                mapper(settings));
+        Placement placement = Placement.from(settings, System.getenv());
+        String givenGroup = settings.text("KAFKA_GROUP", "");
+        int batchRows = settings.number("BATCH_ROWS", 100, 1, 10_000);
+        int maxInFlight = settings.number("MAX_IN_FLIGHT", 128, 1, 10_000);
+        MessageMapper mapper = mapper(settings);
         settings.check();
         var status = new ProgramStatus("sink", InstantSource.system());
         var sink = new AtomicReference<@Nullable Sink>();
         var admin = new AtomicReference<@Nullable Topics>();
         program.closeAtEnd(WebServer.start(
-                address,
-                status,
-                () -> counters(sink.get(), admin.get(), plan.group()),
-                request -> respond(request, topicAddress)));
+                address, status, () -> counters(sink.get(), admin.get()), request -> respond(request, topicAddress)));
+        // Before the topics are created, which would look like those of an earlier installation.
+        StoreAddress storeAddress = program.retry(placement::store, StoreException.class, status);
+        if (storeAddress == null) {
+            return;
+        }
         Topics topics = program.retry(() -> created(topicAddress), KafkaUnavailableException.class, status);
         if (topics == null) {
             return;
         }
         admin.set(program.closeAtEnd(topics));
         PointStore store = program.openStore(storeAddress, status);
-        if (store == null) {
+        String group = givenGroup.isEmpty()
+                ? program.retry(() -> placement.group(storeAddress), StoreException.class, status)
+                : givenGroup;
+        if (store == null || group == null) {
             return;
         }
+        var plan = new Sink.Plan(
+                topicAddress,
+                group,
+                batchRows,
+                maxInFlight,
+                Runtime.getRuntime().maxMemory() / 4,
+                mapper);
         var started = new Sink(plan, program.closeAtEnd(store), InstantSource.system(), status);
         sink.set(started);
         program.onStop(started::stop);
@@ -125,12 +136,13 @@ public final class SinkProgram {
         }
     }
 
-    private static Map<String, Object> counters(@Nullable Sink sink, @Nullable Topics topics, String group) {
+    private static Map<String, Object> counters(@Nullable Sink sink, @Nullable Topics topics) {
         if (sink == null || topics == null) {
             return Map.of();
         }
         var counters = new LinkedHashMap<>(sink.counters());
-        counters.put("lag", topics.lag(group, LAG_TIMEOUT));
+        counters.put("group", sink.group());
+        counters.put("lag", topics.lag(sink.group(), LAG_TIMEOUT));
         return counters;
     }
 }

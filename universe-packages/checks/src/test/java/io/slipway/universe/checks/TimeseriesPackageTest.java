@@ -47,4 +47,14 @@ class TimeseriesPackageTest {
         assertThatThrownBy(() -> schemaApp("{'retention':{'rules':'" + rules + "'}}"))
                 .hasMessageContaining("failed validation");
     }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void allAppsChooseTheKeyspaceUnlessItIsGiven(int index) throws IOException {
+        assertThat(app(index, null).at("/env/OWN_NAMES").asText()).isEqualTo("group,keyspace");
+        assertThat(app(index, null).at("/env/CASSANDRA_KEYSPACE").asText()).isEqualTo("timeseries");
+        JsonNode given = app(index, "{'cassandra':{'keyspace':'own'},'kafka':{'client':'a/b','group':'g'}}");
+        assertThat(given.at("/env/OWN_NAMES").asText()).isEqualTo("group");
+        assertThat(given.at("/env/CASSANDRA_KEYSPACE").asText()).isEqualTo("own");
+    }
 }

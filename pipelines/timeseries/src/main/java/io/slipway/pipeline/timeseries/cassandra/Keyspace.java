@@ -53,6 +53,11 @@ public final class Keyspace implements AutoCloseable {
         run("CREATE TABLE IF NOT EXISTS " + address.keyspace() + ".migrator (name text PRIMARY KEY, holder text)");
     }
 
+    /** Who uses a keyspace of this Cassandra, over the same connection. */
+    public InstallationTable installations(String keyspace) {
+        return new InstallationTable(session, keyspace);
+    }
+
     /** Acquires the lease for {@code holder}. Returns false if another one has it. */
     public boolean lease(String holder) {
         try {

@@ -131,6 +131,11 @@ public final class PointStore implements Store, AutoCloseable {
         return rollups;
     }
 
+    /** Who uses the keyspace, over the same connection. */
+    public InstallationTable installations() {
+        return new InstallationTable(session, keyspace);
+    }
+
     /** The reports of sinks, over the same connection. */
     public SinkReports sinkReports() {
         return sinkReports;

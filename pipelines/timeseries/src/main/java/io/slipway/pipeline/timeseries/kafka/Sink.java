@@ -173,6 +173,11 @@ public final class Sink {
         stopping = true;
     }
 
+    /** Its consumer group. */
+    public String group() {
+        return plan.group();
+    }
+
     /** The fields of the status. */
     public Map<String, Object> counters() {
         var counters = new LinkedHashMap<String, Object>();

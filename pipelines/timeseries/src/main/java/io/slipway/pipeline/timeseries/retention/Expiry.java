@@ -27,10 +27,10 @@ public final class Expiry {
     private static final long HOUR_MS = 3_600_000;
 
     private final Store store;
-    private final RetentionRules rules;
+    private final SharedRetention rules;
 
     /** @param store the points */
-    public Expiry(Store store, RetentionRules rules) {
+    public Expiry(Store store, SharedRetention rules) {
         this.store = store;
         this.rules = rules;
     }

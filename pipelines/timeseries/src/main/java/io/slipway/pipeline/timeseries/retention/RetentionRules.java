@@ -37,6 +37,16 @@ public record RetentionRules(List<Rule> rules) {
         return new RetentionRules(List.copyOf(rules));
     }
 
+    /** The rules of another installation. If one cannot be read there are none, which keeps everything. */
+    static RetentionRules orNone(String text) {
+        List<Optional<Rule>> rules =
+                Arrays.stream(text.split(",")).map(part -> rule(part.strip())).toList();
+        return new RetentionRules(
+                rules.contains(Optional.empty())
+                        ? List.of()
+                        : rules.stream().flatMap(Optional::stream).toList());
+    }
+
     private static Optional<Rule> rule(String text) {
         Matcher parts = RULE.matcher(text);
         if (!parts.matches()) {

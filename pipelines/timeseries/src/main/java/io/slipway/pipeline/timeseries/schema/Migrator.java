@@ -1,8 +1,10 @@
 package io.slipway.pipeline.timeseries.schema;
 
+import io.slipway.pipeline.timeseries.cassandra.InstallationTable;
 import io.slipway.pipeline.timeseries.cassandra.Keyspace;
 import io.slipway.pipeline.timeseries.cassandra.StoreAddress;
 import java.util.Arrays;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
@@ -45,12 +47,18 @@ public final class Migrator {
      * @throws FlywayException if a migration fails
      */
     public @Nullable Outcome migrate() {
+        return migrate(table -> {});
+    }
+
+    /** As {@link #migrate()}, but calls {@code first} when it has the lease. */
+    public @Nullable Outcome migrate(Consumer<InstallationTable> first) {
         try (Keyspace keyspace = Keyspace.open(address)) {
             keyspace.create(replicas);
             if (!keyspace.lease(holder)) {
                 return null;
             }
             try {
+                first.accept(keyspace.installations(address.keyspace()));
                 return flyway();
             } finally {
                 keyspace.release(holder);

@@ -27,11 +27,11 @@ class ExpiryTest {
 
     private final MemoryStore store = new MemoryStore();
 
-    private static RetentionRules rules(String text) {
+    private static SharedRetention rules(String text) {
         var settings = new Settings(new String[0], Map.of("RETENTION", text));
         RetentionRules rules = RetentionRules.from(settings);
         settings.check();
-        return rules;
+        return new SharedRetention(rules, List.of(), List.of());
     }
 
     private void add(String metric, Instant at, double value, String site) {
@@ -104,7 +104,7 @@ class ExpiryTest {
     @ParameterizedTest
     @CsvSource({"cpu.user, 30", "cpuXuser, 7", "a:b, -1", "sum:cpu.user, 14"})
     void theFirstMatchingRuleCounts(String metric, long days) {
-        RetentionRules rules = rules("cpu.*=30d, sum:*=2w, *=1w");
+        SharedRetention rules = rules("cpu.*=30d, sum:*=2w, *=1w");
 
         assertThat(rules.of(metric)
                         .map(rule -> Duration.ofMillis(rule.ageMs()).toDays())

@@ -14,6 +14,7 @@ import io.slipway.packages.install.Installed;
 import io.slipway.packages.install.Services;
 import io.slipway.packages.options.DcosOptions;
 import io.slipway.packages.options.FixedOptions;
+import io.slipway.packages.options.KeptDefaults;
 import io.slipway.packages.options.Merging;
 import io.slipway.packages.options.OptionRules;
 import io.slipway.packages.options.OptionsSchema;
@@ -144,7 +145,7 @@ final class ServiceApi {
                 current,
                 target.definition(),
                 target.source().uri(),
-                options,
+                KeptDefaults.add(current, target.definition(), options),
                 request.replace(),
                 catalog.addresses());
     }

@@ -26,6 +26,7 @@ public final class OptionsSchema {
     /** JSON schema draft 4, with the keywords that {@link FixedOptions} and {@link OptionRules} check. */
     private static final Dialect DIALECT = Dialect.builder(Dialects.getDraft4())
             .keyword(new NonValidationKeyword(FixedOptions.KEYWORD))
+            .keyword(new NonValidationKeyword(KeptDefaults.KEYWORD))
             .keywords(
                     OptionRules.KEYWORDS.stream().map(NonValidationKeyword::new).toList())
             .build();

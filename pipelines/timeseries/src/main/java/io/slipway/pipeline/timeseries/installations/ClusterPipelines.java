@@ -1,0 +1,117 @@
+package io.slipway.pipeline.timeseries.installations;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.slipway.pipeline.timeseries.core.Installation;
+import io.slipway.pipeline.timeseries.core.StoreException;
+import io.slipway.runtime.web.WebClient;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The installed pipelines, as far as the cluster shows them to this task. Programs of releases before 0.3.0 run on after
+ * an upgrade, and do not record themselves in their keyspace. Thread-safe.
+ */
+final class ClusterPipelines {
+    private static final String GROUP = "SLIPWAY_PACKAGE_GROUP";
+    private static final Pattern CASSANDRA = Pattern.compile("Endpoints /?(\\S+) cql");
+
+    private final Map<String, String> environment;
+    private final HttpClient http = WebClient.plain().build();
+
+    /**
+     * One pipeline.
+     *
+     * @param cassandra the id of its Cassandra
+     * @param keyspace empty if it chooses one itself, and records that
+     */
+    record Pipeline(Installation installation, String cassandra, Optional<String> keyspace) {}
+
+    ClusterPipelines(Map<String, String> environment) {
+        this.environment = environment;
+    }
+
+    /** The id of the task's own installation; empty for a program that was not installed as a package. */
+    static String ownName(Map<String, String> environment) {
+        return environment.getOrDefault("MARATHON_APP_LABEL_" + GROUP, "");
+    }
+
+    /**
+     * This pipeline and the others with the same Cassandra; none for a program outside a package.
+     *
+     * @throws StoreException if the cluster does not answer
+     */
+    List<Pipeline> list() {
+        String name = ownName(environment);
+        if (name.isEmpty()) {
+            return List.of();
+        }
+        List<Pipeline> all = apps()
+                .valueStream()
+                .collect(Collectors.groupingBy(
+                        app -> app.path("labels").path(GROUP).asText()))
+                .entrySet()
+                .stream()
+                .map(group -> pipeline(group.getKey(), group.getValue()))
+                .toList();
+        return all.stream()
+                .filter(own -> own.installation().name().equals(name))
+                .flatMap(own -> all.stream().filter(other -> other.cassandra().equals(own.cassandra())))
+                .toList();
+    }
+
+    private static Pipeline pipeline(String name, List<JsonNode> apps) {
+        boolean chooses = variable(apps, Placement.OWN_NAMES).anyMatch(names -> names.contains(Placement.KEYSPACE));
+        return new Pipeline(
+                new Installation(
+                        name,
+                        variable(apps, "KAFKA_TOPIC").collect(Collectors.toSet()),
+                        variable(apps, "RETENTION").findFirst().orElse("")),
+                apps.stream()
+                        .flatMap(app ->
+                                CASSANDRA.matcher(app.path("cmd").asText()).results())
+                        .map(match -> match.group(1))
+                        .findFirst()
+                        .orElse(""),
+                chooses
+                        ? Optional.empty()
+                        : variable(apps, "CASSANDRA_KEYSPACE").findFirst());
+    }
+
+    private static Stream<String> variable(List<JsonNode> apps, String name) {
+        return apps.stream().map(app -> app.path("env").path(name).asText()).filter(value -> !value.isEmpty());
+    }
+
+    private JsonNode apps() {
+        String url = environment.getOrDefault("SLIPWAY_URL", "").replaceFirst("/+$", "");
+        String token = environment.getOrDefault("SLIPWAY_TOKEN", "");
+        HttpRequest.Builder request = HttpRequest.newBuilder(
+                        URI.create(url + "/v2/apps?label=DCOS_PACKAGE_NAME%3D%3Dtimeseries"))
+                .timeout(Duration.ofSeconds(30));
+        if (!token.isBlank()) {
+            request.header("Authorization", "token=" + token);
+        }
+        try {
+            HttpResponse<String> response = http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+            if (response.statusCode() != 200) {
+                throw new IOException("status " + response.statusCode());
+            }
+            return new ObjectMapper().readTree(response.body()).path("apps");
+        } catch (IOException e) {
+            throw new StoreException(StoreException.Kind.RETRY, "cannot list the pipelines at " + url + ": " + e, e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new StoreException(StoreException.Kind.RETRY, "interrupted while listing the pipelines", e);
+        }
+    }
+}

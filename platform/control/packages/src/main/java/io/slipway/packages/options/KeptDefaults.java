@@ -1,0 +1,42 @@
+package io.slipway.packages.options;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.cosmosapi.PackageDefinition;
+
+/**
+ * Options whose new default is only for new installations, such as the place of data: their schema contains
+ * {@code "keepsDefault": true}. Pure.
+ */
+public final class KeptDefaults {
+    /** The keyword in the schema. */
+    static final String KEYWORD = "keepsDefault";
+
+    private KeptDefaults() {}
+
+    /** The user's options for an update, with the installed default of each such option that they do not set. */
+    public static ObjectNode add(PackageDefinition installed, PackageDefinition target, ObjectNode options) {
+        return installed
+                .config()
+                .flatMap(before -> target.config().map(after -> Merging.deep(changed(before, after), options)))
+                .orElse(options);
+    }
+
+    private static ObjectNode changed(JsonNode before, JsonNode after) {
+        ObjectNode kept = JsonNodeFactory.instance.objectNode();
+        after.path("properties").properties().forEach(property -> {
+            JsonNode old = before.path("properties").path(property.getKey());
+            JsonNode now = property.getValue();
+            ObjectNode below = changed(old, now);
+            if (now.path(KEYWORD).asBoolean()
+                    && old.has("default")
+                    && !old.path("default").equals(now.path("default"))) {
+                kept.set(property.getKey(), old.path("default"));
+            } else if (!below.isEmpty()) {
+                kept.set(property.getKey(), below);
+            }
+        });
+        return kept;
+    }
+}
