@@ -76,7 +76,7 @@ public final class ControllerPrepare {
             }
             JenkinsHome jenkins = new JenkinsHome(settings, home, launch);
             Plugins folder = new Plugins(home.resolve("plugins"), settings.pluginSource(), war.version(), progress);
-            String missing = PinnedPlugins.install(settings.pinnedPlugins(), home, !known, folder);
+            String missing = PinnedPlugins.install(settings, home, !known, folder);
             if (!missing.isEmpty()) {
                 progress.println(missing);
             }
@@ -105,7 +105,7 @@ public final class ControllerPrepare {
         }
         Path folder = Path.of(settings.backup());
         try {
-            Path saved = new HomeBackup(home, folder, settings.service(), Clock.system()).save();
+            Path saved = new HomeBackup(home, folder, settings.backupName(), Clock.system()).save();
             progress.println("the war has changed; saved a backup of the home as " + saved);
         } catch (IOException e) {
             throw new ControllerException("the war has changed, and the home cannot be backed up to " + folder + ":"

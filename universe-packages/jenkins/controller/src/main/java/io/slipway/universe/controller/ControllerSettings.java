@@ -18,11 +18,13 @@ import java.util.Map;
  * @param jvmOptions further options of its JVM ({@code JENKINS_JVM_OPTIONS})
  * @param plugins plugins to install ({@code JENKINS_PLUGINS}), as {@code name:version}
  * @param pinnedPlugins when to install the {@link PinnedPlugins} ({@code JENKINS_PINNED_PLUGINS})
+ * @param updatePlugins whether the mode {@code auto} updates them ({@code JENKINS_UPDATE_PLUGINS})
  * @param pluginSource the source of plugins ({@code JENKINS_PLUGIN_SOURCE}): a URL or a folder
  * @param casc configuration as code, YAML ({@code JENKINS_CASC}); empty for none
  * @param url the URL for users ({@code JENKINS_URL}); empty for that of the front door
  * @param sha256 of the war ({@code JENKINS_WAR_SHA256}); empty if it is not checked
  * @param backup the folder for backups ({@code JENKINS_BACKUP}); empty for no backups
+ * @param backupName how the names of its backups begin
  * @param restore a backup for a new home ({@code JENKINS_RESTORE}); empty for none
  */
 record ControllerSettings(
@@ -36,11 +38,13 @@ record ControllerSettings(
         List<String> jvmOptions,
         List<String> plugins,
         String pinnedPlugins,
+        boolean updatePlugins,
         String pluginSource,
         String casc,
         String url,
         String sha256,
         String backup,
+        String backupName,
         String restore) {
 
     /** Copies the lists. */
@@ -64,11 +68,13 @@ record ControllerSettings(
                 words(task.text("JENKINS_JVM_OPTIONS", "")),
                 words(task.text("JENKINS_PLUGINS", "").replace(',', ' ')),
                 task.text("JENKINS_PINNED_PLUGINS", "never"),
+                task.text("JENKINS_UPDATE_PLUGINS", "false").equals("true"),
                 task.text("JENKINS_PLUGIN_SOURCE", ""),
                 task.text("JENKINS_CASC", ""),
                 task.text("JENKINS_URL", ""),
                 task.text("JENKINS_WAR_SHA256", ""),
                 task.text("JENKINS_BACKUP", ""),
+                HomeBackup.ownName(environment, task.text("JENKINS_SERVICE", "")),
                 task.text("JENKINS_RESTORE", ""));
         task.throwIfAny();
         return settings;

@@ -24,6 +24,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -78,8 +79,14 @@ public final class HomeBackup {
             System.err.println("Usage: HomeBackup FOLDER NAME [HOURS KEEP], in the sandbox of a controller");
             System.exit(2);
         }
-        HomeBackup backup = new HomeBackup(Path.of("home"), Path.of(args[0]), args[1], Clock.system());
+        String name = args.length == 4 ? ownName(System.getenv(), args[1]) : args[1];
+        HomeBackup backup = new HomeBackup(Path.of("home"), Path.of(args[0]), name, Clock.system());
         System.exit(backup.run(args.length == 4 ? List.of(args[2], args[3]) : List.of(), System.err));
+    }
+
+    /** The id of the task's app. Two controllers can have one service name, and would delete each other's backups. */
+    static String ownName(Map<String, String> environment, String service) {
+        return environment.getOrDefault("MARATHON_APP_ID", service).replaceFirst("^/", "");
     }
 
     private int run(List<String> schedule, PrintStream progress) {

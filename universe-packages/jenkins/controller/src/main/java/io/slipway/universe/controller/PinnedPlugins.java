@@ -14,6 +14,9 @@ final class PinnedPlugins {
     /** File in a home that was created with the mode {@code auto} and has not got the plugins yet. */
     private static final String PENDING = ".slipway-plugins-pending";
 
+    /** File in a home with the list that its plugins were last updated to. */
+    private static final String APPLIED = ".slipway-plugins-applied";
+
     private PinnedPlugins() {}
 
     /** All of them, as {@code name:version}. */
@@ -27,12 +30,12 @@ final class PinnedPlugins {
     }
 
     /**
-     * Installs them if they are wanted.
+     * Installs them if the mode wants it: {@code always}, {@code never}, or {@code auto}: once, into a new home.
      *
-     * @param mode {@code always}, {@code never}, or {@code auto}: once, and only into a new home
      * @return for users, what is missing and why; empty if nothing is
      */
-    static String install(String mode, Path home, boolean isNew, Plugins plugins) throws IOException {
+    static String install(ControllerSettings settings, Path home, boolean isNew, Plugins plugins) throws IOException {
+        String mode = settings.pinnedPlugins();
         Path pending = home.resolve(PENDING);
         if (mode.equals("auto") && isNew) {
             WholeFile.replace(pending, "");
@@ -47,6 +50,22 @@ final class PinnedPlugins {
             }
             Files.deleteIfExists(pending);
         }
+        return mode.equals("auto") && settings.updatePlugins() ? update(home, plugins) : "";
+    }
+
+    /** Updates those that the home has. Once for each list, so that users can go back to an older version. */
+    private static String update(Path home, Plugins plugins) throws IOException {
+        Path applied = home.resolve(APPLIED);
+        if (Files.exists(applied) && Files.readAllLines(applied).equals(all())) {
+            return "";
+        }
+        try {
+            plugins.install(plugins.missing(plugins.present(all())));
+        } catch (ControllerException | IOException e) {
+            return "The plugins for pipelines are not updated, and may lack security fixes: " + e.getMessage()
+                    + ". The next start tries again, unless the option plugins.pinned is never.";
+        }
+        WholeFile.replace(applied, String.join("\n", all()));
         return "";
     }
 }

@@ -94,6 +94,13 @@ final class Plugins {
         return missing;
     }
 
+    /** Those of the plugins, each as {@code name:version}, that the home has in any version. */
+    List<String> present(List<String> plugins) {
+        return plugins.stream()
+                .filter(plugin -> Files.exists(file(plugin.split(":", 2)[0])))
+                .toList();
+    }
+
     private Path file(String name) {
         return fetched.getOrDefault(name, folder.resolve(name + ".jpi"));
     }

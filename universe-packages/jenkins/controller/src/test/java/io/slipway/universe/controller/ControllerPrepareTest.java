@@ -279,4 +279,39 @@ class ControllerPrepareTest {
         assertThat(prepare()).isZero();
         assertThat(sandbox.resolve("home/nodes").toFile().list()).containsExactly("slipway-mac");
     }
+
+    @Test
+    void anUpdatedPackageUpdatesThePluginsThatTheHomeHasOnce() throws IOException {
+        Path plugins = Files.createDirectories(sandbox.resolve("home/plugins"));
+        Files.writeString(sandbox.resolve("home/config.xml"), "<hudson/>");
+        Path security = plugins.resolve("script-security.jpi");
+        PluginsTest.write(Files.newOutputStream(security), "script-security", "1402.1405.vc96e74964250", "");
+        PluginsTest.write(Files.newOutputStream(plugins.resolve("git.jpi")), "git", "99.0", "");
+        byte[] vulnerable = Files.readAllBytes(security);
+        environment.put("JENKINS_PLUGIN_SOURCE", frontDoor.url() + "/plugins");
+        environment.put("JENKINS_PINNED_PLUGINS", "auto");
+        assertThat(prepare()).isZero();
+        assertThat(security).as("with an earlier definition").hasBinaryContent(vulnerable);
+
+        environment.put("JENKINS_UPDATE_PLUGINS", "true");
+        frontDoor.absentPlugin = "script-security";
+        assertThat(prepare()).isZero();
+        assertThat(file("launch/credentials")).contains("may lack security fixes");
+
+        frontDoor.absentPlugin = "";
+        assertThat(prepare()).isZero();
+        assertThat(new Plugins(plugins, "", "", System.err).missing(List.of("script-security:1436.1438", "git:99.0")))
+                .isEmpty();
+        assertThat(plugins.toFile().list()).hasSize(2);
+
+        Files.write(security, vulnerable);
+        assertThat(prepare()).isZero();
+        assertThat(security).as("downgraded by a user").hasBinaryContent(vulnerable);
+    }
+
+    @Test
+    void backupsAreNamedAfterTheAppBecauseServiceNamesCanRepeat() {
+        environment.put("MARATHON_APP_ID", "/shop/second");
+        assertThat(ControllerSettings.of(environment).backupName()).isEqualTo("shop/second");
+    }
 }
