@@ -1,7 +1,7 @@
 # For 'promtool test rules'. Each rule has a case in which it fires, and one in which it does not.
 rule_files:
-  - ../../../../packages/M/monitoring/0/files/cluster-rules.yml
-  - ../../../../packages/M/monitoring/0/files/problem-rules.yml
+  - ../../../../packages/M/monitoring/1/files/cluster-rules.yml
+  - ../../../../packages/M/monitoring/1/files/problem-rules.yml
 tests:
   - name: a problem lasts through a failover, unless it is silenced or from a task
     interval: 1m

@@ -81,7 +81,7 @@ class InstallShopTest {
     /** The hosts cannot reach Docker Hub. The image that is built reaches them through the registry. */
     private void copyImages(DockerEngine builder) {
         Path archive = builder.folder().resolve("images.tar");
-        builder.docker("save", "-o", archive.toString(), "nginx:1.28", "redis:7", "postgres:15", "registry:2.8.3");
+        builder.docker("save", "-o", archive.toString(), "nginx:1.28", "redis:7", "postgres:15", "registry:3.1.2");
         hosts.parallelStream().forEach(host -> {
             host.copy(archive, "/srv/images.tar");
             host.root("docker load -i /srv/images.tar");

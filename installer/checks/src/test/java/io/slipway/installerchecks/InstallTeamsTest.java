@@ -34,7 +34,7 @@ class InstallTeamsTest {
             echo '{version: 0.1, storage: {filesystem: {}}}' >registry.yml
             tar -c . | docker import -c 'ENV PATH=/bin:/usr/sbin:/usr/lib/postgresql/15/bin' \\
               -c 'CMD ["/usr/bin/docker-registry", "serve", "/registry.yml"]' - servers:1
-            docker tag servers:1 registry:2.8.3
+            docker tag servers:1 registry:3.1.2
             """;
 
     private final HostSite site = HostSite.shared();

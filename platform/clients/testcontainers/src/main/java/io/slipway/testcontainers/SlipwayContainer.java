@@ -43,7 +43,7 @@ public final class SlipwayContainer extends GenericContainer<SlipwayContainer> {
 
     /** @param distribution the folder of an unpacked release, which runs on Eclipse Temurin 17 */
     public SlipwayContainer(Path distribution) {
-        this(distribution, DockerImageName.parse("eclipse-temurin:17-jdk"));
+        this(distribution, DockerImageName.parse("eclipse-temurin:17.0.21.1_2-jdk-noble"));
     }
 
     /**

@@ -174,7 +174,7 @@ class ComposeSystemTest {
                         volumes: ["./pages:/www:ro"]
                     """);
             write("pages/index.html", "a copied folder");
-            TestImages.buildRegistry(cluster.engine, "registry:2.8.3");
+            TestImages.buildRegistry(cluster.engine, "registry:3.1.2");
             run(cluster, "bundle create --packages=edge --cache=%1$s/cache --output=%1$s/edge".formatted(folder));
             run(cluster, "bundle import " + folder.resolve("edge"));
             run(cluster, "package install registry --set service.port=30010 --set node.disk=50 --wait --timeout 2m");

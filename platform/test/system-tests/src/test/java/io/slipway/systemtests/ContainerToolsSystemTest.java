@@ -22,7 +22,7 @@ class ContainerToolsSystemTest extends ContainerApps {
     @Test
     @Needs({Need.PROMETHEUS, Need.ALERTMANAGER})
     void thePackageMonitoringRunsFromImages() {
-        TestImages.buildProgram(engine, "prom/prometheus:v3.5.0", "prometheus");
+        TestImages.buildProgram(engine, "prom/prometheus:v3.13.5", "prometheus");
         TestImages.buildProgram(engine, "own-alertmanager:1", "prometheus-alertmanager");
         cli(
                 "package",
@@ -55,7 +55,7 @@ class ContainerToolsSystemTest extends ContainerApps {
 
     @Test
     void thePackageRegistryKeepsImagesWhichTheAgentsPull() throws IOException {
-        TestImages.buildRegistry(engine, "registry:2.8.3");
+        TestImages.buildRegistry(engine, "registry:3.1.2");
         cli("secret", "create", "registry-users", "--value-file", write("users", TestImages.HTPASSWD + "\n"));
         String options = write(
                 "registry.json",
@@ -76,7 +76,7 @@ class ContainerToolsSystemTest extends ContainerApps {
         assertThat(refused.out() + refused.err()).contains("basic auth", "1 of 1 agent cannot pull");
         assertThat(slipway.cli("image", "check", "Not an image").err()).contains("Not an image");
         assertThat(cli("image", "list"))
-                .containsPattern("registry:2.8.3 +[0-9a-f]{12} .* 1 +" + network.address("node"));
+                .containsPattern("registry:3.1.2 +[0-9a-f]{12} .* 1 +" + network.address("node"));
     }
 
     @Test

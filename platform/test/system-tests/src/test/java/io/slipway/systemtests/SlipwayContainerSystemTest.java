@@ -57,7 +57,8 @@ class SlipwayContainerSystemTest {
         OwnEngine.use(engine, network.address("engine"));
         String java = System.getProperty("java.home");
         List<String> pack = new ArrayList<>(List.of("sh", "-ec", PACK, "pack", java, folder + "/root"));
-        pack.addAll(engine.command("import", "-c", "ENV JAVA_HOME=" + java, "-", "eclipse-temurin:17-jdk"));
+        pack.addAll(
+                engine.command("import", "-c", "ENV JAVA_HOME=" + java, "-", "eclipse-temurin:17.0.21.1_2-jdk-noble"));
         Commands.run(pack, "");
     }
 

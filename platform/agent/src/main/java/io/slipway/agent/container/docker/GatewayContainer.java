@@ -33,7 +33,7 @@ record GatewayContainer(Engine engine, String name, Path folder, boolean virtual
 
     static final String SOCKET = "cluster.sock";
 
-    private static final String JAVA_IMAGE = "docker.io/library/eclipse-temurin:21-jre";
+    private static final String JAVA_IMAGE = "docker.io/library/eclipse-temurin:21.0.13.1_2-jre-noble";
     private static final String INSIDE = "/slipway";
     private static final Duration PULL_LIMIT = Duration.ofMinutes(10);
 
@@ -142,13 +142,16 @@ record GatewayContainer(Engine engine, String name, Path folder, boolean virtual
             PauseImage.provide(engine);
             return PauseImage.NAME;
         }
-        if (engine.find("/images/" + JAVA_IMAGE + "/json").isEmpty()) {
+        String given = System.getenv().getOrDefault("SLIPWAY_GATEWAY_IMAGE", "");
+        // Without a tag, the engine would pull all of them.
+        String image = given.isBlank() ? JAVA_IMAGE : given.matches(".*:[^/]+") ? given : given + ":latest";
+        if (engine.find("/images/" + image + "/json").isEmpty()) {
             long unused = engine.within(
                     PULL_LIMIT,
-                    Engine.Call.of("POST", "/images/create?fromImage=" + Engine.encode(JAVA_IMAGE)),
+                    Engine.Call.of("POST", "/images/create?fromImage=" + Engine.encode(image)),
                     new PullProgress()::read);
         }
-        return JAVA_IMAGE;
+        return image;
     }
 
     /** Adds the network to those of a container. */

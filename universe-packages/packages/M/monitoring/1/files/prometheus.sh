@@ -1,0 +1,65 @@
+#!/bin/sh
+# Writes the configuration of Prometheus and starts it. Images have little more than a shell.
+set -eu
+cd "$MESOS_SANDBOX"
+found=$(command -v "$PROGRAM") || {
+  echo "$HOST has no program '$PROGRAM': install Prometheus there, or set prometheus.program or service.images=true" >&2
+  exit 1
+}
+
+printf '%s\n' "$CLUSTER_RULES" >cluster-rules.yml
+printf '%s\n' "${PROBLEM_RULES:-}" >problem-rules.yml
+printf '%s\n' "$OWN_RULES" >own-rules.yml
+
+# Viewers can read the sandbox, so the configuration with its secrets is a file without a name.
+config=$(mktemp)
+# shellcheck disable=SC2094
+exec 8>"$config" 9<"$config"
+rm "$config"
+
+token=${SLIPWAY_ACCOUNT_TOKEN:-${SLIPWAY_TOKEN:-}}
+login=
+[ -z "$token" ] || login="authorization: {type: Bearer, credentials: '$token'}"
+
+cluster=${SLIPWAY_URL%/}
+cat >&8 <<CONFIG
+global:
+  scrape_interval: $INTERVAL
+  evaluation_interval: $INTERVAL
+rule_files: ['$PWD/cluster-rules.yml', '$PWD/problem-rules.yml', '$PWD/own-rules.yml']
+alerting:
+  alertmanagers:
+    - http_sd_configs:
+        - url: $cluster/slipway/v1/discovery/tasks?path=/$SERVICE/alertmanager
+          refresh_interval: $INTERVAL
+          $login
+scrape_configs:
+  # Through this task's agent, which finds a master that answers.
+  - job_name: slipway
+    $login
+    http_sd_configs:
+      - url: $cluster/slipway/v1/discovery/nodes
+        refresh_interval: $INTERVAL
+        $login
+    relabel_configs:
+      - {target_label: __scheme__, replacement: '${cluster%%://*}'}
+      - {target_label: __address__, replacement: '${cluster#*://}'}
+      - {target_label: __metrics_path__, source_labels: [__meta_slipway_proxy_path]}
+      - {action: labeldrop, regex: via}
+  - job_name: tasks
+    follow_redirects: false
+    sample_limit: $TASK_SAMPLES
+    http_sd_configs:
+      - url: $cluster/slipway/v1/discovery/tasks
+        refresh_interval: $INTERVAL
+        $login
+$(printf '%s\n' "${OWN_JOBS:-}" | sed 's/^/  /')
+${OWN_CONFIG:-}
+CONFIG
+
+case $HOST in *:*) address=[$HOST]:$PORT0 ;; *) address=$HOST:$PORT0 ;; esac
+case $HOST in 127.* | localhost) listen=$address ;; *) listen=:$PORT0 ;; esac
+# A fifth of the volume is left for compactions.
+exec "$found" --config.file=/dev/fd/9 --storage.tsdb.path="$PWD/data" \
+  --storage.tsdb.retention.time="$RETENTION" --storage.tsdb.retention.size="$((DISK * 4 / 5))MB" \
+  --web.listen-address="$listen" --web.external-url="http://$address/service/$SERVICE/prometheus"
