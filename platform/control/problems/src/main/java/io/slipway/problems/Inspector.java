@@ -27,6 +27,7 @@ final class Inspector {
     private final ComponentContext context;
     private final ProblemSources sources;
     private final ProblemTracker tracker;
+    private final PinProblems pins = new PinProblems(Pin.all());
     private final Instant started;
     private final Poll<JobsState> jobs;
     private final Poll<Inspection.Nodes> nodes;
@@ -102,6 +103,7 @@ final class Inspector {
         List<AppState> apps = AppState.all(snapshot);
         AppProblems check = AppProblems.of(snapshot, tracker::isOpen, started, now);
         apps.forEach(app -> check.find(app).ifPresent(found::add));
+        apps.forEach(app -> pins.find(app.spec(), now).ifPresent(found::add));
         AppProblems.orphans(snapshot).forEach(found::add);
         snapshot.releases().forEach(release -> ReleaseProblems.find(release).ifPresent(found::add));
         sources.balancers().get().stream().flatMap(RouteProblems::find).forEach(found::add);
