@@ -18,7 +18,9 @@ import org.junit.jupiter.api.io.TempDir;
  * checkpoints and the persistent volume; {@code uploads.tar.gz} has the engine's volume. They are never replaced.
  */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES, Need.CURL})
-@LongTest(seconds = 50)
+@LongTest(
+        seconds = 50,
+        guards = {"compose", "agent"})
 @SystemTest
 class SavedComposeSystemTest {
     private static final Path SAVED = Checkout.path("platform/test/system-tests/src/test/resources/saved-compose");

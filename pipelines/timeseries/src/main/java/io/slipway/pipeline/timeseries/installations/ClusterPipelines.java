@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The installed pipelines, as far as the cluster shows them to this task. Programs of releases before 0.3.0 run on after
+ * The installed pipelines, as far as the cluster shows them to this task. Programs older than 0.3.0 run on after
  * an upgrade, and do not record themselves in their keyspace. Thread-safe.
  */
 final class ClusterPipelines {

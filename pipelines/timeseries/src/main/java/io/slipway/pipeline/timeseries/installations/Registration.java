@@ -42,7 +42,7 @@ public final class Registration {
     }
 
     /**
-     * The recorded keyspace, else a new one. Before 0.3.0 all installations had the same one, and their only trace after
+     * The recorded keyspace, else a new one. Before 0.3.0 all installations shared one, and their only trace after
      * an uninstall is in Kafka: one that takes over such a topic also takes over the points.
      *
      * @param topicWasRead whether a sink has ever read the installation's topic; only asked if that matters

@@ -17,7 +17,7 @@ public final class SharedRetention {
     private final RetentionRules own;
     private final Map<String, RetentionRules> others = new TreeMap<>();
 
-    /** @param alsoFor the names of installations to whose points {@code own} applies, with or without the first slash */
+    /** @param alsoFor installations to whose points {@code own} applies, with or without the first slash */
     public SharedRetention(RetentionRules own, List<Installation> others, List<String> alsoFor) {
         this.own = own;
         others.stream()

@@ -117,7 +117,7 @@ class SeveralPipelinesTest {
     }
 
     @Test
-    @LongTest(seconds = 30)
+    @LongTest(seconds = 30, guards = "timeseries")
     void retentionSparesHiddenAndRemovedInstallations() throws IOException {
         installFirst("hidden");
         Object first = apps.remove("/first");
@@ -132,7 +132,7 @@ class SeveralPipelinesTest {
     }
 
     @Test
-    @LongTest(seconds = 70)
+    @LongTest(seconds = 70, guards = "timeseries")
     void aNewInstallationHasItsOwnKeyspaceAndGroupAlsoOnTheTopicOfAnother() throws IOException {
         installFirst("beside");
         try (Pipeline second = install("/new-one", "fresh", DEFAULTS)) {
@@ -158,7 +158,7 @@ class SeveralPipelinesTest {
     }
 
     @Test
-    @LongTest(seconds = 40)
+    @LongTest(seconds = 40, guards = "timeseries")
     void anUnrecordedInstallationFindsItsKeyspaceAndGroupAfterAnUninstall() throws IOException {
         installFirst("returning");
         try (Pipeline before = install("/again", "sensors", EARLIER_DEFINITION)) {
