@@ -23,7 +23,9 @@ import org.junit.jupiter.api.Timeout;
  * first is also the master. A team has an app with a volume on the second.
  */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.DEBOOTSTRAP, Need.SSH})
-@LongTest(seconds = 300)
+@LongTest(
+        seconds = 300,
+        guards = {"installer", "vips"})
 @SystemTest(part = Part.INSTALLER, shares = "release-and-hosts")
 class InstallHardenedHostsTest {
     private static final String ROWS = "cat /var/lib/slipway/agent/agents/0/volumes/*/*/rows 2>/dev/null; true";

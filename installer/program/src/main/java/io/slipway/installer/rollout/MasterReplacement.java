@@ -124,7 +124,8 @@ public final class MasterReplacement {
                     HostException.Kind.FAILED,
                     "it is not an agent in cluster.yaml, so these volumes would be lost: "
                             + volumes.stream().map(HostVolume::text).collect(Collectors.joining(", ")),
-                    "list it as an agent and run the command again; 'slipway install remove-node' removes the agent afterwards");
+                    "list it as an agent and run the command again;"
+                            + " 'slipway install remove-node' removes the agent afterwards");
         }
     }
 

@@ -88,7 +88,8 @@ record NetworkPaths(Inventory inventory, List<Node> nodes, Map<String, String> p
                 "programs find the cluster's names",
                 ok
                         ? ""
-                        : "'slipway install deploy' sets the resolver up again; the hosts in /etc/nsswitch.conf need dns");
+                        : "'slipway install deploy' sets the resolver up again;"
+                                + " the hosts in /etc/nsswitch.conf need dns");
     }
 
     private Optional<Finding> judge(HostSpec host, String check, List<String> answers, Severity otherwise) {

@@ -170,7 +170,8 @@ public final class NodeRemoval {
         }
         refuse(
                 List.of(volumes(spec, address)),
-                "the node was not removed, because it got data in the meantime; 'slipway node activate' ends its drain");
+                "the node was not removed, because it got data in the meantime;"
+                        + " 'slipway node activate' ends its drain");
         Duration timeout = setting.inventory().ssh().commandTimeout();
         boolean unused = setting.fleet()
                 .on(spec, (same, host) -> {

@@ -79,7 +79,9 @@ public final class NftPath implements DataPath {
                 .map(why -> Problem.warning(
                                 "program-missing",
                                 Problem.THIS_NODE,
-                                "conntrack does not run, so clients of virtual IPs stay with a failed backend, such as a former primary; install conntrack with apt-get, or conntrack-tools with dnf ("
+                                "conntrack does not run, so clients of virtual IPs stay with a failed backend,"
+                                        + " such as a former primary; install conntrack with apt-get,"
+                                        + " or conntrack-tools with dnf ("
                                         + why + ")",
                                 "slipway install preflight")
                         .withPart("conntrack"))
