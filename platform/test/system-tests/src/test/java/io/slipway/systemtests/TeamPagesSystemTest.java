@@ -1,6 +1,7 @@
 package io.slipway.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
@@ -162,7 +163,11 @@ class TeamPagesSystemTest {
         cluster.developer("bob", "/shared");
         browser.page().reload();
 
-        assertThat(originOf("shared/page")).isNotEqualTo(cluster.url());
+        String own = originOf("shared/page");
+        assertThat(own).isNotEqualTo(cluster.url());
+
+        cli(cluster, "app remove /shared/page");
+        Slipway.await("its port to be closed", SOON, () -> catchThrowable(() -> cluster.get(own + "/")));
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.slipway.http.Servers;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.ListIterator;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -38,6 +39,7 @@ import org.slf4j.LoggerFactory;
  */
 final class RelayHandler extends ProxyHandler {
     private static final Logger LOG = LoggerFactory.getLogger(RelayHandler.class);
+    private static final String POLICY = "Content-Security-Policy";
     private static final int CONNECTIONS_MAX = 2048;
     private static final int SWITCHING = 101;
 
@@ -215,8 +217,18 @@ final class RelayHandler extends ProxyHandler {
                 super.onHeaders(answer);
                 respond(request, response);
                 passBack(request, response.getHeaders());
+                keepOwnPolicy(request, response.getHeaders());
             }
         };
+    }
+
+    /** A server's fields replace those of the relay. It must not lift this one; browsers obey both. */
+    private static void keepOwnPolicy(Request request, HttpFields.Mutable fields) {
+        RelayedRequest.of(request).relay().headers().first(POLICY).ifPresent(own -> {
+            List<String> given = fields.getValuesList(POLICY);
+            fields.put(POLICY, own);
+            given.stream().filter(other -> !other.equals(own)).forEach(other -> fields.add(POLICY, other));
+        });
     }
 
     /**
