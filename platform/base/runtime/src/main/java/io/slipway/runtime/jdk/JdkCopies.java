@@ -111,7 +111,8 @@ public record JdkCopies(Path folder) {
         FileTree.delete(partial);
         for (JdkCopy copy : all()) {
             if ((copy.origin().equals(changed) || copy.isReplaced()) && !copy.retainUsers()) {
-                FileTree.delete(Files.move(copy.folder(), partial));
+                WholeFile.commit(copy.folder(), partial); // so that half a copy is never taken for a whole one
+                FileTree.delete(partial);
             }
         }
     }
