@@ -8,9 +8,11 @@ import java.util.List;
 /** The certificate authority for agents, which every master has. Thread-safe. */
 public final class AgentsCa {
     private final Authority authority;
+    private final String cluster;
     private final Clock clock;
 
-    private AgentsCa(Authority authority, Clock clock) {
+    private AgentsCa(Authority authority, String cluster, Clock clock) {
+        this.cluster = cluster;
         this.authority = authority;
         this.clock = clock;
     }
@@ -18,16 +20,12 @@ public final class AgentsCa {
     /**
      * Reads {@code agents-ca.pem} and {@code agents-ca.key}.
      *
+     * @param cluster the id for the certificates that it issues
      * @throws CertificateException if they do not match
      * @throws java.io.UncheckedIOException if they cannot be read
      */
-    public static AgentsCa load(Path folder, Clock clock) {
-        return new AgentsCa(Authority.load(folder, "agents-ca"), clock);
-    }
-
-    /** The cluster's id. */
-    public String cluster() {
-        return authority.cluster();
+    public static AgentsCa load(Path folder, String cluster, Clock clock) {
+        return new AgentsCa(Authority.load(folder, "agents-ca"), cluster, clock);
     }
 
     /**
@@ -39,6 +37,6 @@ public final class AgentsCa {
      */
     public String sign(CertificateRequest request, String name, List<String> hosts, Duration validity) {
         return KeyFiles.text(authority.issue(
-                request.publicKey(), new Subject(Subject.Role.AGENT, cluster(), name, hosts), validity, clock));
+                request.publicKey(), new Subject(Subject.Role.AGENT, cluster, name, hosts), validity, clock));
     }
 }

@@ -184,7 +184,7 @@ record Authority(X509Certificate certificate, PrivateKey key) {
             throws GeneralSecurityException {
         try {
             return new JcaX509CertificateConverter()
-                    .getCertificate(builder.build(new JcaContentSignerBuilder(Keys.SIGNATURE).build(key)));
+                    .getCertificate(builder.build(new JcaContentSignerBuilder(Keys.signature(key)).build(key)));
         } catch (OperatorCreationException e) {
             throw new CertificateException("a certificate could not be signed: " + e.getMessage(), e);
         }

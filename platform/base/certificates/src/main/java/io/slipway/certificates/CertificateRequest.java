@@ -87,7 +87,8 @@ public final class CertificateRequest {
                     false,
                     Names.alternative(new Subject(Subject.Role.AGENT, cluster, name, hosts)));
             builder.addAttribute(PKCSObjectIdentifiers.pkcs_9_at_extensionRequest, new Extensions(names));
-            byte[] encoded = builder.build(new JcaContentSignerBuilder(Keys.SIGNATURE).build(pair.getPrivate()))
+            byte[] encoded = builder.build(
+                            new JcaContentSignerBuilder(Keys.signature(pair.getPrivate())).build(pair.getPrivate()))
                     .getEncoded();
             return new CertificateRequest(new JcaPKCS10CertificationRequest(encoded), Pem.block(LABEL, encoded));
         } catch (IOException | OperatorCreationException e) {

@@ -9,9 +9,8 @@ import java.security.Signature;
 import java.security.interfaces.ECPublicKey;
 import java.security.spec.ECGenParameterSpec;
 
-/** Creates and checks keys; all are ECDSA on P-256. */
+/** Creates keys, which are ECDSA on P-256, and checks them. Keys from other programs can also be RSA. */
 final class Keys {
-    static final String SIGNATURE = "SHA256withECDSA";
 
     private Keys() {}
 
@@ -25,6 +24,17 @@ final class Keys {
         }
     }
 
+    /** The algorithm with which a key signs. @throws CertificateException if it is neither ECDSA nor RSA */
+    static String signature(PrivateKey key) {
+        return switch (key.getAlgorithm()) {
+            case "EC" -> "SHA256withECDSA";
+            case "RSA" -> "SHA256withRSA";
+            default ->
+                throw new CertificateException("cannot sign with a key of the type " + key.getAlgorithm()
+                        + "; use ECDSA or RSA keys for the cluster's authorities and nodes");
+        };
+    }
+
     static boolean isOurKind(PublicKey key) {
         return key instanceof ECPublicKey ec && ec.getParams().getOrder().bitLength() == 256;
     }
@@ -33,7 +43,7 @@ final class Keys {
     static boolean match(PrivateKey key, PublicKey open) {
         try {
             byte[] text = {1, 2, 3};
-            Signature signature = Signature.getInstance(SIGNATURE);
+            Signature signature = Signature.getInstance(signature(key));
             signature.initSign(key);
             signature.update(text);
             byte[] signed = signature.sign();

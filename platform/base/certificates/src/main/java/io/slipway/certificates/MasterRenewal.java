@@ -54,7 +54,7 @@ public final class MasterRenewal {
         // Checked last, because somebody may be replacing key and certificate now.
         if (!Keys.match(KeyFiles.key(folder.resolve(TlsFiles.NODE_KEY), old), old.getPublicKey())
                 || !KeyFiles.certificate(file).equals(old)) {
-            throw new CertificateException(TlsFiles.NODE_KEY + " is not the ECDSA key of " + file);
+            throw new CertificateException(TlsFiles.NODE_KEY + " is not the key of " + file);
         }
         new TlsFiles(List.of(new TlsFiles.Entry(TlsFiles.NODE, renewed, false))).write(folder);
         return true;

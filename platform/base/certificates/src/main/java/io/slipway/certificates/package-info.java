@@ -24,7 +24,7 @@
  *
  * <pre>
  * var made = CertificateRequest.create("prod", "worker-1", List.of("10.0.0.7"));      // on the agent; keeps made.key()
- * AgentsCa.load(tls, clock).sign(CertificateRequest.read(pem), name, hosts, validity); // on a master: node.pem
+ * AgentsCa.load(tls, id, clock).sign(CertificateRequest.read(pem), name, hosts, validity); // on a master: node.pem
  * </pre>
  *
  * <p>The only module that uses Bouncy Castle. All keys are ECDSA on P-256. Files with keys are only readable by their

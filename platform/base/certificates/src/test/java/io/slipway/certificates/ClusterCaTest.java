@@ -161,7 +161,7 @@ class ClusterCaTest {
         CertificateRequest asked = CertificateRequest.read(made.request().pem());
         assertThat(asked.hosts()).containsExactly("10.0.0.7", "a1.example");
         assertThat(asked.identities()).containsExactly("slipway://prod/agent/a1");
-        String pem = AgentsCa.load(folder.resolve("m1"), clock).sign(asked, "a1", List.of("10.0.0.7"), YEAR);
+        String pem = AgentsCa.load(folder.resolve("m1"), "prod", clock).sign(asked, "a1", List.of("10.0.0.7"), YEAR);
         new TlsFiles(List.of(new TlsFiles.Entry("node.pem", pem, false))).write(folder.resolve("tls"));
 
         List<X509Certificate> chain = read("tls/node.pem");

@@ -38,6 +38,11 @@ public record Peer(String cluster, Role role, String name) {
         require(NAME, name, "node name '" + name + "': expected 1 to 253 letters, digits, dots, colons, dashes or _");
     }
 
+    /** Whether a text has the form of a cluster's id. */
+    public static boolean isClusterId(String text) {
+        return CLUSTER.matcher(text).matches();
+    }
+
     private static void require(Pattern pattern, String value, String problem) {
         if (!pattern.matcher(value).matches()) {
             throw new IllegalArgumentException(problem);

@@ -119,7 +119,7 @@ public final class AgentJoin {
             String token = Files.readString(tokenFile).strip();
             String body = Json.object()
                     .put("token", token)
-                    .put("csr", request(tls.cluster(), name))
+                    .put("csr", request(tls.cluster().orElseGet(() -> askForCluster(verified)), name))
                     .toString();
             HttpResponse.Full answer = untilAnswered(verified, HttpRequest.json("POST", JoinApi.JOIN, body));
             install(folder, answer);
@@ -130,6 +130,16 @@ public final class AgentJoin {
             throw new UnansweredException(
                     "the files with token and certificate request cannot be read or written: " + e);
         }
+    }
+
+    private String askForCluster(Function<URI, HttpTransport> verified) {
+        return untilAnswered(verified, HttpRequest.get(JoinApi.JOIN))
+                .headers()
+                .first(JoinApi.CLUSTER_HEADER)
+                .filter(Peer::isClusterId)
+                .orElseThrow(() -> new RefusedException("neither " + folder.resolve(TlsFiles.CA)
+                        + " nor the master names the cluster; upgrade the masters, or use authorities with"
+                        + " O=<cluster-id> in their subjects"));
     }
 
     /** Stores the certificate that a master has issued. */

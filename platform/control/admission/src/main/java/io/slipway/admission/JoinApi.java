@@ -69,6 +69,9 @@ public final class JoinApi implements HttpHandler {
             .followers("GET", JOIN, Follower.HERE)
             .measured("/system/v1");
 
+    /** Has the {@code cluster-id} in the response with the authorities, whose certificates may lack it. */
+    static final String CLUSTER_HEADER = "Slipway-Join-Cluster";
+
     private static final Logger LOG = LoggerFactory.getLogger(JoinApi.class);
     private static final Setting<Duration> EXPIRES = Setting.duration("expires", "")
             .only("a time span up to 30d such as 1h", span -> span.compareTo(Admission.VALIDITY_MAX) <= 0);
@@ -108,11 +111,13 @@ public final class JoinApi implements HttpHandler {
     private CompletionStage<HttpResponse> route(HttpRequest request) {
         String what = request.method() + " " + request.path();
         if (what.equals("GET " + JOIN)) {
-            return answer(HttpResponse.text(
+            HttpResponse.Full authorities = HttpResponse.text(
                     200,
                     Pem.text(tls.root())
                             + Pem.text(tls.authority(Peer.Role.MASTER))
-                            + Pem.text(tls.authority(Peer.Role.AGENT))));
+                            + Pem.text(tls.authority(Peer.Role.AGENT)));
+            return answer(authorities.withHeaders(
+                    authorities.headers().with(CLUSTER_HEADER, tls.self().cluster())));
         }
         if (what.equals("POST " + JOIN)) {
             return join(Json.parse(request.body()));
@@ -206,7 +211,7 @@ public final class JoinApi implements HttpHandler {
 
     /** Masters connect to an agent by its hostname, so the certificate is valid for that host only. */
     private HttpResponse sign(CertificateRequest request, String name) {
-        String chain = AgentsCa.load(folder, clock).sign(request, name, List.of(name), validity);
+        String chain = AgentsCa.load(folder, tls.self().cluster(), clock).sign(request, name, List.of(name), validity);
         return json(200, Json.object().put("certificate", chain));
     }
 

@@ -119,17 +119,19 @@ public final class NodeTls {
         if (read == null || !problems.messages().isEmpty()) {
             return null;
         }
-        String cluster = cluster(read);
+        Optional<String> cluster = cluster(read);
         Map<Peer.Role, NodeTrustManager.Anchor> anchors = new EnumMap<>(Peer.Role.class);
         read.authorities()
-                .forEach((role, authority) -> anchors.put(role, NodeTrustManager.Anchor.of(cluster, authority)));
+                .forEach((role, authority) ->
+                        anchors.put(role, NodeTrustManager.Anchor.of(cluster, read.node() != null, authority)));
         return new State(read, second, anchors, stamps, clock.nanoTime());
     }
 
-    /** Agents that have not joined yet only have the root's cluster id. */
-    private static String cluster(TlsFolder read) {
+    private static Optional<String> cluster(TlsFolder read) {
         Peer node = read.node();
-        return node == null ? CertificateNames.organisation(read.root()) : node.cluster();
+        return node == null
+                ? Optional.of(CertificateNames.organisation(read.root())).filter(Peer::isClusterId)
+                : Optional.of(node.cluster());
     }
 
     private State current() {
@@ -180,8 +182,8 @@ public final class NodeTls {
         return node;
     }
 
-    /** The cluster's id. */
-    public String cluster() {
+    /** The cluster's id. An agent that has not joined yet only knows it if the root has it as its organisation. */
+    public Optional<String> cluster() {
         return cluster(current().folder);
     }
 
@@ -206,10 +208,7 @@ public final class NodeTls {
 
     /** The certificate authority for a role. */
     public X509Certificate authority(Peer.Role role) {
-        return current()
-                .anchors
-                .getOrDefault(role, NodeTrustManager.Anchor.of("", root()))
-                .certificate();
+        return current().folder.authorities().getOrDefault(role, root());
     }
 
     /** When to renew the node's certificate: after two thirds of its lifetime. */

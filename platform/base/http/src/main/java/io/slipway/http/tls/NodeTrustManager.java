@@ -10,6 +10,7 @@ import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
@@ -30,11 +31,13 @@ final class NodeTrustManager extends X509ExtendedTrustManager {
     /**
      * The authority for a role.
      *
-     * @param cluster the cluster of its nodes
+     * @param cluster the cluster of its nodes; if empty, the authority alone says which nodes belong to it
+     * @param joined whether {@code cluster} comes from this node's own certificate, and not from the root
      */
-    record Anchor(String cluster, X509Certificate certificate, X509ExtendedTrustManager manager) {
-        static Anchor of(String cluster, X509Certificate certificate) {
-            return new Anchor(cluster, certificate, pkix(Set.of(certificate)));
+    record Anchor(
+            Optional<String> cluster, boolean joined, X509Certificate certificate, X509ExtendedTrustManager manager) {
+        static Anchor of(Optional<String> cluster, boolean joined, X509Certificate certificate) {
+            return new Anchor(cluster, joined, certificate, pkix(Set.of(certificate)));
         }
     }
 
@@ -79,7 +82,7 @@ final class NodeTrustManager extends X509ExtendedTrustManager {
         for (Map.Entry<Peer.Role, Anchor> entry : present.entrySet()) {
             try {
                 check.with(entry.getValue().manager(), client || entry.getKey() == Peer.Role.AGENT);
-                require(chain[0], entry.getKey(), entry.getValue().cluster());
+                require(chain[0], entry.getKey(), entry.getValue());
                 return;
             } catch (CertificateException e) {
                 last = e;
@@ -88,10 +91,16 @@ final class NodeTrustManager extends X509ExtendedTrustManager {
         throw refusal(chain, last);
     }
 
-    private static void require(X509Certificate certificate, Peer.Role role, String cluster)
+    private static void require(X509Certificate certificate, Peer.Role role, Anchor anchor)
             throws CertificateException {
         Peer peer = CertificateNames.peer(certificate)
                 .orElseThrow(() -> new CertificateException("the certificate has no node of a cluster"));
+        String cluster = anchor.cluster().orElse(peer.cluster());
+        if (!anchor.joined() && !peer.cluster().equals(cluster)) {
+            throw new CertificateException(peer + " belongs to cluster '" + peer.cluster() + "', but the subject of "
+                    + TlsFolder.CA + " has O=" + cluster + "; use the masters of that cluster, or a root with O="
+                    + peer.cluster() + " or without O");
+        }
         if (peer.role() != role || !peer.cluster().equals(cluster)) {
             throw new CertificateException("the certificate is that of " + peer + " of cluster '" + peer.cluster()
                     + "'; expected one of " + role.word() + "s of cluster '" + cluster + "'");
