@@ -21,7 +21,6 @@ import io.slipway.replication.raft.RaftLog;
 import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.loop.Daemons;
 import io.slipway.runtime.loop.EventLoop;
-import io.slipway.runtime.time.Clock;
 import io.slipway.runtime.version.Build;
 import java.time.Duration;
 import java.util.List;
@@ -33,17 +32,12 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /** The directory of a master, which follows the cluster while this master leads, and else the leader's. Thread-safe. */
 public final class ClusterNames implements AutoCloseable {
     private static final Duration TICK = Duration.ofMillis(250);
     private static final Duration TO_AGENTS = Duration.ofMillis(500);
     private static final Duration RESOLVE_AGAIN = Duration.ofSeconds(30);
-    /** Between two readings of the endpoints, so that a large app that changes all the time costs little. */
-    private static final Duration PAUSE = Duration.ofMillis(100);
 
     private static final long SILENT_MS = 10_000;
     private static final int THREADS = 2;
@@ -57,21 +51,14 @@ public final class ClusterNames implements AutoCloseable {
     private final ScheduledExecutorService reading =
             new ScheduledThreadPoolExecutor(1, Daemons.named("listed-tasks"), new ThreadPoolExecutor.DiscardPolicy());
 
-    private final AtomicBoolean readingDue = new AtomicBoolean();
     private final Directory directory = new Directory(Directory.Resolver.SYSTEM, resolving);
     private final FeedFollower copy;
     private final ZoneChanges changes;
     private final ZoneFeed forAgents;
-    private final Clock clock;
-    private final MasterAccess master;
-    private final EndpointFeed feed;
+    private final DirectoryWriter writer;
     private final RaftLog log;
     private final Leadership leadership;
     private final List<EventLoop.Timer> timers;
-    private volatile long lastReadNanos;
-
-    /** Written by the loop. */
-    private volatile @Nullable MasterEntries entries;
 
     /**
      * Starts it.
@@ -85,12 +72,11 @@ public final class ClusterNames implements AutoCloseable {
             Leadership leadership,
             HttpTransport leader) {
         EventLoop loop = context.loop();
-        this.clock = context.clock();
         this.changes = new ZoneChanges(directory, context.ids().hex(4));
         this.forAgents = new ZoneFeed(directory, context.ids().hex(4));
-        this.master = master;
-        this.feed = feed;
-        this.lastReadNanos = clock.nanoTime();
+        this.writer = new DirectoryWriter(directory, master, feed, context.clock(), (delay, work) -> {
+            Future<?> unused = reading.schedule(work, delay.toNanos(), TimeUnit.NANOSECONDS);
+        });
         this.log = log;
         this.leadership = leadership;
         this.copy =
@@ -99,7 +85,6 @@ public final class ClusterNames implements AutoCloseable {
                 loop.every(TICK, this::follow),
                 loop.every(TO_AGENTS, () -> forAgents.update(leads())),
                 loop.every(RESOLVE_AGAIN, directory::refresh));
-        feed.subscribe((before, after) -> readEndpointsSoon());
     }
 
     private static ExecutorService threads(String name) {
@@ -122,9 +107,9 @@ public final class ClusterNames implements AutoCloseable {
         return Names.of(directory);
     }
 
-    /** Whether the master knows all that runs. */
-    public boolean isComplete() {
-        return directory.isComplete();
+    /** The zone, and whether it has all that runs. */
+    public Directory directory() {
+        return directory;
     }
 
     /** Whether this master leads. */
@@ -139,38 +124,8 @@ public final class ClusterNames implements AutoCloseable {
         }
     }
 
-    private void readEndpointsSoon() {
-        if (entries != null && readingDue.compareAndSet(false, true)) {
-            long wait = lastReadNanos + PAUSE.toNanos() - clock.nanoTime();
-            Future<?> unused = reading.schedule(this::readEndpoints, wait, TimeUnit.NANOSECONDS);
-        }
-    }
-
-    private void readEndpoints() {
-        readingDue.set(false);
-        lastReadNanos = clock.nanoTime();
-        MasterEntries present = entries;
-        try {
-            if (present != null && !present.isClosed()) {
-                present.readEndpoints();
-            }
-        } catch (RuntimeException e) {
-            LoggerFactory.getLogger(ClusterNames.class).error("cannot read which tasks belong into DNS", e);
-        }
-    }
-
     private void lead() {
-        MasterEntries present = entries;
-        if (present == null || present.isClosed()) {
-            MasterEntries next = new MasterEntries(directory, feed, clock);
-            present = next;
-            entries = next;
-            reading.execute(() -> {
-                readEndpoints(); // first, or tasks that stand by would have names for a moment
-                master.watch(next);
-            });
-        }
-        present.tick();
+        writer.tick();
         List<Entry.Master> masters = log.members().stream().map(this::entry).toList();
         directory.change(before -> {
             Zone zone = before;

@@ -1,5 +1,6 @@
 package io.slipway.topology.vips;
 
+import io.slipway.dns.Directory;
 import io.slipway.dns.names.Entry;
 import io.slipway.dns.names.Labels;
 import io.slipway.dns.names.Zone;
@@ -36,7 +37,8 @@ import java.util.stream.Stream;
 public final class ClusterVips {
     private static final Duration TICK = Duration.ofMillis(200);
 
-    private final ClusterNames names;
+    private final Directory names;
+    private final VipPlanner planner;
     private final EndpointFeed feed;
     private final Proxies proxies;
     private final EventLog events;
@@ -53,7 +55,9 @@ public final class ClusterVips {
             boolean complete,
             Set<String> heard) {}
 
-    private ClusterVips(ComponentContext context, ClusterNames names, Scheduler scheduler) {
+    /** Without a timer and a data path: the caller calls {@link #tick}. */
+    public ClusterVips(ComponentContext context, Directory names, Scheduler scheduler, List<String> networks) {
+        this.planner = new VipPlanner(networks, Labels::framework);
         this.names = names;
         this.feed = scheduler.endpoints();
         this.proxies = scheduler.proxies();
@@ -69,9 +73,8 @@ public final class ClusterVips {
      */
     public static Started start(
             ComponentContext context, ClusterNames names, Scheduler scheduler, NodeVips own, List<String> networks) {
-        ClusterVips vips = new ClusterVips(context, names, scheduler);
-        VipPlanner planner = new VipPlanner(networks, Labels::framework);
-        EventLoop.Timer timer = context.loop().every(TICK, () -> vips.tick(planner, own));
+        ClusterVips vips = new ClusterVips(context, names.directory(), scheduler, networks);
+        EventLoop.Timer timer = context.loop().every(TICK, () -> vips.tick(names.leads(), own.table()));
         return Started.serving(new VipsApi(vips.changes, () -> Optional.of(own)))
                 .withHealth(() -> vips.withRefusals(own.health()))
                 .withClose(() -> {
@@ -93,9 +96,19 @@ public final class ClusterVips {
                 .toList());
     }
 
+    /** The table for the nodes. */
+    public VipChanges changes() {
+        return changes;
+    }
+
+    /**
+     * Plans the next table if something has changed. For one thread.
+     *
+     * @param copy this master's copy of the table, from which it goes on when it begins to lead
+     */
     @SuppressWarnings("ReferenceEquality") // both are replaced when they change
-    private void tick(VipPlanner planner, NodeVips vips) {
-        if (!names.leads()) {
+    public void tick(boolean leads, Optional<VipTable> copy) {
+        if (!leads) {
             changes.withdraw();
             planned = Optional.empty();
             return;
@@ -118,7 +131,7 @@ public final class ClusterVips {
             return;
         }
         planned = Optional.of(input);
-        VipTable before = changes.table().or(vips::table).orElse(VipTable.EMPTY);
+        VipTable before = changes.table().or(() -> copy).orElse(VipTable.EMPTY);
         Set<String> nodes = addresses(input.zone(), input.zone().agents());
         nodes.addAll(addresses(input.zone(), input.zone().masters()));
         Set<Backend> outOfSight = Claims.outOfSight(before, input.zone(), input.apps());

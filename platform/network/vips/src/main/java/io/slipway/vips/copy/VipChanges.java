@@ -44,7 +44,12 @@ public final class VipChanges {
 
     /** The changes after a version, when there are any or after {@link #WAIT}; empty without a table. */
     public CompletableFuture<Optional<byte[]>> since(String known) {
-        return feed.awaitChange(known, WAIT).thenApply(any -> feed.page(known, VipChanges::page));
+        return feed.awaitChange(known, WAIT).thenApply(any -> now(known));
+    }
+
+    /** The changes after a version, without waiting for any; empty without a table. */
+    public Optional<byte[]> now(String known) {
+        return feed.page(known, VipChanges::page);
     }
 
     private static byte[] page(Optional<VipTable> known, VipTable table, String version) {

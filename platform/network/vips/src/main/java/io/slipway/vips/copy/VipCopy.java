@@ -17,7 +17,8 @@ public final class VipCopy implements FeedFollower.Copy {
     private VipTable table = VipTable.EMPTY;
     private String version = "";
 
-    private VipCopy(Consumer<VipTable> receiver) {
+    /** Without a thread: the caller fetches the pages. */
+    public VipCopy(Consumer<VipTable> receiver) {
         this.receiver = receiver;
     }
 
