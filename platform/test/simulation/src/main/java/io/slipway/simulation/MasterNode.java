@@ -9,6 +9,7 @@ import io.slipway.marathonapi.PathId;
 import io.slipway.master.Master;
 import io.slipway.master.MasterConfig;
 import io.slipway.master.view.MasterView;
+import io.slipway.mesosapi.LaunchGuard;
 import io.slipway.mesosapi.SchedulerGateway;
 import io.slipway.mesosapi.agent.AgentGateway;
 import io.slipway.replication.ReplicatedLog;
@@ -32,6 +33,7 @@ import io.slipway.simulation.log.LogMember;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +52,11 @@ public final class MasterNode implements MasterEndpoint {
     public interface Extension {
         /** Joins the log of a process that starts. */
         void start(ComponentContext context, ReplicatedLog log, HttpHandler marathon, Scheduler scheduler);
+
+        /** Starts the master's check of launches, before {@link #start} and on the same loop. */
+        default LaunchGuard guard(ComponentContext context, ReplicatedLog log) {
+            return LaunchGuard.NONE;
+        }
     }
 
     /** The parts of the process. */
@@ -72,16 +79,18 @@ public final class MasterNode implements MasterEndpoint {
         SimulatedLoop logLoop = time.newLoop("log " + number, watch);
         SimulatedLoop masterLoop = time.newLoop("master " + number, watch);
         SimulatedLoop schedulerLoop = time.newLoop("scheduler " + number, watch);
+        SimulatedLoop plansLoop = time.newLoop("plans " + number, watch);
         LogMember log = group.open(number, logLoop);
         MasterConfig config = MasterConfig.of("simulation", "master-" + number, 7070, Build.VERSION);
-        Master master = Master.start(config, new ComponentContext(masterLoop, world.ids(), metrics), log);
+        LaunchGuard guard = extension.guard(new ComponentContext(plansLoop, world.ids(), new Metrics()), log);
+        Master master = Master.start(
+                config, new ComponentContext(masterLoop, world.ids(), metrics), log, path -> Optional.empty(), guard);
         Scheduler scheduler = Scheduler.start(
                 SchedulerConfig.of("master-" + number, () -> "http://127.0.0.1:7070"),
                 new ComponentContext(schedulerLoop, world.ids(), new Metrics()),
                 log,
                 world.network().direct(this),
                 event -> {});
-        SimulatedLoop plansLoop = time.newLoop("plans " + number, watch);
         PlanEngine plans = plans(plansLoop, log, scheduler);
         process = new Running(List.of(logLoop, masterLoop, schedulerLoop, plansLoop), log, master, scheduler, plans);
         log.start();
@@ -139,6 +148,15 @@ public final class MasterNode implements MasterEndpoint {
     public void stall(Duration duration) {
         if (process != null) {
             process.loops.forEach(loop -> loop.stall(duration));
+        }
+    }
+
+    /** The loop of the master, the scheduler or the other components pauses, while the log goes on. */
+    void stallOneLoop(Duration duration) {
+        if (process != null) {
+            process.loops
+                    .get(1 + world.faults().below(process.loops.size() - 1))
+                    .stall(duration);
         }
     }
 

@@ -15,11 +15,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** All masters of a cluster with their log and network, and a user who sends changes to the leader. */
 public final class Masters {
+    private static final int MAX_TRIES = 150;
     private static final Duration RESTART_DELAY = Duration.ofSeconds(2);
     /** Changes of apps are longer and need several appends, so that crashes can happen in between. */
     private static final int SHORT_APPEND_BYTES = 600;
@@ -167,6 +169,20 @@ public final class Masters {
                     return asked.isDone();
                 },
                 Duration.ofMinutes(10));
+    }
+
+    /** Repeats a request to the leader until it is acknowledged, and returns the answer. */
+    <T> T reliably(Function<MasterNode, CompletableFuture<T>> request) {
+        CompletableFuture<T> answer = new CompletableFuture<>();
+        for (int tries = 0; tries < MAX_TRIES; tries++) {
+            MasterNode leader = leader();
+            answer = leader == null ? answer : request.apply(leader);
+            world.pass(Duration.ofMillis(100L * (tries + 1)));
+            if (answer.isDone() && !answer.isCompletedExceptionally()) {
+                return answer.join();
+            }
+        }
+        throw new AssertionError("no leader has acknowledged a request: " + answer);
     }
 
     /** All machines lose power at the same time and restart after a delay. */

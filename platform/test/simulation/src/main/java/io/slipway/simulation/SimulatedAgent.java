@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +53,7 @@ public final class SimulatedAgent {
     private AgentInfo info;
     private Resources total;
     private double crashChance;
+    private Consumer<TaskInfo> launchCheck = task -> {};
     private @Nullable SimulatedLoop loop;
     private AgentGateway.@Nullable Session session;
     private EventLoop.@Nullable Timer watchdog;
@@ -95,6 +97,11 @@ public final class SimulatedAgent {
     /** From now on it restarts these of its new tasks while it has no master, with the real {@link Restarter}. */
     void restartAlone(BiPredicate<FrameworkInfo, TaskInfo> rule) {
         restartable = rule;
+    }
+
+    /** Calls this with each task that it is told to run. */
+    void checkLaunches(Consumer<TaskInfo> check) {
+        launchCheck = check;
     }
 
     private void confirm(Runnable then) {
@@ -372,6 +379,7 @@ public final class SimulatedAgent {
     }
 
     private void run(ToAgent.Run run) {
+        launchCheck.accept(run.task());
         FrameworkId framework = Objects.requireNonNull(run.framework().id());
         TaskKey key = new TaskKey(framework, run.task().taskId());
         if (tasks.containsKey(key)) {

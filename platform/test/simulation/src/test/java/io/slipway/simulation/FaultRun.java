@@ -43,29 +43,55 @@ final class FaultRun {
         return new FaultRun(new World(seed, new Masters.Plan(3, true, flaw)), 3, 7, 25);
     }
 
+    /** Only the faults, for a scenario with its own agents and apps. */
+    static FaultRun in(World world) {
+        return new FaultRun(world, 0, 0, 0);
+    }
+
     World world() {
         return world;
     }
 
     /** @throws AssertionError at the first violation of a rule */
     void run() {
-        faults.start(200, 0.1);
-        faults.lose(0.05);
-        world.agents().forEach(agent -> agent.setCrashChance(tasksFail));
+        startFaults();
         for (int i = 0; i < rounds; i++) {
             world.pass(faults.between(10, 20_000));
             masters.create();
             if (faults.chance(0.3)) {
                 masters.scale(faults.below(tasks + 1));
             }
-            MasterNode node = masters.nodes().get(faults.below(masters.nodes().size()));
-            mastersFail(faults.chance(0.5) ? masters.leader() : node);
-            for (int failing = 0; failing < agentsAtOnce; failing++) {
-                agentsFail(world.agents().get(faults.below(world.agents().size())), node);
-            }
-            repairSome();
+            failSome();
         }
         awaitStable();
+    }
+
+    /** From now on messages are late, lost and repeated, and tasks fail. */
+    void startFaults() {
+        faults.start(200, 0.1);
+        faults.lose(0.05);
+        world.agents().forEach(agent -> agent.setCrashChance(tasksFail));
+    }
+
+    /** A master and agents fail, and some earlier faults end. */
+    void failSome() {
+        MasterNode node = masters.nodes().get(faults.below(masters.nodes().size()));
+        mastersFail(faults.chance(0.5) ? masters.leader() : node);
+        for (int failing = 0; failing < agentsAtOnce; failing++) {
+            agentsFail(world.agents().get(faults.below(world.agents().size())), node);
+        }
+        repairSome();
+    }
+
+    void endFaults() {
+        world.agents().forEach(agent -> {
+            agent.setCrashChance(0);
+            agent.connections().partition(false);
+            masters.nodes().forEach(node -> agent.connections().partitionFrom(node, false));
+            agent.start();
+        });
+        faults.stop();
+        masters.repair();
     }
 
     private void mastersFail(@Nullable MasterNode node) {
@@ -135,14 +161,7 @@ final class FaultRun {
 
     /** Ends all faults. The cluster must reach the last requested state. */
     private void awaitStable() {
-        world.agents().forEach(agent -> {
-            agent.setCrashChance(0);
-            agent.connections().partition(false);
-            masters.nodes().forEach(node -> agent.connections().partitionFrom(node, false));
-            agent.start();
-        });
-        faults.stop();
-        masters.repair();
+        endFaults();
         masters.scaleReliably(tasks);
         SeveralMastersTest.settled(world, tasks);
         world.until(

@@ -11,6 +11,11 @@ final class Seeds {
 
     private Seeds() {}
 
+    /** Half as many, for slow scenarios. */
+    static LongStream few() {
+        return RandomSeeds.of(LongStream.rangeClosed(1, FIXED / 2), (FRESH + 1) / 2);
+    }
+
     static LongStream all() {
         return RandomSeeds.of(LongStream.rangeClosed(1, FIXED), FRESH);
     }
