@@ -35,3 +35,11 @@ jobs:
         with:
           name: coverage
           path: target/coverage/html
+
+  pins:
+    runs-on: ubuntu-24.04
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - run: .ci/check-pins

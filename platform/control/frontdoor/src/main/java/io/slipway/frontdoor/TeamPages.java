@@ -23,9 +23,9 @@ import java.util.stream.Collectors;
 /**
  * Keeps the web pages of a team from using a visitor's login for the API, or for the services of other teams.
  *
- * <p>Browsers send the cluster's cookie to all ports of a host, but each port is an origin of its own. So a team's pages
- * run at a port that serves nothing else, and {@link SiteGuard} refuses their requests to all other ports. At the port of
- * the API, programs get the team's responses with a policy under which no script runs. Thread-safe.
+ * <p>Browsers send the cluster's cookie to all ports of a host, but each port is an origin of its own. So a team's
+ * pages run at a port that serves nothing else, and {@link SiteGuard} refuses their requests to all other ports. At
+ * the port of the API, programs get the team's responses with a policy under which no script runs. Thread-safe.
  */
 public record TeamPages(PagePorts ports, Function<PathId, PageOrigin> origins) {
     private static final HtmlPage PAGE = HtmlPage.load(TeamPages.class, "other-port.html", "*");

@@ -189,9 +189,13 @@ public final class LocalCluster implements Node {
                     "  teams     not isolated, which needs root on Linux. Policies hold, but processes run as you:",
                     "            they can read each other's files and secrets, and this home");
         }
+        String cookie =
+                "  browsers  send their login to all ports of this host, also those of tasks; TLS prevents that";
         return levels.contains(new Value.Text("users"))
-                ? List.of("  teams     isolated only by file permissions, because there are no mount namespaces here")
-                : List.of();
+                ? List.of(
+                        "  teams     isolated only by file permissions, because there are no mount namespaces here",
+                        cookie)
+                : List.of(cookie);
     }
 
     /** Creates an admin if there are no users yet, and returns the generated password. */
