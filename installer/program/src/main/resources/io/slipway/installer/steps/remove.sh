@@ -9,13 +9,22 @@ listed() { # KIND
 
 # Kills the processes that survive their daemon: tasks keep running without their agent, some in their own cgroups.
 end_processes() { # UNIT
+  for scope in "$cgroups"/slipway*.slice/slipway*.scope; do
+    if [ -d "$scope" ] && systemctl show --property Before "${scope##*/}" | grep -qF "$1"; then
+      systemctl kill --signal KILL "${scope##*/}" 2>/dev/null
+      systemctl stop "${scope##*/}" 2>/dev/null
+    fi
+  done
   names=
   for found in $(grep -lsz "^MESOS_SANDBOX=$R/var/lib/slipway/agent/" /proc/[0-9]*/environ); do
     process=${found%/environ}
-    names="$names $(sed -n 's#.*/slipway/\([0-9a-f]\{8\}\)/.*#\1#p' "$process/cgroup" 2>/dev/null | sort -u)"
+    names="$names $(sed -n 's#.*/slipway[_a-z]*/\([0-9a-f]\{8\}\)/.*#\1#p' "$process/cgroup" 2>/dev/null | sort -u)"
     kill -KILL "${process#/proc/}" 2>/dev/null
   done
-  for name in $1 $(printf '%s\n' $names | sort -u | sed 's#^#slipway/#'); do
+  for name in $(printf '%s\n' $names | sort -u); do
+    set -- "$@" "slipway/$name" "slipway_lent/$name"
+  done
+  for name in "$@"; do
     left=$(find "$cgroups" -type f -path "*/$name/*" -name cgroup.procs -exec cat {} + 2>/dev/null | sort -u)
     # shellcheck disable=SC2086
     [ -z "$left" ] || kill -KILL $left 2>/dev/null
@@ -26,8 +35,17 @@ end_processes() { # UNIT
       sleep 0.1
     done
   done
-  [ -z "$names" ] || rmdir "$cgroups"/slipway "$cgroups"/*/slipway 2>/dev/null
+  [ -z "$names" ] || rmdir "$cgroups"/slipway "$cgroups"/*/slipway "$cgroups"/slipway_lent "$cgroups"/*/slipway_lent 2>/dev/null
   return 0
+}
+
+# Slices and their weights stay until the next boot. Those with tasks of other agents on this host are kept.
+remove_slices() {
+  for slice in "$cgroups"/slipway*.slice/slipway*.slice "$cgroups"/slipway*.slice; do
+    grep -qs '^populated 0' "$slice/cgroup.events" || continue
+    systemctl stop "${slice##*/}" 2>/dev/null
+    rm -rf "$R/run/systemd/system.control/${slice##*/}.d"
+  done
 }
 
 # Containers outlast their agent, which has noted its engine and its label. Images and named volumes stay.
@@ -78,6 +96,7 @@ remove_all() {
     end_processes "$unit"
   done
   remove_containers "$R/var/lib/slipway/agent/agents/0/meta" || return 1
+  remove_slices
   rm -f "$R$engine_proxy" "$R$engine_proxy.started" "$R$engine_drop_in"
   [ -n "$R" ] || remove_vip_rules /etc/slipway/agent.conf
   listed file | while read -r path; do rm -f "$R$path"; done

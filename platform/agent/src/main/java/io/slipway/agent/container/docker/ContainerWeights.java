@@ -3,7 +3,6 @@ package io.slipway.agent.container.docker;
 import io.slipway.agent.container.process.CpuWeights;
 import io.slipway.runtime.loop.EventLoop;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
@@ -12,7 +11,6 @@ import org.slf4j.LoggerFactory;
 /** Keeps the weight of an agent's containers at the sum of their {@code cpus}. Thread-safe. */
 final class ContainerWeights implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ContainerWeights.class);
-    private static final Duration PERIOD = Duration.ofSeconds(2);
 
     private final CpuWeights weights;
     private final Engine engine;
@@ -22,7 +20,7 @@ final class ContainerWeights implements AutoCloseable {
     ContainerWeights(CpuWeights weights, Engine engine, EventLoop loop) {
         this.weights = weights;
         this.engine = engine;
-        this.timer = loop.every(PERIOD, () -> {
+        this.timer = loop.every(CpuWeights.PERIOD, () -> {
             if (!running.isEmpty()) {
                 engine.run(this::balance);
             }

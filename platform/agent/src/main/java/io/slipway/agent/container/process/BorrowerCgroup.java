@@ -4,7 +4,6 @@ import io.slipway.agent.container.ContainerExit.OutOfMemory;
 import io.slipway.agent.container.ContainerLimits;
 import io.slipway.agent.container.ContainerUsage;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -40,7 +39,8 @@ record BorrowerCgroup(Cgroup own, Cgroup ordinary) implements Cgroup {
         for (long pid : own.processes()) {
             try {
                 for (Path file : ordinary.joinFiles()) {
-                    Path folder = Files.createDirectories(Objects.requireNonNull(file.getParent()));
+                    Path folder = Objects.requireNonNull(file.getParent());
+                    DelegatedScope.createGroup(folder);
                     CgroupFiles.write(folder, "cgroup.procs", Long.toString(pid));
                 }
             } catch (IOException e) {

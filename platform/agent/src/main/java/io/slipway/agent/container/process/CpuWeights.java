@@ -3,7 +3,12 @@ package io.slipway.agent.container.process;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Divides processor time between the processes and the containers of a machine by the sums of their {@code cpus}.
@@ -11,6 +16,9 @@ import java.util.List;
  * in which others may not create cgroups. The sums are read from the cgroups, so several agents agree. Blocks.
  */
 public final class CpuWeights {
+    /** How often the weights are to be corrected. */
+    public static final Duration PERIOD = Duration.ofSeconds(2);
+
     private static final String SLICE = Cgroups.TOP + ".slice";
     private static final String LENT_SLICE = Cgroups.LENT + ".slice";
     private static final String IDLE = "cpu.idle";
@@ -22,6 +30,7 @@ public final class CpuWeights {
     private final Scale scale;
     private final String agent;
     private final int processors;
+    private final Optional<Systemd> systemd;
 
     /** @param usual the default weight, and that of one processor */
     private record Scale(String file, long least, long usual, long most) {
@@ -30,7 +39,8 @@ public final class CpuWeights {
     }
 
     /** @param root of the hierarchy with the controller {@code cpu} */
-    CpuWeights(Path root, boolean unified, String agent, int processors) {
+    CpuWeights(Path root, boolean unified, String agent, int processors, Optional<Systemd> systemd) {
+        this.systemd = systemd;
         this.root = root;
         this.scale = unified ? Scale.V2 : Scale.V1;
         this.agent = agent;
@@ -47,30 +57,33 @@ public final class CpuWeights {
     }
 
     /**
-     * Call it regularly: tasks come and go, and systemd resets the weights of slices when it reloads.
+     * Call it regularly: tasks come and go, and in version 1 systemd resets the weights of slices when it reloads.
      *
      * @param cpuMilli of all containers of this agent that do not borrow
      */
     public void balance(long cpuMilli) throws IOException {
-        makeIdle(root.resolve(LENT_SLICE));
+        makeIdle(root.resolve(LENT_SLICE), systemd);
         Path slice = root.resolve(SLICE);
         double own = cpuMilli == 0 ? 1 : cpuMilli / 1000.0; // the next container must be able to start
         set(slice.resolve(agent), own);
         set(slice.resolve(parent("systemd", agent)), own);
+        balanceKinds();
+    }
 
-        Path top = root.resolve(Cgroups.TOP);
-        double containers = sumBelow(slice);
-        double processes =
-                Cgroups.below(top).stream().mapToDouble(this::sumBelow).sum();
-        if (containers == 0 || processes == 0) {
-            set(top, 1);
-            set(slice, 1);
-            return;
+    /** Weighs containers, processes in scopes and processes outside them against each other. */
+    void balanceKinds() throws IOException {
+        Map<Path, Long> sums = new TreeMap<>(Map.of(root.resolve(SLICE), sumBelow(root.resolve(SLICE))));
+        for (Path top : List.of(root.resolve(Cgroups.TOP), root.resolve(Cgroups.slice(Cgroups.TOP)))) {
+            sums.put(top, Cgroups.below(top).stream().mapToLong(this::sumBelow).sum());
         }
-        double unit =
-                Math.max(Math.min(processes, containers), Math.max(processes, containers) / Math.max(LEAD, processors));
-        set(top, processes / unit);
-        set(slice, containers / unit);
+        LongSummaryStatistics busy = sums.values().stream()
+                .mapToLong(sum -> sum)
+                .filter(sum -> sum > 0)
+                .summaryStatistics();
+        double unit = Math.max((double) busy.getMin(), (double) busy.getMax() / Math.max(LEAD, processors));
+        for (Map.Entry<Path, Long> kind : sums.entrySet()) {
+            set(kind.getKey(), kind.getValue() == 0 ? 1 : kind.getValue() / unit);
+        }
     }
 
     /** Whether the agent can weigh an engine's slices. Without root it has at most a subtree that was delegated. */
@@ -84,13 +97,26 @@ public final class CpuWeights {
     }
 
     /** Gives a cgroup only the time that its siblings leave; before Linux 5.15, the lowest weight. */
-    static void makeIdle(Path group) throws IOException {
-        if (!Files.exists(group.resolve(IDLE))) {
+    static void makeIdle(Path group, Optional<Systemd> systemd) throws IOException {
+        if (systemd.isPresent() && Systemd.isSlice(group)) {
+            makeSliceIdle(group, systemd.get());
+        } else if (!Files.exists(group.resolve(IDLE))) {
             for (Scale scale : List.of(Scale.V1, Scale.V2)) {
                 CgroupFiles.writeIfThere(group, scale.file(), Long.toString(scale.least()));
             }
         } else if (CgroupFiles.number(group.resolve(IDLE)) != 1) {
             CgroupFiles.write(group, IDLE, "1");
+        }
+    }
+
+    private static void makeSliceIdle(Path slice, Systemd systemd) throws IOException {
+        if (CgroupFiles.number(slice.resolve(IDLE)) == 1 || CgroupFiles.number(slice.resolve(Scale.V2.file())) == 1) {
+            return;
+        }
+        try {
+            systemd.weigh(slice, Files.exists(slice.resolve(IDLE)) ? "idle" : "1");
+        } catch (IOException e) {
+            systemd.weigh(slice, "1"); // systemd before 252
         }
     }
 
@@ -103,7 +129,12 @@ public final class CpuWeights {
 
     private void set(Path group, double factor) throws IOException {
         long weight = Math.max(scale.least(), Math.min(scale.most(), Math.round(factor * scale.usual())));
-        if (CgroupFiles.number(group.resolve(scale.file())) != weight) {
+        if (CgroupFiles.number(group.resolve(scale.file())) == weight) {
+            return;
+        }
+        if (systemd.isPresent() && Systemd.isSlice(group)) {
+            systemd.get().weigh(group, Long.toString(weight));
+        } else {
             CgroupFiles.writeIfThere(group, scale.file(), Long.toString(weight));
         }
     }
@@ -112,8 +143,11 @@ public final class CpuWeights {
     public void removeIfUnused() {
         for (Path hierarchy : scale.equals(Scale.V2) ? List.of(root) : Cgroups.below(root.resolve(".."))) {
             CgroupFiles.removeIfUnused(hierarchy.resolve(SLICE).resolve(agent));
-            CgroupFiles.removeIfUnused(hierarchy.resolve(LENT_SLICE).resolve(agent));
-            CgroupFiles.removeIfUnused(hierarchy.resolve(LENT_SLICE));
+            Path lent = hierarchy.resolve(LENT_SLICE);
+            if (systemd.isEmpty() || !Systemd.isSlice(lent)) {
+                CgroupFiles.removeIfUnused(lent.resolve(agent));
+                CgroupFiles.removeIfUnused(lent);
+            }
         }
     }
 }

@@ -75,9 +75,7 @@ public final class ProcessContainerizer implements Containerizer {
                 Supervisor.install(settings.work().resolve("bin")),
                 isolation.users(),
                 new AtomicBoolean());
-        this.cgroups = settings.controlGroups()
-                ? Cgroups.discover(Path.of("/proc/self/mountinfo"), Path.of("/proc/self/cgroup"), settings.name())
-                : Cgroups.none("switched off");
+        this.cgroups = settings.controlGroups() ? Cgroups.discover(settings.name()) : Cgroups.none("switched off");
     }
 
     @Override
@@ -130,11 +128,25 @@ public final class ProcessContainerizer implements Containerizer {
     public void removeOrphans(Set<ContainerId> known) {
         runtime.run(() -> {
             cgroups.removeOrphans(known);
+            watchFormerPlaces();
             Set<Path> empty = cgroups.emptyOfOtherAgents();
             if (!empty.isEmpty()) {
                 var unused = runtime.after(ORPHAN_AGE, () -> Cgroups.removeIfStillEmpty(empty));
             }
         });
+    }
+
+    /** Keeps the share of adopted tasks at their {@code cpus} until the last has ended. */
+    private void watchFormerPlaces() {
+        Optional<CpuWeights> weights = cpuWeights();
+        if (weights.isPresent() && cgroups.leaveFormerPlaces()) {
+            try {
+                weights.get().balanceKinds();
+            } catch (IOException e) {
+                LOG.debug("cannot weigh adopted tasks against the others; retrying", e);
+            }
+            var unused = runtime.after(CpuWeights.PERIOD, this::watchFormerPlaces);
+        }
     }
 
     @Override

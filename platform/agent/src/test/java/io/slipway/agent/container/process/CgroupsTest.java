@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -31,6 +32,10 @@ class CgroupsTest {
     void files() throws Exception {
         mountInfo = root.resolve("mountinfo");
         own = Files.writeString(root.resolve("own"), "0::/user.slice/user-1000.slice/session-1.scope\n");
+    }
+
+    private Cgroups discover() {
+        return new CgroupDiscovery(own, "me", Optional.empty()).discover(mountInfo);
     }
 
     private void mount(String type, String name, String options) throws Exception {
@@ -57,7 +62,7 @@ class CgroupsTest {
         Path base = root.resolve("unified/slipway/me");
         settings(base, "cgroup.subtree_control");
         Files.writeString(base.resolve("cgroup.subtree_control"), "cpu memory pids\n");
-        Cgroups cgroups = Cgroups.discover(mountInfo, own, "me");
+        Cgroups cgroups = discover();
         Path folder = base.resolve("c1");
         settings(folder, "memory.max", "memory.swap.max", "memory.oom.group", "cpu.weight", "cpu.max", "pids.max");
         Cgroup cgroup = cgroups.create(ID, new ContainerLimits(1500, 64 << 20), true, 99);
@@ -91,7 +96,7 @@ class CgroupsTest {
         mount("cgroup2", "unified", "");
         mount("cgroup", "memory", "memory");
         mount("cgroup", "cpu,cpuacct", "cpu,cpuacct");
-        Cgroups cgroups = Cgroups.discover(mountInfo, own, "me");
+        Cgroups cgroups = discover();
         assertThat(cgroups.describe()).isEqualTo("control groups v1 (cpu, cpuacct, memory)");
         settings(root.resolve("memory/slipway/me/c1"), "memory.limit_in_bytes");
         settings(root.resolve("cpu,cpuacct/slipway/me/c1"), "cpu.shares", "cpu.cfs_quota_us", "cpu.cfs_period_us");
@@ -107,18 +112,17 @@ class CgroupsTest {
 
     @Test
     void reportsMissingControllers() throws Exception {
-        assertThat(Cgroups.discover(root.resolve("none"), own, "me").describe())
+        assertThat(discover().describe())
                 .isEqualTo("no control groups, so no limit on memory, processor or processes "
                         + "(this machine has no control groups)");
         mount("cgroup2", "unified", "");
-        assertThat(Cgroups.discover(mountInfo, own, "me").describe())
-                .contains("controllers not enabled in", "all controllers");
+        assertThat(discover().describe()).contains("controllers not enabled in", "all controllers");
     }
 
     @Test
     void removesTheCgroupsOfUnknownContainers() throws Exception {
         mount("cgroup", "pids", "pids");
-        Cgroups cgroups = Cgroups.discover(mountInfo, own, "me");
+        Cgroups cgroups = discover();
         Path base = root.resolve("pids/slipway/me");
         Files.createDirectories(base.resolve("c1"));
         Files.createDirectories(base.resolve("gone/below"));
@@ -135,7 +139,7 @@ class CgroupsTest {
     @Test
     void removesTheEmptyCgroupsOfFormerAgents() throws Exception {
         mount("cgroup2", "unified", "");
-        Cgroups cgroups = Cgroups.discover(mountInfo, own, "me");
+        Cgroups cgroups = discover();
         Path top = root.resolve("unified/slipway");
         settings(top.resolve("lost/task/below"));
         settings(top.resolve("other/task"), "cgroup.procs");
@@ -155,7 +159,7 @@ class CgroupsTest {
     @Test
     void recreatesItsPartWhenAnotherAgentHasRemovedIt() throws Exception {
         mount("cgroup2", "unified", "");
-        Cgroups cgroups = Cgroups.discover(mountInfo, own, "me");
+        Cgroups cgroups = discover();
         Path top = root.resolve("unified/slipway");
         settings(top, "cgroup.subtree_control");
         Files.delete(top.resolve("me"));
@@ -194,8 +198,7 @@ class CgroupsTest {
     void processesAndContainersWeighAsMuchAsTheirCpus(String type, String file, int one, String parent)
             throws Exception {
         mount(type, "cpu", "cpu");
-        CpuWeights weights =
-                Cgroups.discover(mountInfo, own, "me").cpuWeights(8).orElseThrow();
+        CpuWeights weights = discover().cpuWeights(8).orElseThrow();
         Path processes = root.resolve("cpu/slipway");
         Path containers = root.resolve("cpu/slipway.slice");
         for (String task : List.of("me/kafka", "other/cassandra", "me/ended")) {
@@ -227,7 +230,7 @@ class CgroupsTest {
         settings(lent, file);
         settings(slice, file);
         settings(lent.resolve("me"), "cgroup.subtree_control"); // as a launch at the same time has just made it
-        Cgroups cgroups = Cgroups.discover(mountInfo, own, "me");
+        Cgroups cgroups = discover();
 
         Cgroup cgroup = cgroups.create(ID, new ContainerLimits(500, 64 << 20, null, true), false, 99);
         cgroups.cpuWeights(8).orElseThrow().balance(0);
@@ -239,7 +242,7 @@ class CgroupsTest {
         settings(ordinary, "cgroup.procs", "cgroup.kill");
         settings(lent.resolve("me/c1"), "cgroup.kill");
         Files.writeString(lent.resolve("me/c1/cgroup.procs"), "99999999\n");
-        Cgroups.discover(mountInfo, own, "me").of(ID).killAll();
+        discover().of(ID).killAll();
         assertThat(value(ordinary, "cgroup.procs")).isEqualTo("99999999");
         assertThat(value(ordinary, "cgroup.kill")).isEqualTo("1");
     }
@@ -248,9 +251,9 @@ class CgroupsTest {
     void aDelegatedSubtreeDoesNotReachTheEngine() throws Exception {
         settings(root.resolve("unified"), "cgroup.procs");
         settings(root.resolve("unified/user"), "cgroup.procs");
-        assertThat(new CpuWeights(root.resolve("unified"), true, "me", 2).reachesEngine())
+        assertThat(new CpuWeights(root.resolve("unified"), true, "me", 2, Optional.empty()).reachesEngine())
                 .isTrue();
-        assertThat(new CpuWeights(root.resolve("unified/user"), true, "me", 2).reachesEngine())
+        assertThat(new CpuWeights(root.resolve("unified/user"), true, "me", 2, Optional.empty()).reachesEngine())
                 .isFalse();
     }
 
@@ -263,5 +266,14 @@ class CgroupsTest {
         assertThat(new CgroupV2(root).usage().heldBytes()).isEqualTo(21);
         assertThat(new CgroupV1(Map.of("memory", root, "cpuacct", root)).usage().heldBytes())
                 .isEqualTo(43);
+    }
+
+    @Test
+    void aGroupWithProcessesPassesOnNoController() throws Exception {
+        mount("cgroup2", "unified", "");
+        settings(root.resolve("unified"), "cgroup.type", "cgroup.subtree_control");
+        Files.writeString(root.resolve("unified/cgroup.procs"), "7\n");
+        assertThat(discover().describe()).contains("has processes", "DelegateSubgroup");
+        assertThat(value(root, "unified/cgroup.subtree_control")).isEmpty();
     }
 }

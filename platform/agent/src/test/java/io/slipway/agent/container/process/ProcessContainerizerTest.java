@@ -408,8 +408,13 @@ class ProcessContainerizerTest {
         ContainerSpec spec = borrower();
         Path process = Path.of("/proc/" + fixture.launch(spec).pid());
         Path v1 = Path.of("/sys/fs/cgroup/cpu", Cgroups.LENT);
-        Path top = Files.isDirectory(v1) ? v1 : Path.of("/sys/fs/cgroup", Cgroups.LENT);
-        Path own = top.resolve(fixture.settings.name()).resolve(spec.id().value());
+        boolean scoped = fixture.containers.isolation().contains(".scope");
+        Path top = Files.isDirectory(v1)
+                ? v1
+                : Path.of("/sys/fs/cgroup", scoped ? Cgroups.slice(Cgroups.LENT) : Cgroups.LENT);
+        String name = fixture.settings.name();
+        Path own = top.resolve(scoped ? Cgroups.LENT + "-" + name + ".scope" : name)
+                .resolve(spec.id().value());
         Await.until("it has joined", () -> !CgroupFiles.processes(own).isEmpty());
 
         assertThat(process.resolve("oom_score_adj")).hasContent("1000");
