@@ -6,6 +6,7 @@ import io.slipway.agent.container.GroupNames;
 import io.slipway.agent.container.ResolverFile;
 import io.slipway.agent.container.docker.DockerContainerizer;
 import io.slipway.agent.container.docker.DockerSettings;
+import io.slipway.agent.container.docker.EngineMachine;
 import io.slipway.agent.container.docker.EngineSockets;
 import io.slipway.agent.container.docker.SharedGateway;
 import io.slipway.agent.container.process.NodeFolders;
@@ -72,6 +73,9 @@ record ContainerSetup(
     Attributes describe(Attributes given) {
         Attributes attributes = AgentFeature.PROCESS_VOLUMES.describe(given, isolation.canMount() && socket != null);
         attributes = AgentFeature.PROCESS_MOUNTS.describe(attributes, isolation.canMount());
+        if (socket != null) {
+            attributes = EngineMachine.describe(attributes, socket);
+        }
         return isolation
                 .describe(AgentFeature.CONFIG_FILES.describe(
                         AgentFeature.PROCESS_NETWORKS.describe(

@@ -16,8 +16,7 @@ final class DesktopNetwork {
      * @param socket of the engine
      */
     static Optional<String> warning(Network.Mode mode, String os, Path socket) {
-        boolean virtual = !os.equals("Linux") || socket.endsWith(".docker/desktop/docker.sock");
-        return virtual && mode == Network.Mode.HOST
+        return EngineMachine.isVirtual(os, socket) && mode == Network.Mode.HOST
                 ? Optional.of(
                         "it uses the host's network, but the engine runs in a virtual machine. If its ports do not"
                                 + " respond, enable host networking in the settings of Docker Desktop, or use the"

@@ -65,6 +65,7 @@ public final class DockerContainerizer implements Containerizer {
     private final EngineVolumes heldVolumes;
     private final Optional<ContainerWeights> weights;
     private final boolean canIdle;
+    private final OpenFiles openFiles = OpenFiles.ofThisProcess();
     private final Semaphore launches = new Semaphore(LAUNCHES_AT_ONCE, true);
     private final Semaphore cleanups = new Semaphore(1);
 
@@ -145,7 +146,7 @@ public final class DockerContainerizer implements Containerizer {
                     ConfinedContainer.checkSandboxPaths(spec, image(spec).container());
                     new ContainerRecords(spec.records()).forgetRun();
                 }
-                launched.complete(launchNow(spec));
+                launched.complete(openFiles.launch(limit -> launchNow(spec, limit)));
             } catch (IOException | RuntimeException e) {
                 abandon(spec.id());
                 boolean forUsers = e instanceof EngineException || e instanceof IllegalArgumentException;
@@ -158,7 +159,7 @@ public final class DockerContainerizer implements Containerizer {
         return launched;
     }
 
-    private Container launchNow(ContainerSpec spec) throws IOException {
+    private Container launchNow(ContainerSpec spec, Consumer<ObjectNode> limit) throws IOException {
         ImageSpec image = image(spec);
         Images.Present present = images.find(ImageName.parse(image.name()))
                 .orElseThrow(
@@ -171,6 +172,7 @@ public final class DockerContainerizer implements Containerizer {
                 settings, EngineHost.of(engine.info(), settings, canIdle), spec, image, path -> inSandbox(spec, path));
         ObjectNode request = requests.json(present.inspected());
         confined.ifPresent(container -> container.restrict(request));
+        limit.accept(request);
         request.put("Image", present.name());
         networks.replaceDefault(request);
         ContainerNames names = new ContainerNames(settings, gateway, spec.environment());
@@ -201,12 +203,23 @@ public final class DockerContainerizer implements Containerizer {
             folders.giveAll(spec);
             volumes.give(engine, folders);
         }
-        JsonNode unused = engine.send(Engine.Call.of("POST", "/containers/" + id + "/start"));
+        startCreated(id);
         Started started = started(spec, engine.get("/containers/" + id + "/json"));
         records.saveStarted(started);
         Container container = watch(spec, started, output, images.withDigest(image, present));
         names.warning().ifPresent(container.warning()::complete);
         return container;
+    }
+
+    private void startCreated(String id) throws EngineException {
+        try {
+            JsonNode unused = engine.send(Engine.Call.of("POST", "/containers/" + id + "/start"));
+        } catch (EngineException e) {
+            if (OpenFiles.isRefusal(e)) {
+                engine.remove(id);
+            }
+            throw e;
+        }
     }
 
     private Started started(ContainerSpec spec, JsonNode inspected) throws EngineException {

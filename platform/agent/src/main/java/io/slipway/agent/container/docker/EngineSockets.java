@@ -7,9 +7,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Finds the socket of the machine's container engine, without connecting to it. Blocks. */
 public final class EngineSockets {
+    private static final Logger LOG = LoggerFactory.getLogger(EngineSockets.class);
     private static final String UNIX = "unix://";
     private static final String USED = "engine-socket";
     private static final String LABEL = "engine-label";
@@ -18,7 +21,7 @@ public final class EngineSockets {
 
     /**
      * The socket in {@code DOCKER_HOST}; else the one that has this agent's containers, also while its engine is down;
-     * else the first usual one to which the agent has access.
+     * else the first to which the agent has access among that of Docker's current context and the usual ones.
      *
      * @param state see {@link DockerSettings#state}
      */
@@ -37,7 +40,25 @@ public final class EngineSockets {
         Optional.ofNullable(environment.get("XDG_RUNTIME_DIR"))
                 .ifPresent(
                         run -> usual.addAll(List.of(Path.of(run, "docker.sock"), Path.of(run, "podman/podman.sock"))));
-        return usual.stream().filter(Files::isWritable).findFirst();
+        return new DockerContext(environment)
+                .endpoint()
+                .flatMap(EngineSockets::usable)
+                .or(() -> usual.stream().filter(Files::isWritable).findFirst());
+    }
+
+    /** An engine on another machine has neither the sandboxes nor the ports of this one. */
+    private static Optional<Path> usable(String endpoint) {
+        Optional<Path> socket = Optional.of(endpoint)
+                .filter(text -> text.startsWith(UNIX))
+                .map(text -> Path.of(text.substring(UNIX.length())))
+                .filter(Files::isWritable);
+        if (socket.isEmpty()) {
+            LOG.warn(
+                    "not using Docker's current engine {}: expected a socket of this machine that the agent may write to;"
+                            + " start the engine, or select another with 'docker context use'",
+                    endpoint);
+        }
+        return socket;
     }
 
     /** Whether this agent has ever asked an engine for something. If not, it has nothing to clean up there. */

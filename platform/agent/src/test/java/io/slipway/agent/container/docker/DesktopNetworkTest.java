@@ -12,6 +12,8 @@ class DesktopNetworkTest {
     @CsvSource({
         "HOST,Mac OS X,/var/run/docker.sock,true",
         "HOST,Linux,/home/a/.docker/desktop/docker.sock,true",
+        "HOST,Linux,/home/a/.colima/default/docker.sock,true",
+        "HOST,Linux,/home/a/.rd/docker.sock,true",
         "BRIDGE,Mac OS X,/var/run/docker.sock,false",
         "HOST,Linux,/var/run/docker.sock,false"
     })

@@ -16,7 +16,7 @@ import { List, Table, useList } from '../parts/table.js';
 import { UnusedVolumes } from '../parts/volumes.js';
 
 /** What agents find out about their machines by themselves. It would crowd the list. */
-const DETECTED = new Set(['config-files', 'jdk_fetch', 'process-mounts', 'process-networks', 'task-isolation']);
+const DETECTED = new Set(['config-files', 'container-platform', 'jdk_fetch', 'process-mounts', 'process-networks', 'task-isolation']);
 
 const attributes = (node, without = new Set()) =>
   Object.entries(node.attributes).filter(([name]) => !without.has(name)).map(pair => pair.join(':')).join(' · ');
