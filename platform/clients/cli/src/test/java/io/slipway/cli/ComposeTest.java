@@ -8,9 +8,12 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** YAML and Compose files at the command line. No engine is found, because the environment has no PATH. */
 class ComposeTest {
@@ -112,5 +115,36 @@ class ComposeTest {
         assertThat(CommandRun.withInput(door, WEB + "    develop: {}", "deploy", "-f", "-", "--strict")
                         .exitCode())
                 .isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        amd64 | amd64 | ''                      | --platform=linux/amd64                  | emulator
+        arm64 | arm64 | ''                      | building store/web                      | --platform
+        arm64 | amd64 | ''                      | nodes with linux/amd64 need an emulator | --platform
+        amd64 | amd64 | 'platform: linux/arm64' | nodes with linux/amd64 need an emulator | =linux/amd64
+        """)
+    void anArmLaptopBuildsForTheNodesOrWarns(
+            String one, String other, String field, String said, String notSaid, @TempDir Path programs)
+            throws IOException {
+        String script =
+                "#!/bin/sh\ncase $1 in version) echo linux/arm64 ;; image) printf %064d 0 ;; *) echo $* ;; esac";
+        assertThat(Files.writeString(programs.resolve("docker"), script)
+                        .toFile()
+                        .setExecutable(true))
+                .isTrue();
+        String node = "{'hostname':'node','attributes':{'container-platform':'linux/";
+        answer("GET /mesos/slaves", 200, "{'slaves':[" + node + one + "'}}," + node + other + "'}}]}");
+
+        CommandRun run = CommandRun.of(
+                Map.of("SLIPWAY_URL", door.url(), "PATH", programs.toString()),
+                WEB + "    build: .\n    " + field,
+                "deploy",
+                "-f",
+                "-",
+                "--registry",
+                "registry.test");
+
+        assertThat(run.err()).contains(said).doesNotContain(notSaid);
     }
 }

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,10 +35,14 @@ final class Laptop implements AutoCloseable {
     private Process up;
 
     Laptop(Path folder, int user) {
+        this(folder, user, UnaryOperator.identity());
+    }
+
+    Laptop(Path folder, int user, UnaryOperator<DockerEngine> kind) {
         this.user = user;
         host = new Host("laptop", folder);
         host.boot();
-        engine = DockerEngine.inNetworkOf(host.pid());
+        engine = kind.apply(DockerEngine.inNetworkOf(host.pid()));
         engine.start();
         TestImages.build(engine);
         home = engine.folder().resolve("home");
@@ -53,6 +58,8 @@ final class Laptop implements AutoCloseable {
                         engine.socket().toString(),
                         String.valueOf(user))
                 .orFail();
+        engine.addPlugins(home.resolve(".docker"));
+        run("chown", "-hR", String.valueOf(user), home.toString()).orFail();
     }
 
     private List<String> inside(String... command) {
@@ -70,13 +77,21 @@ final class Laptop implements AutoCloseable {
 
     /** Runs a script as the laptop's user. */
     Commands.Outcome shell(String script) {
-        String variables = "export JAVA_HOME=/run/jdk HOME=%s DOCKER_HOST=unix://%s PATH=/run/slipway/bin:$PATH\n"
-                .formatted(home, engine.socket());
+        String variables = "export JAVA_HOME=/run/jdk HOME=%s DOCKER_HOST=unix://%s PATH=/run/slipway/bin:'%s'\n"
+                .formatted(home, engine.socket(), engine.path());
         return run("--reuid=" + user, "--regid=" + user, "--clear-groups", "sh", "-c", variables + script);
     }
 
     /** Starts {@code up} (again), and waits until it serves. */
     void up(String... options) throws IOException {
+        start("unix://" + engine.socket(), options);
+    }
+
+    void upWithoutDockerHost() throws IOException {
+        start("");
+    }
+
+    private void start(String dockerHost, String... options) throws IOException {
         List<String> command = inside(
                 "--reuid=" + user,
                 "--regid=" + user,
@@ -90,8 +105,7 @@ final class Laptop implements AutoCloseable {
                 new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
         builder.environment().keySet().removeIf(name -> name.matches("(?i).*_proxy|XDG_.*"));
         builder.environment()
-                .putAll(Map.of(
-                        "JAVA_HOME", "/run/jdk", "HOME", home.toString(), "DOCKER_HOST", "unix://" + engine.socket()));
+                .putAll(Map.of("JAVA_HOME", "/run/jdk", "HOME", home.toString(), "DOCKER_HOST", dockerHost));
         up = builder.start();
         await("is ready", () -> Commands.run("cat", output.toString()));
     }

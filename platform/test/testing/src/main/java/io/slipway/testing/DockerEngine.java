@@ -36,6 +36,7 @@ public final class DockerEngine implements AutoCloseable {
     private final String controlGroup;
     private @Nullable Process first;
     private long pid;
+    private boolean current = "current".equals(System.getProperty("slipway.docker"));
 
     /**
      * @param enter the beginning of the command that creates its namespaces
@@ -75,6 +76,41 @@ public final class DockerEngine implements AutoCloseable {
         return new DockerEngine(List.of("nsenter", "-t", String.valueOf(pid), "--net", "unshare"), all);
     }
 
+    /**
+     * Before {@link #start}: uses Debian's newest Docker with the image store of containerd, as all engines do with
+     * {@code -Dslipway.docker=current}. It is downloaded once.
+     */
+    public DockerEngine current() {
+        current = true;
+        return this;
+    }
+
+    /** The {@code PATH} with the client that belongs to it. */
+    public String path() {
+        return (current ? folder + "/usr/sbin:" + folder + "/usr/bin:" : "") + System.getenv("PATH");
+    }
+
+    /** Lets the client with this {@code DOCKER_CONFIG} find buildx. */
+    public void addPlugins(Path config) {
+        if (current) {
+            Commands.run("mkdir", "-p", config.toString());
+            Commands.run("ln", "-s", folder + "/usr/libexec/docker/cli-plugins", config.toString());
+        }
+    }
+
+    /** Returns the daemon's option for its image store. The copy is for users who cannot read the cache. */
+    private String providePrograms() throws IOException {
+        if (!current) {
+            return "--storage-driver=overlay2";
+        }
+        String cache = System.getProperty("user.home") + "/.cache/slipway/current-docker";
+        Commands.attempt(
+                        List.of("sh", script("current-docker").toString(), cache), "", Map.of(), Duration.ofMinutes(10))
+                .orFail();
+        Commands.run("cp", "-a", cache + "/usr", folder.toString());
+        return "--feature=containerd-snapshotter=true";
+    }
+
     /** The socket of its API. */
     public Path socket() {
         return folder.resolve("docker.sock");
@@ -101,7 +137,15 @@ public final class DockerEngine implements AutoCloseable {
         command.addAll(List.of("--mount", "--pid", "--fork", "--kill-child", "--propagation", "private"));
         Process started;
         try {
-            command.addAll(List.of("--mount-proc", "sh", script().toString(), folder.toString(), "/" + controlGroup));
+            command.addAll(List.of(
+                    "--mount-proc",
+                    "env",
+                    "PATH=" + path(),
+                    "sh",
+                    script("engine").toString(),
+                    folder.toString(),
+                    "/" + controlGroup));
+            command.add(providePrograms());
             command.addAll(options);
             started = new ProcessBuilder(command)
                     .redirectError(folder.resolve("engine.err").toFile())
@@ -154,9 +198,9 @@ public final class DockerEngine implements AutoCloseable {
         });
     }
 
-    private Path script() throws IOException {
-        try (InputStream in = DockerEngine.class.getResourceAsStream("engine")) {
-            Path file = folder.resolve("engine");
+    private Path script(String name) throws IOException {
+        try (InputStream in = DockerEngine.class.getResourceAsStream(name)) {
+            Path file = folder.resolve(name);
             Files.copy(Objects.requireNonNull(in), file, StandardCopyOption.REPLACE_EXISTING);
             return file;
         }
@@ -172,7 +216,8 @@ public final class DockerEngine implements AutoCloseable {
 
     /** A command of the docker client. */
     public List<String> command(String... arguments) {
-        List<String> all = new ArrayList<>(List.of("docker", "-H", "unix://" + socket()));
+        List<String> all =
+                new ArrayList<>(List.of(current ? folder + "/usr/bin/docker" : "docker", "-H", "unix://" + socket()));
         all.addAll(List.of(arguments));
         return all;
     }

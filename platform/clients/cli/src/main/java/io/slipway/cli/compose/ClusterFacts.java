@@ -10,6 +10,7 @@ import io.slipway.client.json.Json;
 import io.slipway.compose.file.Project;
 import io.slipway.compose.group.Target;
 import io.slipway.compose.group.Translation;
+import io.slipway.compose.group.VirtualEngine;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
@@ -32,7 +33,8 @@ record ClusterFacts(
         List<App> present,
         Optional<Target.Edge> edge,
         Optional<String> registry,
-        List<Node> nodes) {
+        List<Node> nodes,
+        Optional<VirtualEngine> virtualEngine) {
     private static final String LOOPBACK = "localhost|127(\\.[0-9]+){3}";
 
     /** Those of an installed cluster with edge and without policies. */
@@ -44,7 +46,8 @@ record ClusterFacts(
                 List.of(),
                 Optional.of(edge(Json.object(), options.hosts())),
                 Optional.empty(),
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     static ClusterFacts of(SlipwayClient client, Project project, ComposeOptions options) {
@@ -56,10 +59,12 @@ record ClusterFacts(
                 .filter(app -> app.id().matches(Pattern.quote(group) + "/[^/]+"))
                 .toList();
         List<InstalledPackage> packages = ifOffered(() -> client.packages().list(), List.of());
+        boolean local = !nodes.isEmpty()
+                && nodes.stream().allMatch(node -> node.hostname().matches(LOOPBACK));
+        boolean virtual = local && attribute(nodes, "container-vm").contains("yes");
         return new ClusterFacts(
                 group,
-                !nodes.isEmpty()
-                        && nodes.stream().allMatch(node -> node.hostname().matches(LOOPBACK)),
+                local,
                 policy.get("enforce").flag(false) && (policy.get("confined").flag(false) || !ownPaths.isEmpty()),
                 present,
                 installed(client, packages, "edge")
@@ -69,7 +74,27 @@ record ClusterFacts(
                                 .filter(task -> !task.ports().isEmpty())
                                 .map(task -> task.host() + ":" + task.ports().get(0))
                                 .findFirst()),
-                nodes);
+                nodes,
+                virtual ? Optional.of(withVolumes(client, group)) : Optional.empty());
+    }
+
+    private static VirtualEngine withVolumes(SlipwayClient client, String group) {
+        return new VirtualEngine(client.volumes().list(group, false).volumes().stream()
+                .map(volume -> new VirtualEngine.PersistentVolume(volume.app(), volume.path()))
+                .toList());
+    }
+
+    /** Those of the nodes' engines, such as {@code linux/amd64}. Agents before 0.3 do not tell theirs. */
+    List<String> platforms() {
+        return attribute(nodes, "container-platform");
+    }
+
+    private static List<String> attribute(List<Node> nodes, String name) {
+        return nodes.stream()
+                .flatMap(node -> node.attributes().getOrDefault(name, Json.MISSING).text().stream())
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     /** A cluster without logins has no users and no policies, and one with them may hide things. */

@@ -8,6 +8,7 @@ import io.slipway.compose.group.Build;
 import io.slipway.compose.group.ImageFacts;
 import io.slipway.compose.group.Target;
 import io.slipway.compose.group.Translation;
+import io.slipway.compose.group.VirtualEngine;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -70,6 +71,11 @@ record ClusterTarget(
     @Override
     public double total(String resource) {
         return facts.nodes().stream().mapToDouble(node -> node.total(resource)).sum();
+    }
+
+    @Override
+    public Optional<VirtualEngine> virtualEngine() {
+        return facts.virtualEngine();
     }
 
     @Override

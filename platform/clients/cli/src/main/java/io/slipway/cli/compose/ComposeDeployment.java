@@ -83,7 +83,7 @@ public final class ComposeDeployment {
                 request.dryRun ? name -> engine.inspect(name).orElse(ImageFacts.byName(name)) : engine::pulled;
         translation = new ClusterTarget(
                         facts,
-                        request.dryRun ? unbuilt : build -> engine.build(build, registry),
+                        request.dryRun ? unbuilt : new ClusterBuilds(context, client, facts, registry)::build,
                         facts.local() ? known : ImageFacts::byName,
                         (path, value) -> patience.retry(() -> secrets.pathOf(path, value)))
                 .translate(project, notes);

@@ -5,6 +5,7 @@ import io.slipway.cli.connection.Context;
 import io.slipway.client.json.Json;
 import io.slipway.compose.group.Build;
 import io.slipway.compose.group.ImageFacts;
+import io.slipway.runtime.id.Ids;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -27,15 +28,20 @@ record LocalEngine(Context context) {
      * Builds an image. Its tag is its content, so an unchanged build gives an unchanged definition.
      *
      * @param registry where to push it; empty if the agents use this engine
+     * @param platform that of the nodes, if the engine would build for another
      */
-    ImageFacts build(Build build, Optional<String> registry) {
+    ImageFacts build(Build build, Optional<String> registry, Optional<String> platform) {
         if (program().isEmpty()) {
             throw build.place().wrong("'build' needs the program docker or podman; install one, or give only 'image'");
         }
-        context.terminal().note("building " + build.repository());
-        String id = imageId(build);
-        String name = registry.orElse("localhost") + "/" + build.repository() + ":" + id.substring(0, TAG_DIGITS);
-        require(build, List.of("tag", id, name), "", "the image cannot be named " + name);
+        context.terminal()
+                .note("building " + build.repository()
+                        + platform.map(one -> " for the nodes' " + one).orElse(""));
+        // The id that a build reports is not one of containerd's store, and a build beside this one moves shared tags.
+        String own =
+                "localhost/" + build.repository() + ":building-" + Ids.secure().uuid();
+        buildAs(own, build, platform);
+        String name = nameByContent(own, build, registry.orElse("localhost"));
         registry.ifPresent(any -> require(
                 build,
                 List.of("push", name),
@@ -45,22 +51,43 @@ record LocalEngine(Context context) {
         return inspect(name).orElse(new ImageFacts(name, build.ports()));
     }
 
-    private String imageId(Build build) {
+    private void buildAs(String name, Build build, Optional<String> platform) {
+        List<String> command =
+                new ArrayList<>(List.of("build", "--tag=" + name, "--tag=localhost/" + build.repository()));
+        build.tags().forEach(tag -> command.add("--tag=" + tag));
+        platform.ifPresent(one -> command.add("--platform=" + one));
+        command.addAll(build.arguments());
+        String hint = platform.map(one -> ". For " + one + ", RUN needs an emulator or a builder of that kind, and"
+                        + " 'platform' chooses another")
+                .orElse("");
+        require(build, command, build.input(), "the build failed" + hint);
+    }
+
+    private String nameByContent(String built, Build build, String registry) {
         try {
-            Path file = Files.createTempFile("slipway-image", "");
-            try {
-                List<String> command =
-                        new ArrayList<>(List.of("build", "--iidfile=" + file, "--tag=localhost/" + build.repository()));
-                build.tags().forEach(tag -> command.add("--tag=" + tag));
-                command.addAll(build.arguments());
-                require(build, command, build.input(), "the build failed");
-                return Files.readString(file).strip().replace("sha256:", "");
-            } finally {
-                Files.deleteIfExists(file);
-            }
-        } catch (IOException e) {
-            throw new CommandException("cannot learn the id of the built image: " + e + ".");
+            String id = answer("(sha256:)?[0-9a-f]{64}", "image", "inspect", "--format={{.Id}}", built)
+                    .orElseThrow(() -> new CommandException(build.place() + ": the builder has not put the image into"
+                            + " the engine; select one with the driver 'docker' from 'docker buildx ls'."));
+            String name = registry + "/" + build.repository() + ":"
+                    + id.replace("sha256:", "").substring(0, TAG_DIGITS);
+            require(build, List.of("tag", built, name), "", "the image cannot be named " + name);
+            return name;
+        } finally {
+            run(List.of("rmi", built), "", Map.of(), line -> {});
         }
+    }
+
+    /** What it builds for by default, such as {@code linux/arm64}. */
+    Optional<String> platform() {
+        return answer("\\w+/\\w+", "version", "--format={{.Server.Os}}/{{.Server.Arch}}")
+                .or(() -> answer("\\w+/\\w+", "info", "--format={{.Host.OS}}/{{.Host.Arch}}")); // Podman
+    }
+
+    /** The first line of this form, among the warnings of a command that succeeds. */
+    private Optional<String> answer(String pattern, String... arguments) {
+        List<String> lines = new ArrayList<>();
+        boolean succeeded = run(List.of(arguments), "", Map.of(), lines::add);
+        return lines.stream().filter(line -> succeeded && line.matches(pattern)).findFirst();
     }
 
     /** What the engine knows about an image. It is pulled if need be, so that each deployment gets the same answer. */
@@ -77,11 +104,7 @@ record LocalEngine(Context context) {
 
     /** Empty if the engine does not have it. */
     Optional<ImageFacts> inspect(String name) {
-        List<String> lines = new ArrayList<>();
-        boolean found = run(List.of("image", "inspect", "--format={{json .Config}}", name), "", Map.of(), lines::add);
-        return lines.stream()
-                .filter(line -> found && line.startsWith("{"))
-                .findFirst()
+        return answer("(?s)\\{.*", "image", "inspect", "--format={{json .Config}}", name)
                 .map(Json::parse)
                 .map(config -> new ImageFacts(
                         name,

@@ -74,6 +74,14 @@ public record Build(
                 build.place(), service.id().substring(1), tags, arguments, input, environment, exposed(instructions));
     }
 
+    /** The platforms that the file asks for, separated by commas. */
+    public Optional<String> platforms() {
+        return arguments.stream()
+                .filter(one -> one.startsWith("--platform="))
+                .map(one -> one.split("=", 2)[1])
+                .findFirst();
+    }
+
     private static List<String> options(Yaml build) {
         List<String> options = new ArrayList<>();
         build.fields().forEach((name, value) -> {

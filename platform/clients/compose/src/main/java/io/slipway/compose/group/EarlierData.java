@@ -20,6 +20,11 @@ record EarlierData(List<Json> apps) {
                 .anyMatch(one -> one.at("external", "name").text("").equals(volume));
     }
 
+    /** Whether any app has this volume of the file as a persistent one. */
+    boolean isPersistent(String volume) {
+        return apps.stream().anyMatch(app -> app.get("labels").fields().containsKey(LABEL + volume));
+    }
+
     boolean isPersistent(Service service, Yaml mount) {
         return apps.stream()
                 .filter(app -> id(app).equals(service.id()))

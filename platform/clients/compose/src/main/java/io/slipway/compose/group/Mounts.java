@@ -103,8 +103,29 @@ record Mounts(
         if (uncovers && canMountOwnFiles()) {
             draft.parameter("volume", path, mount);
         } else if (!uncovers && !service.isJob()) {
-            persistent(mount, DEFAULT_MIB);
+            String name = virtualName(service.id().replaceFirst(".*/", "") + path.replaceAll("[^A-Za-z0-9-]", "."));
+            if (service.isSingle() && (earlier().isInEngine(name) || isNewInVirtualEngine(mount))) {
+                ofEngine(mount, name, Yaml.nothing(mount.place()));
+            } else {
+                persistent(mount, DEFAULT_MIB);
+            }
         }
+    }
+
+    /** Not under a policy, which would have to allow the engine's volume. */
+    private boolean isNewInVirtualEngine(Yaml mount) {
+        return !target.isConfined()
+                && !earlier().isPersistent(service, mount)
+                && !earlier().isPersistent(mount.get("source").text())
+                && target.virtualEngine()
+                        .filter(engine -> !engine.mayHaveData(
+                                service.id(), mount.get("target").text()))
+                        .isPresent();
+    }
+
+    /** Not Compose's name for it: the same database may be running there. */
+    private String virtualName(String volume) {
+        return "slipway_" + engineName(volume);
     }
 
     private void named(Yaml mount, Yaml declared) {
@@ -113,11 +134,12 @@ record Mounts(
         Yaml size = declared.get(Service.EXTENSION, "size");
         String source = mount.get("source").text();
         String name = name(declared, isExternal(declared) ? source : engineName(source));
-        boolean ofEngine = isExternal(declared)
-                || declared.has("driver_opts")
-                || !isLocalDriver(declared)
-                || isShared(mount)
-                || earlier().isInEngine(name);
+        boolean ordinary = !isExternal(declared) && !declared.has("driver_opts") && isLocalDriver(declared);
+        boolean ofEngine = !ordinary || isShared(mount) || earlier().isInEngine(name);
+        if ((ordinary && earlier().isInEngine(virtualName(source))) || (!ofEngine && isNewInVirtualEngine(mount))) {
+            ofEngine(mount, virtualName(source), declared);
+            return;
+        }
         earlier().requireSameData(service, mount, ofEngine);
         if (ofEngine) {
             ofEngine(mount, name, declared);

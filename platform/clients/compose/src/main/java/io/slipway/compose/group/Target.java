@@ -24,6 +24,11 @@ public interface Target {
     /** How much {@code cpus} or {@code mem} all its agents have. */
     double total(String resource);
 
+    /** The engine of a local cluster, if it runs in a virtual machine. */
+    default Optional<VirtualEngine> virtualEngine() {
+        return Optional.empty();
+    }
+
     /** The load balancer, if there is one. */
     Optional<Edge> edge();
 

@@ -28,7 +28,13 @@ class TranslationTest {
 
     private final Notes notes = new Notes();
 
-    private record Cluster(boolean isLocal, boolean isConfined, List<Json> present) implements Target {
+    private record Cluster(
+            boolean isLocal, boolean isConfined, List<Json> present, Optional<VirtualEngine> virtualEngine)
+            implements Target {
+        Cluster(boolean isLocal, boolean isConfined, List<Json> present) {
+            this(isLocal, isConfined, present, Optional.empty());
+        }
+
         Cluster(boolean isLocal, boolean isConfined) {
             this(isLocal, isConfined, List.of());
         }
@@ -401,5 +407,26 @@ class TranslationTest {
         assertThatThrownBy(() -> app(LAPTOP, fields))
                 .hasMessageStartingWith("c.yaml:2: ")
                 .hasMessageContaining(cause);
+    }
+
+    private static Target mac(List<Json> present, VirtualEngine.PersistentVolume... kept) {
+        return new Cluster(true, false, present, Optional.of(new VirtualEngine(List.of(kept))));
+    }
+
+    @Test
+    void aVirtualEngineGetsNewDataAndOldDataStaysWhereItIs() {
+        String volumes = "volumes: ['data:/db', /more]";
+        List<Json> inFolders = apps(LAPTOP, "a: {image: i, " + volumes + "}");
+        List<Json> inEngine = apps(mac(List.of()), "a: {image: i, " + volumes + "}");
+
+        assertThat(plain(inEngine.get(0)))
+                .contains("name:slipway_shop_data", "name:slipway_shop_a.more")
+                .doesNotContain("persistent");
+        assertThat(app(mac(inEngine), "scale: 2, " + volumes)).contains("name:slipway_shop_data");
+        assertThat(app(mac(inFolders), volumes)).isEqualTo(plain(inFolders.get(0)));
+        assertThat(app(mac(List.of(), new VirtualEngine.PersistentVolume("/shop/a", "/db")), volumes))
+                .contains("containerPath:/db,mode:RW,persistent", "name:slipway_shop_a.more");
+        assertThatThrownBy(() -> app(mac(inFolders), "volumes: ['data:/moved']"))
+                .hasMessageContaining("would be empty");
     }
 }
