@@ -54,7 +54,7 @@ public final class EngineSockets {
                 .filter(Files::isWritable);
         if (socket.isEmpty()) {
             LOG.warn(
-                    "not using Docker's current engine {}: expected a socket of this machine that the agent may write to;"
+                    "not using Docker's current engine {}: expected a writable socket of this machine;"
                             + " start the engine, or select another with 'docker context use'",
                     endpoint);
         }

@@ -239,7 +239,9 @@ public final class ProcessContainerizer implements Containerizer {
     /** Waits until the supervisor reports that the task runs. */
     private SupervisorFiles.TaskProcess awaitStart(Process process, ContainerSpec spec, @Nullable Cgroup cgroup)
             throws IOException {
+        AtomicBoolean late = new AtomicBoolean();
         EventLoop.Timer watchdog = runtime.after(LAUNCH_TIMEOUT, () -> {
+            late.set(true);
             process.destroyForcibly();
             new ContainerProcesses(runtime.table(), cgroup, marker(spec), 0).killAndRemove();
         });
@@ -258,9 +260,10 @@ public final class ProcessContainerizer implements Containerizer {
         }
         process.destroyForcibly();
         String log = Files.readString(supervisorLog(spec).toPath()).trim();
-        String why = report == null
-                ? "the supervisor exited before it started the task"
-                : report.replaceFirst("^error ", "");
+        String silence = late.get()
+                ? "the supervisor needed more than " + LAUNCH_TIMEOUT.toSeconds() + " s; check the machine's load"
+                : "the supervisor exited before it started the task";
+        String why = report == null ? silence : report.replaceFirst("^error ", "");
         throw new LaunchException("cannot start the container: " + why + (log.isEmpty() ? "" : " (" + log + ")"));
     }
 

@@ -41,7 +41,7 @@ record Systemd(Path programs, boolean ofUser) {
                 : Optional.empty();
     }
 
-    /** Whether a cgroup is a slice. An engine with the driver {@code cgroupfs} creates groups that only have the name. */
+    /** Whether a cgroup is a slice. Those of an engine's driver {@code cgroupfs} only have the name. */
     static boolean isSlice(Path group) {
         return group.toString().endsWith(".slice")
                 && Files.isDirectory(group)
