@@ -23,7 +23,7 @@ class AutoscaleSystemTest {
 
     @Test
     void aBusyAppGrowsAndKeepsItsInstancesThroughDeployments(@TempDir Path folder) {
-        try (Slipway slipway = Slipway.up(folder.resolve("home"))) {
+        try (Slipway slipway = Slipway.withTeam(folder.resolve("home"))) {
             slipway.send("POST", "/v2/apps", APP.formatted(""));
             String task = settled(slipway, 1).at("/tasks/0/id").asText();
 

@@ -29,7 +29,7 @@ class JobsSystemTest {
     @Test
     void aJobRunsOnceAtItsTimeAlthoughTheClusterIsKilled() {
         Path file = folder.resolve("runs");
-        try (Slipway slipway = Slipway.up(folder.resolve("home"))) {
+        try (Slipway slipway = Slipway.withTeam(folder.resolve("home"))) {
             String cmd = "echo $SLIPWAY_JOB_NOMINAL >> " + file;
             Slipway.Outcome added = slipway.cli(
                     "job", "add", "count", "--cmd", cmd, "--cpus", "0.1", "--mem", "32", "--cron", "* * * * *");

@@ -38,7 +38,7 @@ class ObserveSystemTest {
 
     @Test
     void servesMetricsHealthEventsAndDiagnostics() throws IOException {
-        try (Slipway slipway = Slipway.up(folder.resolve("home"))) {
+        try (Slipway slipway = Slipway.withTeam(folder.resolve("home"))) {
             HttpResponse<String> created = slipway.send("POST", "/v2/apps", APP, "X-Request-Id", "observed-1");
             assertThat(created.headers().firstValue("X-Request-Id")).contains("observed-1");
             slipway.awaitRunning("watched", 1, SOON);
@@ -53,7 +53,7 @@ class ObserveSystemTest {
 
     @Test
     void statusHealthAndMetricsShowOneListOfProblems() {
-        try (Slipway slipway = Slipway.up(folder.resolve("home"))) {
+        try (Slipway slipway = Slipway.withTeam(folder.resolve("home"))) {
             String web =
                     "{'id':'/web','cmd':'sleep 3600','cpus':0.01,'mem':16,'portDefinitions':[{'labels':{'VIP_0':'web'}}]}";
             post(slipway, "/v2/apps", web);
@@ -109,7 +109,8 @@ class ObserveSystemTest {
 
     @Test
     void anAppOnEveryNodeIsForecastMeasuredAndDrained() throws IOException {
-        try (Slipway slipway = Slipway.up(folder.resolve("home"), "--agents", "2", "--resources", "cpus:2;mem:1024")) {
+        try (Slipway slipway =
+                Slipway.withTeam(folder.resolve("home"), "--agents", "2", "--resources", "cpus:2;mem:1024")) {
             String file = Files.writeString(folder.resolve("logs.json"), """
                     {"id":"/ops/logs","cmd":"sleep 3600","cpus":1,"mem":256,"everyNode":true,
                      "acceptedResourceRoles":["*","slave_public"]}""").toString();

@@ -7,7 +7,6 @@ import io.slipway.testing.SystemTest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,9 +20,9 @@ class PackageGuideSystemTest {
 
     @Test
     void everyCommandOfTheGuideWorks() throws Exception {
-        try (Slipway cluster = Slipway.up(folder.resolve("home"))) {
+        try (Slipway cluster = Slipway.withTeam(folder.resolve("home"))) {
             List<String> blocks = TypedCommands.of(GUIDE);
-            blocks.forEach(new TypedCommands(folder, Map.of("SLIPWAY_URL", cluster.url()))::run);
+            blocks.forEach(new TypedCommands(folder, cluster.environment())::run);
 
             assertThat(blocks).hasSizeGreaterThan(3);
             Slipway.await(

@@ -19,7 +19,8 @@ class PrioritiesSystemTest {
 
     @Test
     void victimsStopGracefullySayWhyAndComeBack() {
-        try (Slipway slipway = Slipway.up(folder.resolve("home"), "--agents", "1", "--resources", "cpus:2;mem:1024")) {
+        try (Slipway slipway =
+                Slipway.withTeam(folder.resolve("home"), "--agents", "1", "--resources", "cpus:2;mem:1024")) {
             String work = "cd " + folder
                     + "; test -e saved && exit 0; trap 'touch saved; exit 0' TERM; touch began; sleep 999 & wait";
             assertThat(slipway.cli("job", "add", "crunch", "--cmd", work, "--priority", "1001")

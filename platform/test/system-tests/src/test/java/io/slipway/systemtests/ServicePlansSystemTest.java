@@ -38,7 +38,7 @@ class ServicePlansSystemTest {
 
     @BeforeAll
     static void up() {
-        slipway = Slipway.up(folder.resolve("home"));
+        slipway = Slipway.withTeam(folder.resolve("home"));
     }
 
     @AfterAll

@@ -56,7 +56,7 @@ class ServicesSystemTest {
 
     @BeforeAll
     static void up() {
-        slipway = Slipway.up(folder.resolve("home"));
+        slipway = Slipway.withTeam(folder.resolve("home"));
     }
 
     @AfterAll

@@ -29,7 +29,8 @@ class SharedCommandsSystemTest {
 
     @Test
     void workForPodsAndJobs(@TempDir Path folder) throws IOException {
-        try (Slipway slipway = Slipway.up(folder.resolve("home"), "--agents", "1", "--resources", "cpus:4;mem:1024")) {
+        try (Slipway slipway =
+                Slipway.withTeam(folder.resolve("home"), "--agents", "1", "--resources", "cpus:4;mem:1024")) {
             type(slipway, "pod add --wait -f " + Files.writeString(folder.resolve("pod.yaml"), POD));
             String task = type(slipway, "pod exec cart --instance 1 -c side -- printenv MESOS_TASK_ID")
                     .strip();

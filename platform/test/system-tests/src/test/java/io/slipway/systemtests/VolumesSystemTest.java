@@ -33,7 +33,7 @@ class VolumesSystemTest {
     static void up() throws IOException {
         Path mount = Files.createDirectory(folder.resolve("mount"));
         Path shared = Files.createDirectory(folder.resolve("path"));
-        slipway = Slipway.up(
+        slipway = Slipway.withTeam(
                 folder.resolve("home"),
                 "--agents",
                 "1",
