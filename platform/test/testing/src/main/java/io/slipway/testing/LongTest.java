@@ -20,5 +20,5 @@ public @interface LongTest {
      * The modules whose changes it must see first, by the name of a folder at any depth: {@code postgresql} stands for
      * the program and for the package.
      */
-    String[] guards() default {};
+    String[] guards();
 }
