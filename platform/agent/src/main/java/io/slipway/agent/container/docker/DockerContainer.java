@@ -30,6 +30,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,6 +65,7 @@ final class DockerContainer implements Container {
     private final Map<String, String> secrets = new ConcurrentHashMap<>();
     private volatile boolean stopping;
     private volatile boolean lostNetwork;
+    private @Nullable CompletableFuture<ContainerUsage> measuring;
 
     DockerContainer(
             Engine engine,
@@ -215,7 +217,7 @@ final class DockerContainer implements Container {
         String query = "/events?since=" + started.at().minusSeconds(60).getEpochSecond() + "&until="
                 + clock.now().plusSeconds(1).getEpochSecond() + "&filters=" + Engine.encode(filters);
         try {
-            return engine.within(USAGE_TIMEOUT, Engine.Call.of("GET", query), body -> body.read() == '{');
+            return engine.within(Engine.TIMEOUT, Engine.Call.of("GET", query), body -> body.read() == '{');
         } catch (EngineException e) {
             if (Thread.currentThread().isInterrupted()) {
                 throw e;
@@ -292,14 +294,22 @@ final class DockerContainer implements Container {
         }
     }
 
+    /** One request at a time: a slow engine keeps working on those that were given up, and then stops nothing. */
     @Override
-    public CompletableFuture<ContainerUsage> usage() {
+    public synchronized CompletableFuture<ContainerUsage> usage() {
+        if (measuring == null || measuring.isDone()) {
+            measuring = measure();
+        }
+        return measuring.copy().completeOnTimeout(usage(Json.object()), USAGE_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+    }
+
+    private CompletableFuture<ContainerUsage> measure() {
         CompletableFuture<ContainerUsage> usage = new CompletableFuture<>();
         engine.run(() -> {
             JsonNode stats = Json.object();
             try {
                 Engine.Call call = Engine.Call.of("GET", path + "/stats?stream=false&one-shot=true");
-                stats = engine.within(USAGE_TIMEOUT, call, Engine::json);
+                stats = engine.within(Engine.TIMEOUT, call, Engine::json);
             } catch (EngineException e) {
                 LOG.debug("cannot measure {}", spec, e);
             }
