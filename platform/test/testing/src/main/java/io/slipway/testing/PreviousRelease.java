@@ -18,8 +18,11 @@ public record PreviousRelease(String version, String commit) {
     /** The last release that writes format level 1. */
     public static final PreviousRelease V0_1 = new PreviousRelease("0.1.0", "ba52d426219fec2976e7f0a8dc818f6df38d4ca8");
 
+    /** The last release that writes format level 2. */
+    public static final PreviousRelease V0_2 = new PreviousRelease("0.2.0", "4e1e1cf134d5316f91ffa6c3191528d132f4cd16");
+
     /** The newest release. */
-    public static final PreviousRelease LAST = new PreviousRelease("0.2.0", "4e1e1cf134d5316f91ffa6c3191528d132f4cd16");
+    public static final PreviousRelease LAST = V0_2;
 
     private static final Duration BUILD_LIMIT = Duration.ofMinutes(20);
     private static final String BUILD = """
