@@ -3,6 +3,7 @@ package io.slipway.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.slipway.testing.Commands;
+import io.slipway.testing.LongTest;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
 import io.slipway.testing.PreviousRelease;
@@ -33,6 +34,8 @@ class UpgradeSystemTest {
 
     private final List<String> written = new ArrayList<>();
     private final Set<String> answers = new HashSet<>();
+    private PreviousRelease release;
+    private int level;
     private Path previous;
     private MasterFleet fleet;
     private Map<String, Long> tasks;
@@ -40,7 +43,20 @@ class UpgradeSystemTest {
     @Test
     @Timeout(value = 30, unit = TimeUnit.MINUTES) // the first run builds the previous release
     void rollbackWorksUntilTheUpgradeIsFinalized() {
-        previous = PreviousRelease.V0_1.unpacked().resolve("bin/slipway");
+        upgradeFrom(PreviousRelease.LAST, 2);
+    }
+
+    @Test
+    @LongTest(seconds = 120, guards = "replication")
+    @Timeout(value = 30, unit = TimeUnit.MINUTES)
+    void anUpgradeMaySkipAReleaseAndStillGoBack() {
+        upgradeFrom(PreviousRelease.V0_1, 1);
+    }
+
+    private void upgradeFrom(PreviousRelease earlier, int formatLevel) {
+        release = earlier;
+        level = formatLevel;
+        previous = release.unpacked().resolve("bin/slipway");
         try (MasterFleet started = new MasterFleet(folder, MasterFleet.Site.LOOPBACK, 1, Map.of("max-pings", "120"))) {
             fleet = started;
             Stream.of(fleet.master(0), fleet.master(1), fleet.master(2), fleet.agent("a1"))
@@ -48,7 +64,9 @@ class UpgradeSystemTest {
             fleet.start();
             put("/v2/apps/web?force=true", TASK);
             tasks = TaskProcesses.of(leader().awaitRunning("web", 1, SOON));
-            assertThat(fleet.cli("master", "finalize").err()).contains("the leader runs 0.1.0");
+            if (release.equals(PreviousRelease.V0_1)) {
+                assertThat(fleet.cli("master", "finalize").err()).contains("the leader runs 0.1.0");
+            }
 
             upgradesOneMasterWhichLeads();
             takesASnapshotAndABackup();
@@ -63,10 +81,11 @@ class UpgradeSystemTest {
         restart(fleet.master(0), Slipway.LAUNCHER);
         makeFirstMasterLead();
         writesAndHasLostNothing("mixed");
-        awaitRefusal("runs 0.1.0, the leader");
+        awaitRefusal("runs " + release.version() + ", the leader");
         restart(fleet.agent("a1"), Slipway.LAUNCHER);
-        awaitRefusal("reads up to format level 1");
-        assertThat(fleet.run("master", "list").err()).contains("Format level 1 of", "slipway master finalize");
+        awaitRefusal("reads up to format level " + level);
+        assertThat(fleet.run("master", "list").err())
+                .contains("Format level " + level + " of", "slipway master finalize");
     }
 
     /** Leadership goes to the follower with the longest log, so the third master is paused meanwhile. */
@@ -120,7 +139,7 @@ class UpgradeSystemTest {
                 "the refusal",
                 SOON,
                 () -> finalizeUpgrade().matches(".*master 'm1' at \\S+ does not answer.*") ? true : null);
-        assertThat(leader().json(FORMAT).path("level").asInt()).isOne();
+        assertThat(leader().json(FORMAT).path("level").asInt()).isEqualTo(level);
         fleet.master(0).from(Slipway.LAUNCHER).start();
         Slipway.await(
                 "the upgrade to be finalized",
@@ -144,7 +163,8 @@ class UpgradeSystemTest {
         try (Slipway up = Slipway.up(home)) {
             assertThat(up.json(FORMAT).path("finalized").asBoolean()).isTrue();
             assertThat(up.json("/v2/groups/written").path("apps")).hasSize(2);
-            assertThat(home.resolve("backups/format-level-1.backup")).isNotEmptyFile();
+            assertThat(home.resolve("backups/format-level-" + level + ".backup"))
+                    .isNotEmptyFile();
         }
     }
 
