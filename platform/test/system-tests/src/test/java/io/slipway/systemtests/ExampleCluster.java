@@ -154,8 +154,13 @@ final class ExampleCluster implements AutoCloseable {
                                 == 0);
     }
 
-    private static void await(String what, BooleanSupplier condition) {
-        Slipway.await(what, SOON, () -> condition.getAsBoolean() ? true : null);
+    private void await(String what, BooleanSupplier condition) {
+        try {
+            Slipway.await(what, SOON, () -> condition.getAsBoolean() ? true : null);
+        } catch (AssertionError e) {
+            System.out.println(master.output() + agent.output());
+            throw e;
+        }
     }
 
     @Override
