@@ -171,7 +171,7 @@ scenes:
 # What differs between two runs of the same programs.
 varying:
   # Ports, clocks, positions in the log, and offers that are under way
-  - { examples: '', facts: '/(ports?|range/(begin|end)|registered_time|last_index|unchecked\S*|offered\S*) = ' }
+  - { examples: '.', facts: '/(ports?|range/(begin|end)|registered_time|last_index|unchecked\S*|offered\S*) = ' }
   - { examples: slipway top, facts: 'out: (?!ROLE|FRAMEWORK)|/share = ' }
   - { examples: 'status /greedy|deployment show', facts: 'offers|CPUs free|State:' }
   # Logs, and events that the master collects in the background
