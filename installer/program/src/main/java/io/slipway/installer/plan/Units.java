@@ -24,8 +24,8 @@ final class Units {
             ProtectSystem=strict
             ReadWritePaths=/var/lib/slipway/master -/etc/slipway/tls/master
             ReadWritePaths=-/var/backups
-            CacheDirectory=slipway-master
-            Environment=SLIPWAY_JDK_COPIES=/var/cache/slipway-master
+            StateDirectory=slipway-master-jdk
+            Environment=SLIPWAY_JDK_COPIES=/var/lib/slipway-master-jdk
             ProtectHome=yes
             PrivateTmp=yes
             PrivateDevices=yes

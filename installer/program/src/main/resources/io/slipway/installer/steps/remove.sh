@@ -120,7 +120,7 @@ remove_all() {
     echo "could not be removed:$left" >&2
     return 1
   fi
-  rm -rf "$R/var/cache/slipway-jdk" "$R/var/cache/slipway-master" "$R/var/lib/slipway"
+  rm -rf "$R/var/lib/slipway-jdk" "$R/var/lib/slipway-master-jdk" "$R/var/lib/slipway"
   echo "removed"
 }
 remove_all && rm -f "$lock"

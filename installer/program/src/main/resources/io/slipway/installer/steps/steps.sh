@@ -379,7 +379,7 @@ remove_master() { # removes the master from a host that keeps its agent
   systemctl stop slipway-master.service 2>/dev/null
   rm -rf "$R/etc/systemd/system/slipway-master.service" "$R/etc/slipway/master.conf" "$R/etc/slipway/initial-admin" \
     "$R/etc/slipway/tls/master" "$R/var/lib/slipway/master" "$R/var/lib/slipway/master.replaced" \
-    "$R/var/cache/slipway-master" \
+    "$R/var/lib/slipway-master-jdk" \
     "$(started_of slipway-master.service)" "$(kept_of slipway-master.service)" || return 1
   systemctl daemon-reload
 }

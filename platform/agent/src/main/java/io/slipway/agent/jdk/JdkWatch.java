@@ -5,6 +5,7 @@ import io.slipway.runtime.health.Problem;
 import io.slipway.runtime.health.UnitHealth;
 import io.slipway.runtime.jdk.JdkCopy;
 import io.slipway.runtime.jdk.JdkUser;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -71,7 +72,14 @@ public final class JdkWatch {
 
     /** As of the last check. */
     public UnitHealth health() {
-        return UNIT.reporting(problems, jdks.describe());
+        return health(Path.of(System.getProperty("java.home")));
+    }
+
+    /** @param own the JDK that runs the agent */
+    UnitHealth health(Path own) {
+        return Files.isDirectory(own)
+                ? UNIT.reporting(problems, jdks.describe())
+                : UNIT.unwell("the agent's JDK " + own + " was deleted; restart the agent, and then its Java tasks");
     }
 
     private List<Problem> find(List<Task> tasks) {

@@ -81,6 +81,14 @@ class MachineJdksTest {
     }
 
     @Test
+    void anAgentWhoseOwnJdkWasDeletedIsUnhealthy() {
+        JdkWatch watch = new JdkWatch(jdks, "node-1", Runnable::run);
+
+        assertThat(watch.health(folder).healthy()).isTrue();
+        assertThat(watch.health(folder.resolve("gone")).healthy()).isFalse();
+    }
+
+    @Test
     void aProblemNamesTheTasksFromBeforeAnUpdateUntilTheyEnd() throws IOException {
         JdkWatch watch = new JdkWatch(jdks, "node-1", Runnable::run);
         JdkWatch.Task before = new JdkWatch.Task("shop_web.instance-a._app.1", folder.resolve("a"), true);

@@ -43,12 +43,13 @@ public record JdkCopies(Path folder) {
                         new JdkCopies((given.isEmpty() ? usualFolder(environment) : Path.of(given)).toAbsolutePath()));
     }
 
-    /** Root's are not in its home, because its tasks run as other users. */
+    /** No cache, which people clear. Root's are not in its home, because its tasks run as other users. */
     private static Path usualFolder(Map<String, String> environment) {
-        Path system = Path.of("/var/cache");
+        Path system = Path.of("/var/lib");
         return "root".equals(System.getProperty("user.name")) && Files.isWritable(system)
                 ? system.resolve("slipway-jdk")
-                : Path.of(environment.getOrDefault("HOME", System.getProperty("user.home")), ".cache/slipway/jdk");
+                : Path.of(
+                        environment.getOrDefault("HOME", System.getProperty("user.home")), ".local/state/slipway/jdk");
     }
 
     /**
