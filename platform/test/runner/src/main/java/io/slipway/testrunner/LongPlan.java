@@ -21,6 +21,9 @@ final class LongPlan {
     /** Beside other jobs, one takes up to so many times its estimate. */
     private static final double SLOWDOWN = 1.5;
 
+    /** So much of the tests for changed modules also runs on a machine that has no time left. */
+    private static final int ASSURED_SECONDS = 280;
+
     private final Map<Job, LongJob> byJob = new HashMap<>();
     private final Map<LongJob, Set<String>> concerns = new HashMap<>();
     private final List<LongJob> concerned;
@@ -68,14 +71,22 @@ final class LongPlan {
     }
 
     /**
-     * Queues to empty one after the other. A long test starts only if it fits into the time that is left.
+     * Queues to empty one after the other. Most long tests start only if they fit into the time that is left.
      *
      * @param required jobs that run in any case
      */
     List<JobQueue> queues(List<Job> required, int processors, Supplier<Duration> left) {
+        List<LongJob> assured = new ArrayList<>();
+        for (LongJob one : concerned) {
+            if (assured.stream().mapToInt(LongJob::seconds).sum() + one.seconds() <= ASSURED_SECONDS) {
+                assured.add(one);
+            }
+        }
         Predicate<Job> fits = job -> {
             LongJob one = byJob.get(job);
-            return one == null || one.seconds() * SLOWDOWN <= left.get().toSeconds();
+            return one == null
+                    || assured.contains(one)
+                    || one.seconds() * SLOWDOWN <= left.get().toSeconds();
         };
         return Stream.of(
                         Stream.concat(required.stream(), concerned.stream().map(LongJob::job)),

@@ -74,7 +74,7 @@ class LongPlanTest {
         assertThat(plan.leftOut(run(plan, 1300)))
                 .hasSize(3)
                 .endsWith("  Failover (200 s), changed: postgresql", "  Kafka (300 s)");
-        assertThat(run(plan, 0)).containsExactly(REQUIRED);
+        assertThat(run(plan, 0)).map(Job::name).containsExactly("shared", "Users-long");
     }
 
     @Test
