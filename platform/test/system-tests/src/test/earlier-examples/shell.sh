@@ -123,7 +123,7 @@ repository() {
 }
 
 token() {
-  slipway auth token create test 2>&1 >/dev/null | grep -Eo '[0-9a-f]{32}' >id
+  slipway auth token create test --json | field id >id
 }
 
 # PATH. It has four versions.

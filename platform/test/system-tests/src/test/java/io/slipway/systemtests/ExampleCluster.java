@@ -1,5 +1,6 @@
 package io.slipway.systemtests;
 
+import io.slipway.testing.Commands;
 import io.slipway.testing.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,6 +11,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
@@ -86,8 +88,12 @@ final class ExampleCluster implements AutoCloseable {
             ExampleRules.Scene standing = null;
             for (ExampleRules.Example example : examples) {
 
-                if (!example.scene().equals(standing)) {
-                    prepare(shell, example.scene());
+                Optional<Commands.Outcome> failed =
+                        example.scene().equals(standing) ? Optional.empty() : prepare(shell, example.scene());
+                if (failed.isPresent()) {
+                    all.put(example.text(), new Facts(List.of(folder, release), failed.get(), false));
+                    standing = null;
+                    continue;
                 }
                 boolean reads = rules.reading().matcher(example.text()).find();
                 all.put(example.text(), observe(shell, example, reads));
@@ -97,19 +103,24 @@ final class ExampleCluster implements AutoCloseable {
         return all;
     }
 
-    private void prepare(ExampleShell shell, ExampleRules.Scene scene) {
+    /** Returns the step that failed. It stands for the example, so that one run shows all differences. */
+    private Optional<Commands.Outcome> prepare(ExampleShell shell, ExampleRules.Scene scene) {
         await("the removal of all apps", () -> shell.run("start_over").exitCode() == 0);
         await("an empty cluster", this::isAtRest);
         for (String step : scene.before()) {
             if (step.startsWith(UNTIL)) {
                 await(step, () -> shell.run(step.substring(UNTIL.length())).exitCode() == 0);
             } else {
-                shell.run(step).orFail();
+                Commands.Outcome done = shell.run(step);
+                if (done.exitCode() != 0) {
+                    return Optional.of(done);
+                }
                 if (scene.settled() == null) {
                     settle(shell, scene);
                 }
             }
         }
+        return Optional.empty();
     }
 
     private Facts observe(ExampleShell shell, ExampleRules.Example example, boolean reads) {
