@@ -194,7 +194,8 @@ final class ClusterLife {
 
     void afterRollback() {
         afterUpgrade();
-        assertThat(site.host("m1").root("readlink /opt/slipway/current")).contains("/" + PreviousRelease.LAST.version() + "-");
+        assertThat(site.host("m1").root("readlink /opt/slipway/current"))
+                .contains("/" + PreviousRelease.LAST.version() + "-");
     }
 
     void beforeFinalize(Path archive) {
