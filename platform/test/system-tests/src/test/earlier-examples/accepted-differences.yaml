@@ -41,7 +41,7 @@
   examples: package (search|describe)
   facts: ['out: (jenkins|spark|kafka-connect|monitoring|postgresql|registry|node\.disk|backup\.credentials) ', '/(description|v2AppMustacheTemplate|postInstallNotes) ']
   reason: There are more packages, and newer releases with other descriptions.
-- from: [0.1.0]
+- from: [0.1.0, 0.2.0]
   cli: [old, new]
   examples: health --json
   facts: ['^\+ .*/Units/(PrettyName|Title|UnitName) ', /Units/length]

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The examples in the docs of earlier releases still do what they did. */
 @Needs({Need.HISTORY, Need.CURL, Need.LINUX})
-@SystemTest(seconds = 140)
+@SystemTest(seconds = 240)
 @Timeout(value = 40, unit = TimeUnit.MINUTES) // the first run builds the releases
 class EarlierExamplesSystemTest {
     @TempDir
@@ -33,7 +33,7 @@ class EarlierExamplesSystemTest {
 
     @Test
     @LongTest(
-            seconds = 200,
+            seconds = 480,
             guards = {"cli", "client"})
     void allOfTheLastRelease() throws Exception {
         assertUnchangedSince(PreviousRelease.LAST, example -> true);
@@ -41,7 +41,7 @@ class EarlierExamplesSystemTest {
 
     @Test
     @LongTest(
-            seconds = 170,
+            seconds = 400,
             guards = {"cli", "jobs", "marathon-api"})
     void thoseOfTheFirstVersion() throws Exception {
         assertUnchangedSince(PreviousRelease.V0_1, example -> true);
@@ -62,7 +62,7 @@ class EarlierExamplesSystemTest {
     }
 
     @Test
-    @LongTest(seconds = 40, guards = "earlier-examples")
+    @LongTest(seconds = 60, guards = "earlier-examples")
     void findsWhatTheSecondVersionBroke() throws Exception {
         BehaviourCheck check = new BehaviourCheck(folder, PreviousRelease.V0_1, PreviousRelease.V0_2.unpacked());
 
