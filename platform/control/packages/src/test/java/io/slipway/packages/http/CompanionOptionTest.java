@@ -8,7 +8,7 @@ import io.slipway.testing.Checkout;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The checksum of Jenkins' war has to be set whenever the war is. */
+/** The checksum of Jenkins' war should be set whenever the war is. */
 class CompanionOptionTest {
     private static final String WAR = "'options':{'controller':{'war':'file:/a.war'}}";
 
@@ -31,14 +31,17 @@ class CompanionOptionTest {
     }
 
     @Test
-    void installAndUpdateRefuseAWarWithTheChecksumOfAnother() {
-        assertThat(install(WAR).text()).contains("'controller.sha256' is still");
-        assertThat(marathon.apps).isEmpty();
+    void installAndUpdateWarnOfAWarWithTheChecksumOfAnother() {
+        assertThat(warnings(install(WAR))).contains("'controller.sha256' is still");
 
         String other = "'options':{'controller':{'war':'file:/b.war','sha256':'" + "b".repeat(64) + "'}}";
-        assertThat(install(other).status()).isEqualTo(200);
-        assertThat(update(WAR).text()).contains("'controller.sha256' is still");
-        assertThat(update(other.replace("b.war", "copy.war")).status()).isEqualTo(200);
+        assertThat(warnings(update(other))).isEmpty();
+        assertThat(warnings(update(WAR))).contains("'controller.sha256' is still");
+    }
+
+    private static String warnings(HttpResponse.Full accepted) {
+        assertThat(accepted.status()).as(accepted.text()).isEqualTo(200);
+        return String.join("; ", accepted.headers().all("X-Slipway-Warning"));
     }
 
     @Test
