@@ -20,6 +20,17 @@
         <slipway.installer.jars>slipway-installer,jackson-dataformat-yaml,sshd-core,sshd-common,jcl-over-slf4j,bcprov-jdk18on,bcutil-jdk18on,bcpkix-jdk18on</slipway.installer.jars>
     </properties>
 
+    <dependencyManagement>
+        <dependencies>
+            <!-- The version of the platform and of edge. Cassandra's driver, which is not shipped, asks for an older one. -->
+            <dependency>
+                <groupId>org.hdrhistogram</groupId>
+                <artifactId>HdrHistogram</artifactId>
+                <version>2.2.2</version>
+            </dependency>
+        </dependencies>
+    </dependencyManagement>
+
     <dependencies>
         <dependency>
             <groupId>io.slipway</groupId>
@@ -183,11 +194,6 @@
                                     <groupId>com.google.re2j</groupId>
                                     <artifactId>re2j</artifactId>
                                     <version>1.8</version>
-                                </artifactItem>
-                                <artifactItem>
-                                    <groupId>org.hdrhistogram</groupId>
-                                    <artifactId>HdrHistogram</artifactId>
-                                    <version>2.2.2</version>
                                 </artifactItem>
                                 <artifactItem>
                                     <groupId>org.shredzone.acme4j</groupId>
