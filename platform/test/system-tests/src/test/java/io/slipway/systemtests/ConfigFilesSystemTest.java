@@ -6,6 +6,7 @@ import io.slipway.testing.Await;
 import io.slipway.testing.LongTest;
 import io.slipway.testing.Need;
 import io.slipway.testing.Needs;
+import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Config files, versions of secrets and credential helpers, with a real engine and a real registry. */
 @Needs({Need.NAMESPACES, Need.NETWORK_TOOLS, Need.DOCKER, Need.IMAGES})
+@SystemTest
 @LongTest(
         seconds = 100,
         guards = {"agent", "artifacts"})

@@ -62,7 +62,7 @@ class EarlierExamplesSystemTest {
     }
 
     @Test
-    @LongTest(seconds = 60, guards = "earlier-examples")
+    @LongTest(seconds = 60, guards = "testing")
     void findsWhatTheSecondVersionBroke() throws Exception {
         BehaviourCheck check = new BehaviourCheck(folder, PreviousRelease.V0_1, PreviousRelease.V0_2.unpacked());
 
