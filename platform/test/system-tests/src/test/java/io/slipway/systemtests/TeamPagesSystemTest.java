@@ -12,6 +12,7 @@ import io.slipway.testing.Needs;
 import io.slipway.testing.SystemTest;
 import java.io.IOException;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TeamPagesSystemTest {
     private static final Duration SOON = Duration.ofMinutes(3);
     private static final String SECRET = "/secrets/v1/secret/default/bank/db";
+    private static final String SPARK_TOKEN = "a-token-for-spark";
     private static final String PAGE = "/service/shop/page/";
     private static final String BANK = "/service/bank/page/";
 
@@ -51,6 +53,7 @@ class TeamPagesSystemTest {
     static void up() {
         cluster = Slipway.withTeam(
                 folder.resolve("home"),
+                "--stop-tasks",
                 "--allow-host",
                 UiBrowser.PLAIN_HOST,
                 "--resources",
@@ -104,7 +107,9 @@ class TeamPagesSystemTest {
     }
 
     private static String cli(Slipway who, String command) {
-        Slipway.Outcome done = who.cli(command.split(" "));
+        Map<String, String> environment = who.environment();
+        environment.put("SLIPWAY_SPARK_TOKEN", SPARK_TOKEN);
+        Slipway.Outcome done = Slipway.run(environment, SOON, command.split(" "));
         assertThat(done.exitCode()).as(done.out() + done.err()).isZero();
         return done.out().strip();
     }
@@ -233,18 +238,19 @@ class TeamPagesSystemTest {
         ann.put(
                 "/secrets/v1/secret/default/shop/account",
                 "{'value':'" + ann.environment().get("SLIPWAY_TOKEN") + "'}");
+        ann.put("/secrets/v1/secret/default/shop/token", "{'value':'" + SPARK_TOKEN + "'}");
         String account = " --wait --set service.account-token=shop/account";
         cli(ann, "package install hudson --set service.name=shop/ci" + account);
-        cli(ann, "package install spark --set service.name=shop/spark" + account);
-        String program = " --class " + GroupsProgram.class.getName() + " " + GroupsProgram.jar(folder) + " "
-                + folder.resolve("signal");
+        cli(ann, "package install spark --set service.name=shop/spark --set service.token=shop/token" + account);
+        Path signal = Files.createDirectory(folder.resolve("watched")).resolve("signal");
+        String program = " --class " + GroupsProgram.class.getName() + " " + GroupsProgram.jar(folder) + " " + signal;
         cli(ann, "spark submit --service shop/spark --num-executors 1" + program);
 
         logIn(cluster.url() + "/service/shop/ci/login");
         Page page = browser.page();
         page.locator("[name=j_username]:visible").fill("admin");
         page.locator("[name=j_password]:visible").fill(cli(ann, "secret get shop/ci/admin-password"));
-        page.locator("#loginButton:visible").click();
+        page.locator("[name=j_password]:visible").press("Enter");
         browser.sees("Manage Hudson");
         assertThat(read(SECRET)).isEqualTo("refused");
 
