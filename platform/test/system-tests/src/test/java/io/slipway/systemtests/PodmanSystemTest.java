@@ -221,6 +221,7 @@ class PodmanSystemTest {
                 + folder + "','hostPath':'" + folder + "','mode':'RW'}]}}";
         slipway.send("POST", "/v2/apps", app.replace('\'', '"'));
         Await.until("the program to run", () -> Files.exists(saved));
+        slipway.awaitRunning("saves", 1, SOON);
         slipway.send("DELETE", "/v2/apps/saves?force=true", "");
         Await.until("its last words", () -> Files.readString(saved).equals("saved\n"));
     }
