@@ -50,7 +50,7 @@ class EdgeSystemTest {
     @Test
     void servesAnAppWithTlsAndLosesNoRequestWhileItChanges() throws IOException {
         Process pebble = pebble();
-        try (Slipway started = Slipway.withTeam(folder.resolve("home"))) {
+        try (Slipway started = Slipway.up(folder.resolve("home"))) {
             cluster = started;
             assertThat(cluster.cli("edge", "list").err()).contains("'slipway package install edge' installs one");
             install();

@@ -159,9 +159,11 @@ class ServicesSystemTest {
                 "its output",
                 SOON,
                 () -> slipway.cli("app", "log", "/ini").out().contains("/ini=k") ? true : null);
-        assertThat(slipway.send("DELETE", secret, "").statusCode()).isEqualTo(409);
+        assertThat(slipway.send("DELETE", secret + "?force=false", "").statusCode())
+                .isEqualTo(409);
         slipway.send("DELETE", "/v2/apps/ini?force=true", "");
-        assertThat(slipway.send("DELETE", secret, "").statusCode()).isEqualTo(204);
+        assertThat(slipway.send("DELETE", secret + "?force=false", "").statusCode())
+                .isEqualTo(204);
     }
 
     @Test
@@ -170,8 +172,10 @@ class ServicesSystemTest {
         List.of("users/ann", "users-old").forEach(name -> slipway.send("PUT", store + name, "{\"value\":\"k\"}"));
         slipway.send("POST", "/v2/apps", """
                 {"id":"/db","cmd":"true","instances":0,"labels":{"SLIPWAY_NEEDS_SECRETS":"tls, users"}}""");
-        assertThat(slipway.send("DELETE", store + "users-old", "").statusCode()).isEqualTo(204);
-        assertThat(slipway.send("DELETE", store + "users/ann", "").body()).contains("needed by app /db");
+        assertThat(slipway.send("DELETE", store + "users-old?force=false", "").statusCode())
+                .isEqualTo(204);
+        assertThat(slipway.send("DELETE", store + "users/ann?force=false", "").body())
+                .contains("needed by app /db");
         assertThat(slipway.send("DELETE", store + "users/ann?force=true", "").statusCode())
                 .isEqualTo(204);
     }

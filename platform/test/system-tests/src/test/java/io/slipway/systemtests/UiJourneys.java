@@ -159,8 +159,8 @@ abstract class UiJourneys extends UiPart {
         ui.click("Change options");
         ui.click("Node");
         ui.fill("mem", "8000");
-        ui.fill("heap", "8500");
-        ui.sees("expected at most 'mem'");
+        ui.fill("heap", "64");
+        ui.sees("Expected at least 128");
         ui.fill("heap", "512");
         ui.click("Review");
         ui.click("Update");
