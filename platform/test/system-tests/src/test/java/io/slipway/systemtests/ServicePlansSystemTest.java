@@ -38,7 +38,7 @@ class ServicePlansSystemTest {
 
     @BeforeAll
     static void up() {
-        slipway = Slipway.withTeam(folder.resolve("home"));
+        slipway = Slipway.up(folder.resolve("home"));
     }
 
     @AfterAll
