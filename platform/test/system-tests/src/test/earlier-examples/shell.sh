@@ -124,7 +124,7 @@ repository() {
 
 token() {
   slipway auth token create test || true # an earlier example may have left it
-  api GET /acs/api/v1/tokens | tr '{' '\n' | grep '"test"' | field id >id
+  api GET /acs/api/v1/tokens | tr '{' '\n' | grep '"test"' | field 'id' >./id
 }
 
 # PATH. It has four versions.
