@@ -10,9 +10,11 @@ import java.util.regex.Pattern;
 
 /** What is known about the machine of an engine, also while that does not run. Blocks. */
 public final class EngineMachine {
-    /** The sockets of Docker Desktop, Colima, Lima, Rancher Desktop and Podman's machine on Linux. */
-    private static final Pattern FORWARDED =
-            Pattern.compile("/(\\.docker/desktop|(\\.|\\.config/)colima|\\.lima|\\.rd|podman/machine)/");
+    /** The sockets of Lima, and of Colima and Rancher Desktop, which are built on it. */
+    private static final Pattern LIMA = Pattern.compile("/((\\.|\\.config/)colima|\\.lima|\\.rd)/");
+
+    /** The same, and those of Docker Desktop and Podman's machine on Linux. */
+    private static final Pattern FORWARDED = Pattern.compile(LIMA + "|/(\\.docker/desktop|podman/machine)/");
 
     private EngineMachine() {}
 
@@ -23,7 +25,8 @@ public final class EngineMachine {
         Map<String, Value> all = new TreeMap<>(given.values());
         all.putIfAbsent("container-platform", new Value.Text("linux/" + processor));
         if (isVirtual(System.getProperty("os.name"), socket)) {
-            all.putIfAbsent("container-vm", new Value.Text("yes"));
+            boolean lima = LIMA.matcher(withoutLinks(socket).toString()).find();
+            all.putIfAbsent("container-vm", new Value.Text(lima ? "lima" : "other"));
         }
         return new Attributes(all);
     }

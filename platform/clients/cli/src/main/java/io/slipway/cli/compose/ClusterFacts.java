@@ -61,7 +61,7 @@ record ClusterFacts(
         List<InstalledPackage> packages = ifOffered(() -> client.packages().list(), List.of());
         boolean local = !nodes.isEmpty()
                 && nodes.stream().allMatch(node -> node.hostname().matches(LOOPBACK));
-        boolean virtual = local && attribute(nodes, "container-vm").contains("yes");
+        boolean virtual = local && attribute(nodes, "container-vm").contains("lima");
         return new ClusterFacts(
                 group,
                 local,

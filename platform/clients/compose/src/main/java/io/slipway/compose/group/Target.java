@@ -24,7 +24,7 @@ public interface Target {
     /** How much {@code cpus} or {@code mem} all its agents have. */
     double total(String resource);
 
-    /** The engine of a local cluster, if it runs in a virtual machine. */
+    /** The engine of a local cluster, if it runs in a machine of Lima. */
     default Optional<VirtualEngine> virtualEngine() {
         return Optional.empty();
     }

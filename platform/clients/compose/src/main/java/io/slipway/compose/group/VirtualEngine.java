@@ -3,7 +3,7 @@ package io.slipway.compose.group;
 import java.util.List;
 
 /**
- * An engine in a virtual machine. A persistent volume is a shared folder there, in which the {@code chown} of a
+ * An engine in a machine of Lima. A persistent volume is a shared folder there, in which the {@code chown} of a
  * database's image can fail, so new data goes into volumes of the engine.
  *
  * @param existing the persistent volumes of the group, also those of removed apps
