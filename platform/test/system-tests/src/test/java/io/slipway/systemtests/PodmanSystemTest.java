@@ -103,7 +103,8 @@ class PodmanSystemTest {
                         folder.resolve("podman.sock").toString()));
                 try (RoleProcess agent = new RoleProcess("agent", folder, "agent", settings).on(Optional.of(host))) {
                     agent.start();
-                    aProgramBelowAShellGetsTheSignalAndItsTime();
+                    aProgramBelowAShellGetsTheSignalAndItsTime("saves");
+                    aRestartOfTheAgentDoesNotShortenThatTime(agent);
                     useContainers(agent);
                 }
             }
@@ -213,16 +214,35 @@ class PodmanSystemTest {
         assertThat(Commands.run(podman("images", "-q"), "")).isBlank();
     }
 
-    private void aProgramBelowAShellGetsTheSignalAndItsTime() throws IOException {
-        Path saves = Files.writeString(folder.resolve("saves"), TestImages.SAVES);
-        Path saved = folder.resolve("saved");
-        String app = "{'id':'saves','cpus':0.1,'mem':32,'taskKillGracePeriodSeconds':3600,'cmd':'sh " + saves + " "
-                + saved + " TERM | cat','container':{'docker':{'image':'" + IMAGE + "'},'volumes':[{'containerPath':'"
-                + folder + "','hostPath':'" + folder + "','mode':'RW'}]}}";
+    private void aProgramBelowAShellGetsTheSignalAndItsTime(String id) throws IOException {
+        Path saved = runAndRemove(id, TestImages.SAVES);
+        Await.until("its last words", () -> Files.readString(saved).equals("saved\n"));
+    }
+
+    private void aRestartOfTheAgentDoesNotShortenThatTime(RoleProcess agent) throws IOException {
+        Path saved = runAndRemove("slow", """
+            trap 'echo saving >$1; until [ -e $1.go ]; do sleep 0.2; done; echo saved >$1; exit' $2
+            : >$1; while :; do sleep 0.2; done""");
+        Await.until("the signal", () -> Files.readString(saved).equals("saving\n"));
+        agent.kill();
+        agent.start();
+        aProgramBelowAShellGetsTheSignalAndItsTime("later");
+
+        Files.createFile(Path.of(saved + ".go"));
+
+        Await.until("its last words", () -> Files.readString(saved).equals("saved\n"));
+    }
+
+    /** Returns the file that the script gets as its first argument. */
+    private Path runAndRemove(String id, String script) throws IOException {
+        Path program = Files.writeString(folder.resolve(id + ".sh"), script);
+        Path saved = folder.resolve(id + ".saved");
+        String app = "{'id':'" + id + "','cpus':0.1,'mem':32,'taskKillGracePeriodSeconds':3600,'cmd':'sh " + program
+                + " " + saved + " TERM | cat','container':{'docker':{'image':'" + IMAGE
+                + "'},'volumes':[{'containerPath':'" + folder + "','hostPath':'" + folder + "','mode':'RW'}]}}";
         slipway.send("POST", "/v2/apps", app.replace('\'', '"'));
         Await.until("the program to run", () -> Files.exists(saved));
-        slipway.awaitRunning("saves", 1, SOON);
-        slipway.send("DELETE", "/v2/apps/saves?force=true", "");
-        Await.until("its last words", () -> Files.readString(saved).equals("saved\n"));
+        slipway.send("DELETE", "/v2/apps/" + id + "?force=true", "");
+        return saved;
     }
 }

@@ -134,7 +134,9 @@ final class DockerContainer implements Container {
             try {
                 JsonNode inspected = engine.get(path + "/json");
                 readSecrets(inspected);
-                if (!inspected.at("/State/Running").asBoolean()) {
+                // Podman says that a container no longer runs as soon as it is asked to stop it.
+                if (!inspected.at("/State/Running").asBoolean()
+                        && !inspected.at("/State/Status").asText().equals("stopping")) {
                     return exit(inspected);
                 }
                 away = false;
