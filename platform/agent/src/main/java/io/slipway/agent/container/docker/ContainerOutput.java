@@ -8,6 +8,7 @@ import io.slipway.agent.logs.TaskOutput;
 import io.slipway.json.Json;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -42,8 +43,16 @@ final class ContainerOutput {
 
     /** Creates the files of a container that has not started yet. */
     void create() throws IOException {
-        out.file.append(new byte[0]);
-        err.file.append(new byte[0]);
+        out.create();
+        err.create();
+        savePosition();
+    }
+
+    private void savePosition() throws IOException {
+        ObjectNode position = Json.object();
+        position.set("out", out.position());
+        position.set("err", err.position());
+        records.saveOutput(position);
     }
 
     /** The second from which the engine has to send; a little early, because the streams may overtake each other. */
@@ -79,10 +88,7 @@ final class ContainerOutput {
         try {
             out.write();
             err.write();
-            ObjectNode position = Json.object();
-            position.set("out", out.position());
-            position.set("err", err.position());
-            records.saveOutput(position);
+            savePosition();
         } catch (IOException e) {
             if (!warned) {
                 LOG.warn("dropping output of a container: cannot write {}: {}", out.file.file(), e.toString());
@@ -112,12 +118,29 @@ final class ContainerOutput {
 
         private int repeated;
 
+        /** What the file has beyond the saved position: an agent can end between writing the two. */
+        private ByteBuffer ahead;
+
         Stream(Path sandbox, StreamIndex index, DockerSettings.Limits limits, JsonNode position) {
             this.file = new OutputFile(sandbox.resolve(index.name()), limits.logBytes(), limits.logFiles());
             this.index = index;
             this.last = Instant.ofEpochSecond(
                     position.path("second").asLong(), position.path("nano").asLong());
             this.countAtLast = position.path("count").asInt();
+            this.ahead = file.read(position.path("size").asLong(Long.MAX_VALUE), 2 * FLUSH_BYTES);
+        }
+
+        void create() throws IOException {
+            ahead = ByteBuffer.allocate(0);
+            file.append(new byte[0]);
+        }
+
+        /** Returns how many bytes from {@code start} on the file has already. The task may have written to it too. */
+        private int skipAhead(byte[] piece, int start) {
+            int length = Math.min(ahead.remaining(), piece.length - start);
+            boolean same = ahead.slice().limit(length).equals(ByteBuffer.wrap(piece, start, length));
+            ahead.position(same ? ahead.position() + length : ahead.limit());
+            return same ? length : 0;
         }
 
         /** Returns whether the piece is new. */
@@ -140,6 +163,10 @@ final class ContainerOutput {
             resuming = false;
             countAtLast = at.equals(last) ? countAtLast + 1 : 1;
             last = at;
+            start += skipAhead(piece, start);
+            if (start == piece.length) {
+                return false;
+            }
             buffer.write(piece, start, piece.length - start);
             Instant time = Instant.ofEpochMilli(at.toEpochMilli());
             if (!marks.isEmpty() && marks.get(marks.size() - 1).time().equals(time)) {
@@ -159,7 +186,8 @@ final class ContainerOutput {
             return Json.object()
                     .put("second", last.getEpochSecond())
                     .put("nano", last.getNano())
-                    .put("count", countAtLast);
+                    .put("count", countAtLast)
+                    .put("size", file.size() - ahead.remaining());
         }
     }
 }

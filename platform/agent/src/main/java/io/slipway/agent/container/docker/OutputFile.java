@@ -2,7 +2,9 @@ package io.slipway.agent.container.docker;
 
 import io.slipway.runtime.files.FileTree;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -16,6 +18,24 @@ import java.nio.file.StandardOpenOption;
  * @param rotated how many rotated files are kept
  */
 record OutputFile(Path file, long maxBytes, int rotated) {
+    /** 0 if it is missing. */
+    long size() {
+        return file.toFile().length();
+    }
+
+    /** At most so many bytes from an offset on; none if they cannot be read. */
+    ByteBuffer read(long offset, int most) {
+        if (offset < 0 || size() <= offset || !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+            return ByteBuffer.allocate(0);
+        }
+        try (InputStream in = Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS)) {
+            in.skipNBytes(offset);
+            return ByteBuffer.wrap(in.readNBytes(most));
+        } catch (IOException e) {
+            return ByteBuffer.allocate(0);
+        }
+    }
+
     /** Also creates the file. */
     void append(byte[] bytes) throws IOException {
         int done = 0;

@@ -23,6 +23,8 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ContainerOutputTest {
     @TempDir
@@ -66,6 +68,28 @@ class ContainerOutputTest {
         copy(next, frames("1 05.1 a\n", "2 05.3 e\n", "1 05.2 b\n", "1 05.2 b\n", "1 05.2 b\n", "2 06 f\n"));
         assertThat(Files.readString(sandbox.resolve("stdout"))).isEqualTo("a\nb\nb\nb\n");
         assertThat(Files.readString(sandbox.resolve("stderr"))).isEqualTo("e\nf\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "o", "one\n", "one\ntw", "one\ntwo\n"})
+    void repeatsNothingThatAnAgentWroteJustBeforeItsEnd(String written) throws IOException {
+        output(1024).create();
+        Files.writeString(sandbox.resolve("stdout"), written);
+
+        copy(output(1024), frames("1 01 one\n", "2 01 e\n"));
+        copy(output(1024), frames("1 01 one\n", "2 01 e\n", "1 02 two\n", "1 03 two\n"));
+
+        assertThat(Files.readString(sandbox.resolve("stdout"))).isEqualTo("one\ntwo\ntwo\n");
+    }
+
+    @Test
+    void textThatTheTaskWroteToTheFileHidesNoOutput() throws IOException {
+        output(1024).create();
+        Files.writeString(sandbox.resolve("stdout"), "own\n");
+
+        copy(output(1024), frames("1 01 one\n", "1 02 own\n"));
+
+        assertThat(Files.readString(sandbox.resolve("stdout"))).isEqualTo("own\none\nown\n");
     }
 
     @Test
