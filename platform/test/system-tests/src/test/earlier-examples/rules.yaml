@@ -185,4 +185,4 @@ varying:
   - { examples: autoscale, facts: '/(instances|tasks\w+|deployments\S*) = |Last decision|out: (cpu|SIGNAL)' }
   - { examples: slipway alert, facts: '/(state|waiting|problems|last\w+) = |out: \w+ webhook' }
   # Releases that start_over has ended
-  - { examples: release list, facts: 'out: ID (failed|rolled)' }
+  - { examples: release list, facts: 'out: ID (failed|rolled|rollback-failed)' }
