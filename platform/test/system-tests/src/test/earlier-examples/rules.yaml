@@ -182,7 +182,7 @@ varying:
   - { examples: 'capacity$|node show', facts: 'out: (.*\.\.\.|Not measured|CPUs|Memory|Disk)' }
   - { examples: 'volume (list|show)', facts: 'out: (/shop/db|Used|Size)' }
   # The autoscaler and the sender of alerts act at their own times.
-  - { examples: autoscale, facts: '/(instances|tasks\w+|deployments\S*) = |Last decision|out: (cpu|SIGNAL)' }
+  - { examples: autoscale, facts: '/(instances|tasks\w+|deployments\S*) = |Last decision|out: (cpu|SIGNAL|CHANGED FROM TO REASON|TIME # #)' }
   - { examples: slipway alert, facts: '/(state|waiting|problems|last\w+) = |out: \w+ webhook' }
   # Releases that start_over has ended
   - { examples: release list, facts: 'out: ID (failed|rolled|rollback-failed)' }
