@@ -27,6 +27,7 @@ final class EnvFile {
     static Map<String, Yaml> read(SourceText file, Map<String, String> outer, Notes notes) {
         Map<String, Yaml> values = new LinkedHashMap<>();
         Map<String, String> known = new HashMap<>(outer);
+        Interpolation interpolation = new Interpolation(known, notes);
         Matcher matcher = SKIPPED.matcher(file.text());
         int end = file.text().length();
         while (matcher.usePattern(SKIPPED).lookingAt() && matcher.end() < end) {
@@ -40,7 +41,7 @@ final class EnvFile {
                 if (!matcher.region(matcher.end(), end).usePattern(VALUE).lookingAt()) {
                     throw at.wrong("the value of " + name + " has no closing quote");
                 }
-                value = value(matcher, new Interpolation(known, notes), at);
+                value = value(matcher, interpolation, at);
             }
             if (value != null) {
                 values.put(name, at.withText(value));

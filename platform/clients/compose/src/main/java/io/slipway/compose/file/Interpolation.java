@@ -7,10 +7,23 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Replaces <code>$NAME</code>, <code>${NAME}</code>, its forms with defaults and errors, and <code>$$</code>. */
-record Interpolation(Map<String, String> variables, Notes notes) {
+final class Interpolation {
     private static final Pattern NAME = Pattern.compile("[A-Za-z_]\\w*");
     private static final Pattern BRACED = Pattern.compile("([A-Za-z_]\\w*)(?:(:?)([-+?])(.*))?", Pattern.DOTALL);
     private static final int DEPTH_MAX = 50;
+
+    /** A few lines whose variables use each other can stand for gigabytes. */
+    private static final int INSERTED_MIB_MAX = 16;
+
+    private final Map<String, String> variables;
+    private final Notes notes;
+    private long inserted;
+
+    /** For one file. */
+    Interpolation(Map<String, String> variables, Notes notes) {
+        this.variables = variables;
+        this.notes = notes;
+    }
 
     Yaml apply(Yaml document) {
         return document.mapScalars(
@@ -68,6 +81,11 @@ record Interpolation(Map<String, String> variables, Notes notes) {
         }
         if (!set && operator.isEmpty()) {
             notes.add(at, "the variable " + name + " is not set, so it is empty; set it in .env or with --var");
+        }
+        inserted += value.length();
+        if (inserted > INSERTED_MIB_MAX << 20) {
+            throw at.wrong("with " + name + " the variables add more than " + INSERTED_MIB_MAX
+                    + " MiB to this file; put large values into mounted files");
         }
         return value;
     }
