@@ -1,9 +1,8 @@
 package io.slipway.marathonapi;
 
+import io.slipway.marathonapi.catalogue.Labels;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The labels that set what stops and releases wait for; not part of Marathon's API. */
 public final class DrainLabels {
@@ -30,18 +29,8 @@ public final class DrainLabels {
     /** Empty without the label, or if it cannot be read. */
     public static Optional<Duration> seconds(RunSpec app, String label) {
         return Optional.ofNullable(app.labels().get(label))
+                .filter(text -> Labels.find(label).orElseThrow().accepts(text))
                 .map(String::strip)
-                .filter(text -> text.matches("\\d{1,5}"))
                 .map(text -> Duration.ofSeconds(Long.parseLong(text)));
-    }
-
-    /** A sentence for each that cannot be read. */
-    public static List<String> warnings(RunSpec app) {
-        return Stream.of(DELAY, TIMEOUT, RESPONSE)
-                .filter(label ->
-                        app.labels().containsKey(label) && seconds(app, label).isEmpty())
-                .map(label -> "the label " + label + " of " + app.id() + " is '"
-                        + app.labels().get(label) + "', and is ignored; expected whole seconds up to 99999, such as 30")
-                .toList();
     }
 }

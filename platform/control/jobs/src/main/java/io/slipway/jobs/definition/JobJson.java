@@ -7,6 +7,7 @@ import io.slipway.jobs.schedule.Schedule;
 import io.slipway.jobs.schedule.ScheduleException;
 import io.slipway.jobs.schedule.Zones;
 import io.slipway.json.Json;
+import io.slipway.marathonapi.LabelWarnings;
 import io.slipway.marathonapi.ValidationFailure;
 import io.slipway.marathonapi.ValidationFailure.Violation;
 import java.time.Duration;
@@ -79,7 +80,7 @@ public final class JobJson {
         List<Schedule> schedules = schedules(fields);
         fields.done();
         check(findings.violations());
-        JobApp.of(job);
+        findings.remarks().addAll(LabelWarnings.of(JobApp.of(job)));
         return new Read(job, schedules, findings.remarks());
     }
 

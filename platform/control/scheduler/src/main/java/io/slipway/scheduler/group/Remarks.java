@@ -1,7 +1,7 @@
 package io.slipway.scheduler.group;
 
 import io.slipway.marathonapi.AppDefinition;
-import io.slipway.marathonapi.DrainLabels;
+import io.slipway.marathonapi.LabelWarnings;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.PodLabels;
 import java.util.ArrayList;
@@ -32,7 +32,7 @@ public final class Remarks {
             Optional<AppDefinition> app =
                     id.isRoot() ? Optional.empty() : index.root().app(id);
             if (!id.isRoot()) {
-                index.root().runSpec(id).map(DrainLabels::warnings).ifPresent(remarks::addAll);
+                index.root().runSpec(id).map(LabelWarnings::of).ifPresent(remarks::addAll);
             }
             index.root().pod(id).map(PodLabels::warnings).ifPresent(remarks::addAll);
             app.map(VolumeRemarks::on).ifPresent(remarks::addAll);
