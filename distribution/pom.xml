@@ -269,6 +269,7 @@
                                     <directory>${project.basedir}/..</directory>
                                     <includes>
                                         <include>LICENSE</include>
+                                        <include>schemas/*.json</include>
                                     </includes>
                                 </resource>
                                 <resource>

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /** Reads the lists of hosts. A host in several lists has several roles. */
 final class HostLists {
-    private static final Set<String> FIELDS = Set.of("address", "ssh-user", "ssh-port", "attributes", "resources");
+    static final Set<String> FIELDS = Set.of("address", "ssh-user", "ssh-port", "attributes", "resources");
     private static final String EXPECTED = "the name or address of a host such as 10.0.0.1";
 
     private final List<Problem> problems;

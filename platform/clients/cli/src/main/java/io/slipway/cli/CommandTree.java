@@ -43,6 +43,7 @@ import io.slipway.cli.status.StatusCommand;
 import io.slipway.cli.status.TopCommand;
 import io.slipway.cli.status.VersionCommand;
 import io.slipway.cli.team.TeamCommand;
+import io.slipway.cli.validate.ValidateCommand;
 import io.slipway.cli.vip.VipCommand;
 import io.slipway.cli.volume.VolumeCommand;
 import java.util.ArrayList;
@@ -105,6 +106,7 @@ public final class CommandTree {
         nouns.put("pod", PodCommand.class);
         nouns.put("group", GroupCommand.class);
         nouns.put("deploy", DeployCommand.class);
+        nouns.put("validate", ValidateCommand.class);
         nouns.put("import", ImportCommand.class);
         nouns.put("deployment", DeploymentCommand.class);
         nouns.put("release", ReleaseCommand.class);

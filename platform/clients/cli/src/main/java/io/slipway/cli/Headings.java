@@ -10,7 +10,7 @@ import picocli.CommandLine.Help;
 /** The list of commands in {@code slipway --help}: in groups, with the daily ones first. */
 final class Headings {
     private static final List<Group> GROUPS = List.of(
-            new Group("Daily work", "status deploy app pod job release package open"),
+            new Group("Daily work", "status deploy validate app pod job release package open"),
             new Group("Finding a cause", "health events history top capacity port-forward diagnose"),
             new Group("More for apps", "group deployment secret volume import image vip edge"),
             new Group("Data and builds", "service pipeline spark ci"),

@@ -23,8 +23,8 @@ import picocli.CommandLine;
 /** The script {@code slipway}, with JDKs that print how they were called. */
 class LauncherTest {
     /** The commands that need more than the client's jars. */
-    private static final Set<String> LARGER =
-            Set.of("up", "master", "agent", "config", "restore", "install", "bundle", "diagnose", "completion");
+    private static final Set<String> LARGER = Set.of(
+            "up", "master", "agent", "config", "restore", "install", "bundle", "diagnose", "validate", "completion");
 
     @TempDir
     Path folder;

@@ -1,6 +1,7 @@
 package io.slipway.cli.app;
 
 import io.slipway.cli.connection.Context;
+import io.slipway.cli.definition.Kind;
 import io.slipway.client.json.Json;
 import java.util.List;
 import java.util.stream.Stream;
@@ -28,22 +29,32 @@ public final class AppAdd extends ChangeCommand {
     @Mixin
     private FileArgument source = new FileArgument();
 
+    @Mixin
+    private StrictOption strict = new StrictOption();
+
     AppAdd(Context context) {
         super(context);
     }
 
     @Override
     protected void run() {
-        Definition written = source.read(context(), file);
+        Definition given = source.read(context(), file);
+        Kind kind =
+                noun().equals("pod") || isPod(given.json()) ? Kind.POD : isGroup(given.json()) ? Kind.GROUP : Kind.APP;
+        Definition written = strict.intake(context(), client()).adding(given, kind);
         Json definition = written.json();
         String id = Apps.absolute(definition.get("id").text(""));
-        if (noun().equals("pod") || isPod(definition)) {
+        if (kind == Kind.POD) {
             report(written.sent(client().pods()::create), List.of(id), "Created pod " + id);
-        } else if (definition.get("apps").isArray() || definition.get("groups").isArray()) {
+        } else if (kind == Kind.GROUP) {
             report(written.sent(client().groups()::create), GroupMembers.of(id, definition), "Created group " + id);
         } else {
             report(written.sent(client().apps()::create), List.of(id), "Created app " + id);
         }
+    }
+
+    private static boolean isGroup(Json definition) {
+        return definition.get("apps").isArray() || definition.get("groups").isArray();
     }
 
     private static boolean isPod(Json definition) {

@@ -2,12 +2,14 @@ package io.slipway.cli.app;
 
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Context;
+import io.slipway.cli.definition.Kind;
 import io.slipway.client.Change;
 import io.slipway.client.json.Json;
 import java.io.File;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -40,6 +42,9 @@ public final class AppUpdate extends ChangeCommand {
     @Option(names = "--force", description = "Cancel another deployment that is changing it.")
     private boolean force;
 
+    @Mixin
+    private StrictOption strict = new StrictOption();
+
     AppUpdate(Context context) {
         super(context);
     }
@@ -56,8 +61,11 @@ public final class AppUpdate extends ChangeCommand {
         Deployed found = Deployed.get(client(), noun(), id);
         Change change = written == null
                 ? found.update(changes, force)
-                : written.sent(json ->
-                        found instanceof PodWorkload pod ? pod.replace(json, force) : found.update(json, force));
+                : strict.intake(context(), client())
+                        .updating(written, found instanceof PodWorkload ? Kind.POD : Kind.APP, found.id())
+                        .sent(json -> found instanceof PodWorkload pod
+                                ? pod.replace(json, force)
+                                : found.update(json, force));
         report(change, List.of(found.id()), "Updated " + found.noun() + " " + found.id());
     }
 

@@ -2,6 +2,7 @@ package io.slipway.cli.app;
 
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Context;
+import io.slipway.cli.definition.Reading;
 import io.slipway.client.ClientException;
 import io.slipway.client.json.Json;
 import io.slipway.client.json.JsonException;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -54,6 +56,11 @@ public record Definition(Json json, Function<String, String> places) {
     /** With the content of the local files that it names. @throws CommandException if one cannot be read */
     public Definition withFilesBeside(String file) {
         return new Definition(new LocalFiles(Path.of(file), places).include(json, ""), places);
+    }
+
+    /** Its translation, whose values keep the lines of this file. */
+    public Definition as(Reading reading) {
+        return new Definition(reading.json(), path -> places.apply(reading.origin(path)));
     }
 
     /** Reads the options of a package, whose fields have other types than those of workloads. */
@@ -116,6 +123,13 @@ public record Definition(Json json, Function<String, String> places) {
      * @throws TextException if it is not a JSON object, with the position of the error
      */
     public static Definition of(Context context, SourceText text) {
+        return of(
+                text,
+                repeat -> context.terminal().note("slipway: warning: " + text.name() + ": " + repeat.inWords() + "."));
+    }
+
+    /** The same for a caller that reports duplicate names itself. */
+    public static Definition of(SourceText text, Consumer<JsonLayout.Repeat> repeats) {
         JsonLayout layout = JsonLayout.of(text);
         Json json;
         try {
@@ -126,9 +140,7 @@ public record Definition(Json json, Function<String, String> places) {
         if (!json.isObject()) {
             throw text.wrong("expected a JSON object such as {\"id\": \"/hello\", ...}");
         }
-        layout.repeats()
-                .forEach(repeat ->
-                        context.terminal().note("slipway: warning: " + text.name() + ": " + repeat.inWords() + "."));
+        layout.repeats().forEach(repeats);
         return new Definition(json, path -> new Place(text.name(), layout.line(path)).toString());
     }
 

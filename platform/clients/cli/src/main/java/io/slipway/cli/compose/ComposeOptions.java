@@ -41,12 +41,19 @@ public final class ComposeOptions {
             description = "Compose: host name at edge for the published port 80. Default: edge's nodes. Repeatable.")
     private List<String> hosts = List.of();
 
-    @Option(names = "--strict", description = "Compose: fail if anything would differ from what the file says.")
+    @Option(
+            names = "--strict",
+            description = "Fail if anything would differ from what the file says, such as an unknown field.")
     private boolean strict;
 
-    /** Whether the user has given one of them. */
+    /** Whether the user wants warnings to be errors. That is for all kinds of files. */
+    public boolean isStrict() {
+        return strict;
+    }
+
+    /** Whether the user has given one that is only for Compose. */
     public boolean isUsed() {
-        return group != null || strict || !envFiles.isEmpty() || !profiles.isEmpty() || !hosts.isEmpty();
+        return group != null || !envFiles.isEmpty() || !profiles.isEmpty() || !hosts.isEmpty();
     }
 
     /** Reads files. A folder stands for the files that Compose would read there. */

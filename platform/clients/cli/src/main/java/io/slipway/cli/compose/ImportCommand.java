@@ -6,6 +6,7 @@ import io.slipway.compose.file.Notes;
 import io.slipway.compose.file.Project;
 import io.slipway.compose.group.ImageFacts;
 import io.slipway.compose.group.Translation;
+import io.slipway.runtime.text.SourceText;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -62,7 +63,24 @@ public final class ImportCommand extends ApiCommand {
         ClusterFacts facts =
                 asks ? ClusterFacts.of(client(), project, options) : ClusterFacts.assumed(project, options);
         Set<String> needs = new LinkedHashSet<>();
-        Translation translation = new ClusterTarget(
+        Translation translation = translate(project, facts, notes, needs);
+        options.report(context(), notes);
+        needs.forEach(need -> terminal().note("The group needs " + need + "."));
+        terminal().json(translation.group());
+    }
+
+    /** What would differ from these files on an installed cluster with edge, each with its file and line. */
+    public static List<String> notes(Context context, List<SourceText> texts, Map<String, String> variables) {
+        Notes notes = new Notes();
+        ComposeOptions usual = new ComposeOptions();
+        Project project = usual.read(context, texts, variables, notes);
+        Translation unused = translate(project, ClusterFacts.assumed(project, usual), notes, new LinkedHashSet<>());
+        return notes.lines();
+    }
+
+    /** @param needs gets the images and secrets that a deployment would create */
+    private static Translation translate(Project project, ClusterFacts facts, Notes notes, Set<String> needs) {
+        return new ClusterTarget(
                         facts,
                         build -> {
                             String name = build.tags().stream()
@@ -77,8 +95,5 @@ public final class ImportCommand extends ApiCommand {
                             return path;
                         })
                 .translate(project, notes);
-        options.report(context(), notes);
-        needs.forEach(need -> terminal().note("The group needs " + need + "."));
-        terminal().json(translation.group());
     }
 }

@@ -1,11 +1,13 @@
 package io.slipway.cli.deploy;
 
 import io.slipway.cli.app.Definition;
+import io.slipway.cli.app.Intake;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.compose.ComposeDeployment;
 import io.slipway.cli.compose.ComposeOptions;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
+import io.slipway.cli.definition.Reading;
 import io.slipway.client.ClientException;
 import io.slipway.client.json.Json;
 import io.slipway.runtime.files.Sha256;
@@ -138,7 +140,15 @@ public final class DeployCommand extends ApiCommand {
             throw CommandException.usage("several files and the options for Compose need a Compose file, but "
                     + texts.get(0).name() + " has no 'services'.");
         } else {
-            release(definition(texts.get(0), buildInfo), buildInfo);
+            Definition file = definition(texts.get(0), buildInfo);
+            Reading reading = options.outageRetry(context(), isClusterConfigured())
+                    .retry(() -> new Intake(context(), client(), compose.isStrict()).releasing(file));
+            try {
+                options.fallBackOn(ReleaseField.of(reading.release()));
+            } catch (CommandException e) {
+                throw CommandException.usage(file.places().apply("/release") + ": /release: " + e.getMessage());
+            }
+            release(file.as(reading), buildInfo);
         }
     }
 

@@ -2,6 +2,7 @@ package io.slipway.cli.deploy;
 
 import io.slipway.cli.app.Definition;
 import io.slipway.cli.command.CommandException;
+import io.slipway.cli.definition.Member;
 import io.slipway.client.json.Json;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,9 +60,7 @@ final class JobSpecification {
     private static Json resolved(Json ids, String base) {
         return ids.isArray()
                 ? Json.array(ids.items().stream().map(id -> resolved(id, base)).toList())
-                : ids.text()
-                        .map(id -> Json.of(Specification.resolved(base, id)))
-                        .orElse(ids);
+                : ids.text().map(id -> Json.of(Member.resolved(base, id))).orElse(ids);
     }
 
     /** The line for a job among the changes of a release. */

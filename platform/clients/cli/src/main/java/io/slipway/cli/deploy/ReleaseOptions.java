@@ -4,7 +4,10 @@ import io.slipway.cli.command.CommandException;
 import io.slipway.cli.command.DurationConverter;
 import io.slipway.cli.connection.Context;
 import io.slipway.client.ReleasePolicy;
+import io.slipway.client.json.Json;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -18,11 +21,9 @@ final class ReleaseOptions {
     @Option(
             names = "--timeout",
             paramLabel = "TIME",
-            defaultValue = "10m",
             converter = DurationConverter.class,
-            description =
-                    "Maximum time until all instances are live, such as 90s or 10m. Default:" + " ${DEFAULT-VALUE}.")
-    private Duration timeout = Duration.ofMinutes(10);
+            description = "Maximum time until all instances are live, such as 90s or 10m. Default: 10m.")
+    private @Nullable Duration timeout;
 
     @Option(
             names = "--max-failures",
@@ -36,12 +37,11 @@ final class ReleaseOptions {
     @Option(
             names = "--strategy",
             paramLabel = "NAME",
-            defaultValue = StrategyConverter.ROLLING,
             converter = StrategyConverter.class,
             description =
                     "How new instances replace old ones: rolling follows the app's upgradeStrategy; blue-green and"
-                            + " canary run both versions, and roll back by themselves. Default: ${DEFAULT-VALUE}.")
-    private String strategy = StrategyConverter.ROLLING;
+                            + " canary run both versions, and roll back by themselves. Default: rolling.")
+    private @Nullable String strategy;
 
     @Mixin
     private StagingOptions staging = new StagingOptions();
@@ -55,6 +55,17 @@ final class ReleaseOptions {
     @Option(names = "--dry-run", description = "Let the cluster check the change and show it, without applying it.")
     private boolean dryRun;
 
+    private ReleaseField ofFile = ReleaseField.NONE;
+
+    /** Takes from a file what no option says. */
+    void fallBackOn(ReleaseField field) {
+        ofFile = field;
+    }
+
+    private Duration timeout() {
+        return Objects.requireNonNullElse(timeout, ofFile.timeout());
+    }
+
     /** Many Compose files rely on a service being restarted until its database has initialised. */
     void expectRestarts() {
         usualFailures = 20;
@@ -66,22 +77,29 @@ final class ReleaseOptions {
 
     /** @param known whether the cluster was configured; for one that was never used there are no retries */
     OutageRetry outageRetry(Context context, boolean known) {
-        return new OutageRetry(context, known ? timeout : Duration.ZERO);
+        return new OutageRetry(context, known ? timeout() : Duration.ZERO);
     }
 
     ReleaseRunner.Request request(Specification desired, BuildInfo buildInfo, boolean rollBack, boolean json) {
-        boolean staged = !strategy.equals(StrategyConverter.ROLLING);
+        String chosen = Objects.requireNonNullElse(strategy, ofFile.strategy());
+        boolean staged = !chosen.equals(StrategyConverter.ROLLING);
         if (!staged && !staging.json().fields().isEmpty()) {
             throw CommandException.usage(
                     "--steps, --check, --keep-old and --hold-timeout need --strategy blue-green or canary.");
         }
+        Map<String, Json> stages = new LinkedHashMap<>(staged ? ofFile.staging().fields() : Map.of());
+        if (!chosen.equals(ofFile.strategy())) {
+            stages.remove("steps"); // they are for the file's strategy
+        }
+        stages.putAll(staging.json().fields());
         ReleasePolicy policy = new ReleasePolicy(
-                strategy,
-                rollBack || staged,
-                timeout,
-                Objects.requireNonNullElse(failuresMax, usualFailures),
+                chosen,
+                rollBack || staged || ofFile.autoRollback(),
+                timeout(),
+                Objects.requireNonNullElse(
+                        failuresMax, Objects.requireNonNullElse(ofFile.maxFailures(), usualFailures)),
                 SETTLE_TIME,
-                staging.json());
+                Json.object(stages));
         return new ReleaseRunner.Request(desired, buildInfo, policy, force, untilHold, json);
     }
 }

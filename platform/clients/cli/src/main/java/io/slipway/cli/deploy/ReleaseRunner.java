@@ -6,6 +6,7 @@ import io.slipway.cli.app.LastOutput;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.connection.UiLinks;
+import io.slipway.cli.definition.Kind;
 import io.slipway.cli.release.ReleaseProgress;
 import io.slipway.cli.terminal.Format;
 import io.slipway.client.App;
@@ -355,7 +356,9 @@ final class ReleaseRunner {
             if (present == null) {
                 lines.add(id + " is new");
             } else {
-                List<String> changes = DefinitionDiff.to(present.json(), app);
+                Map<String, Json> effective = new LinkedHashMap<>(app.fields());
+                effective.keySet().retainAll(Kind.of(app).shape().fields().keySet());
+                List<String> changes = DefinitionDiff.to(present.json(), Json.object(effective));
                 lines.add(id + ": " + (changes.isEmpty() ? "no changes" : String.join("; ", changes)));
             }
         }

@@ -1,6 +1,7 @@
 package io.slipway.cli.deploy;
 
 import io.slipway.cli.command.CommandException;
+import io.slipway.cli.definition.Member;
 import io.slipway.client.App;
 import io.slipway.client.json.Json;
 import java.util.ArrayList;
@@ -46,7 +47,7 @@ record Specification(String id, List<Json> apps, List<String> places) {
             throw CommandException.usage(
                     "the definition has no 'id'; expected, for example, {\"id\": \"/shop/cart\", ...}.");
         }
-        String id = resolved("/", given);
+        String id = Member.resolved("/", given);
         if (Stream.of("apps", "pods", "groups")
                 .noneMatch(list -> definition.get(list).isArray())) {
             return new Specification(definition.with("id", id));
@@ -72,18 +73,19 @@ record Specification(String id, List<Json> apps, List<String> places) {
                     + ", which a release cannot change; expected 'apps', 'pods', 'groups' and 'dependencies'.");
         }
         List<String> dependencies = new ArrayList<>(inherited);
-        group.get("dependencies").texts().forEach(one -> dependencies.add(resolved(id, one)));
+        group.get("dependencies").texts().forEach(one -> dependencies.add(Member.resolved(id, one)));
         for (String list : List.of("apps", "pods")) {
             int index = 0;
             for (Json app : group.get(list).items()) {
-                String appId = resolved(id, app.get("id").text(""));
+                String appId = Member.resolved(id, app.get("id").text(""));
                 apps.add(depending(inGroup(id, app).with("id", appId), dependencies));
                 places.add(place.path + "/" + list + "(" + index++ + ")");
             }
         }
         int index = 0;
         for (Json inner : group.get("groups").items()) {
-            Place below = new Place(resolved(id, inner.get("id").text("")), place.path + "/groups(" + index++ + ")");
+            Place below =
+                    new Place(Member.resolved(id, inner.get("id").text("")), place.path + "/groups(" + index++ + ")");
             collect(below, inner, dependencies, apps, places);
         }
     }
@@ -112,7 +114,7 @@ record Specification(String id, List<Json> apps, List<String> places) {
                         "dependencies",
                         Json.array(given.stream()
                                 .map(one -> one.text()
-                                        .map(text -> Json.of(resolved(group, text)))
+                                        .map(text -> Json.of(Member.resolved(group, text)))
                                         .orElse(one))
                                 .toList()));
     }
@@ -131,21 +133,6 @@ record Specification(String id, List<Json> apps, List<String> places) {
         TreeSet<String> all = new TreeSet<>(app.get("dependencies").texts());
         all.addAll(more);
         return app.with("dependencies", Json.texts(List.copyOf(all)));
-    }
-
-    /** Resolves an id like Marathon: relative ids and {@code ..} are relative to the group. */
-    static String resolved(String base, String id) {
-        List<String> parts = new ArrayList<>();
-        for (String part : (id.startsWith("/") ? id : base + "/" + id).split("/", -1)) {
-            if (part.equals("..")) {
-                if (!parts.isEmpty()) {
-                    parts.remove(parts.size() - 1);
-                }
-            } else if (!part.isEmpty() && !part.equals(".")) {
-                parts.add(part);
-            }
-        }
-        return "/" + String.join("/", parts);
     }
 
     /** The apps' ids. */

@@ -53,6 +53,11 @@ final class StagingOptions {
 
     /** The fields of the API; none if no option was given. */
     Json json() {
+        return json(steps, checks, keepOld, holdTimeout);
+    }
+
+    static Json json(
+            List<String> steps, List<String> checks, @Nullable Duration keepOld, @Nullable Duration holdTimeout) {
         Json json = Json.object();
         if (!steps.isEmpty()) {
             json = json.with(

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  * as it is if it is valid JSON, else as a string. Variables in the environment of tasks, such as <code>${PORT0}</code>,
  * are left for the shell of the task unless a value is given; <code>$${name}</code> always is. Pure.
  */
-final class Template {
+public final class Template {
     private static final Pattern VARIABLE = Pattern.compile("(\\$?)\\$\\{([A-Za-z_][A-Za-z0-9_.-]*)}");
 
     /** The variables in the environment of every task: from the scheduler, Mesos, Marathon and the agent. */
@@ -33,15 +33,15 @@ final class Template {
      * @param text with the values inserted; unusable if any are missing
      * @param missing the variables without a value, sorted by name
      */
-    record Filled(String text, List<String> missing) {
+    public record Filled(String text, List<String> missing) {
         /** Copies the list. */
-        Filled {
+        public Filled {
             missing = List.copyOf(missing);
         }
     }
 
     /** Fills the names and values of a YAML document, so that no variable can change its structure. */
-    static Yaml fill(Yaml yaml, Map<String, String> values, Set<String> missing) {
+    public static Yaml fill(Yaml yaml, Map<String, String> values, Set<String> missing) {
         UnaryOperator<String> inText = text -> {
             Filled filled = fill(Json.of(text).toString(), values);
             missing.addAll(filled.missing());
@@ -60,7 +60,8 @@ final class Template {
         };
     }
 
-    static Filled fill(String text, Map<String, String> values) {
+    /** Fills a JSON text. */
+    public static Filled fill(String text, Map<String, String> values) {
         StringBuilder filled = new StringBuilder();
         TreeSet<String> missing = new TreeSet<>();
         Matcher matcher = VARIABLE.matcher(text);

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /** Reads the values of variables. Pure. */
-final class Variables {
+public final class Variables {
     private static final Pattern QUOTED = Pattern.compile("\"[^\"]*\"|'[^']*'");
 
     private static final Pattern NOTED = Pattern.compile("\\s#");
@@ -29,7 +29,7 @@ final class Variables {
      * @param given {@code name=value}, or {@code name} to use the environment variable with this name
      * @throws CommandException (usage) with all errors
      */
-    static Map<String, String> ofOptions(List<String> given, Map<String, String> environment) {
+    public static Map<String, String> ofOptions(List<String> given, Map<String, String> environment) {
         Map<String, String> values = new LinkedHashMap<>();
         List<String> wrong = new ArrayList<>();
         for (String one : given) {
@@ -57,7 +57,7 @@ final class Variables {
      * @param warnings gets a sentence for each probable mistake
      * @throws CommandException (usage) with the line of the error
      */
-    static Map<String, String> ofFile(SourceText text, Consumer<String> warnings) {
+    public static Map<String, String> ofFile(SourceText text, Consumer<String> warnings) {
         try {
             boolean json =
                     text.text().stripLeading().startsWith("{") || text.name().endsWith(".json");

@@ -5,7 +5,9 @@ import io.slipway.cli.app.ChangeCommand;
 import io.slipway.cli.app.Definition;
 import io.slipway.cli.app.FileArgument;
 import io.slipway.cli.app.GroupMembers;
+import io.slipway.cli.app.StrictOption;
 import io.slipway.cli.connection.Context;
+import io.slipway.cli.definition.Kind;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -27,13 +29,16 @@ final class GroupAdd extends ChangeCommand {
     @Mixin
     private FileArgument source = new FileArgument();
 
+    @Mixin
+    private StrictOption strict = new StrictOption();
+
     GroupAdd(Context context) {
         super(context);
     }
 
     @Override
     protected void run() {
-        Definition written = source.read(context(), file);
+        Definition written = strict.intake(context(), client()).adding(source.read(context(), file), Kind.GROUP);
         String id = Apps.absolute(written.json().get("id").text(""));
         report(written.sent(client().groups()::create), GroupMembers.of(id, written.json()), "Created group " + id);
     }

@@ -4,8 +4,10 @@ import io.slipway.cli.app.ChangeCommand;
 import io.slipway.cli.app.Definition;
 import io.slipway.cli.app.FileArgument;
 import io.slipway.cli.app.GroupMembers;
+import io.slipway.cli.app.StrictOption;
 import io.slipway.cli.connection.Consent;
 import io.slipway.cli.connection.Context;
+import io.slipway.cli.definition.Kind;
 import io.slipway.client.Deployment;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -43,14 +45,18 @@ final class GroupUpdate extends ChangeCommand {
     @Mixin
     private Consent consent = new Consent();
 
+    @Mixin
+    private StrictOption strict = new StrictOption();
+
     GroupUpdate(Context context) {
         super(context);
     }
 
     @Override
     protected void run() {
-        Definition written = source.read(context(), file);
+        Definition given = source.read(context(), file);
         Group group = Group.get(client(), id);
+        Definition written = strict.intake(context(), client()).updating(given, Kind.GROUP, group.id());
         List<String> deleted = written.sent(json -> client().groups().plan(group.id(), json)).stream()
                 .flatMap(List::stream)
                 .filter(action -> action.action().startsWith("Stop"))

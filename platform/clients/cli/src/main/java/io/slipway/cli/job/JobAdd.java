@@ -2,9 +2,11 @@ package io.slipway.cli.job;
 
 import io.slipway.cli.app.Definition;
 import io.slipway.cli.app.JobId;
+import io.slipway.cli.app.StrictOption;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
+import io.slipway.cli.definition.Kind;
 import io.slipway.client.Job;
 import io.slipway.client.json.Json;
 import java.io.File;
@@ -33,6 +35,9 @@ final class JobAdd extends ApiCommand {
     @Mixin
     private JobOptions options = new JobOptions();
 
+    @Mixin
+    private StrictOption strict = new StrictOption();
+
     JobAdd(Context context) {
         super(context);
     }
@@ -41,7 +46,9 @@ final class JobAdd extends ApiCommand {
     protected void run() {
         String file = argument != null && !options.hasProgram() && isFile(argument) ? argument : null;
         String id = argument == null || file != null ? null : JobId.of(argument);
-        Definition written = file == null ? options.definition(context()) : Definition.read(context(), file);
+        Definition given = file == null ? options.definition(context()) : Definition.read(context(), file);
+        Definition written =
+                given == null ? null : strict.intake(context(), client()).adding(given, Kind.JOB);
         if (written == null && id == null) {
             throw CommandException.usage("give the id of the job and its command, or a definition with -f FILE.");
         }

@@ -2,9 +2,11 @@ package io.slipway.cli.job;
 
 import io.slipway.cli.app.Definition;
 import io.slipway.cli.app.JobId;
+import io.slipway.cli.app.StrictOption;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
+import io.slipway.cli.definition.Kind;
 import io.slipway.client.Job;
 import io.slipway.client.json.Json;
 import java.util.List;
@@ -33,6 +35,9 @@ final class JobUpdate extends ApiCommand {
     @Mixin
     private JobOptions options = new JobOptions();
 
+    @Mixin
+    private StrictOption strict = new StrictOption();
+
     JobUpdate(Context context) {
         super(context);
     }
@@ -42,7 +47,9 @@ final class JobUpdate extends ApiCommand {
         if (options.isEmpty()) {
             throw CommandException.usage("there is nothing to change; use options such as --cron, or -f FILE.");
         }
-        Definition written = options.definition(context());
+        Definition given = options.definition(context());
+        Definition written =
+                given == null ? null : strict.intake(context(), client()).updating(given, Kind.JOB, id);
         Json base = written == null ? definition(client().jobs().get(id)) : written.json();
         Json definition = options.applied(base);
         Job job = JobOptions.sent(written, () -> client().jobs().update(id, definition));

@@ -1,10 +1,12 @@
 package io.slipway.cli.status;
 
 import io.slipway.cli.app.Definition;
+import io.slipway.cli.app.Intake;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.command.DurationConverter;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
+import io.slipway.cli.definition.Kind;
 import io.slipway.client.Capacity;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -76,7 +78,10 @@ public final class CapacityCommand extends ApiCommand {
         if (!without.isEmpty()) {
             throw CommandException.usage("give either --file or --without.");
         }
-        Capacity.Forecast forecast = Definition.read(context(), name).sent(client().capacity()::fit);
+        Definition written = Definition.read(context(), name);
+        Capacity.Forecast forecast = new Intake(context(), client(), false)
+                .adding(written, Kind.of(written.json()))
+                .sent(client().capacity()::fit);
         if (json()) {
             terminal().json(forecast.json());
         } else {

@@ -14,7 +14,7 @@ import java.util.List;
  * Fields of Marathon's API that this cluster does not support, or not for tasks without an image. Fields
  * that would change what runs are rejected; fields that would only be ignored cause a warning.
  */
-final class Unsupported {
+public final class Unsupported {
     static final String RELATIVE_HOST_PATH =
             "a task without an image works in its sandbox; use this path in the command, or give an absolute one";
     static final String NO_PROFILES =
@@ -25,7 +25,7 @@ final class Unsupported {
     private Unsupported() {}
 
     /** @throws ValidationFailure 422 with every unsupported field */
-    static void check(List<AppUpdate> apps) {
+    public static void check(List<AppUpdate> apps) {
         Unsupported unsupported = new Unsupported();
         apps.forEach(app -> unsupported.app(app.fields(), ""));
         unsupported.fail();

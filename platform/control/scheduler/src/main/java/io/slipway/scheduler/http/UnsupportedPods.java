@@ -15,13 +15,13 @@ import java.util.Map;
 import java.util.Objects;
 
 /** Fields of pods that this cluster does not support, or not for containers without an image. */
-final class UnsupportedPods {
+public final class UnsupportedPods {
     private final List<Violation> violations = new ArrayList<>();
 
     private UnsupportedPods() {}
 
     /** @throws ValidationFailure 422 with every unsupported field */
-    static void check(PodDefinition pod) {
+    public static void check(PodDefinition pod) {
         UnsupportedPods unsupported = new UnsupportedPods();
         unsupported.pod(pod);
         if (!unsupported.violations.isEmpty()) {

@@ -1,0 +1,85 @@
+package io.slipway.cli.definition;
+
+import io.slipway.client.App;
+import io.slipway.client.ClientException;
+import io.slipway.client.Pod;
+import io.slipway.client.SlipwayClient;
+import io.slipway.client.json.Json;
+import io.slipway.runtime.words.Suggestions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Compares a definition with what a cluster has. It only reads. */
+public record ClusterCheck(SlipwayClient client) {
+    /** The present definition; missing if there is none. */
+    public Json running(Member member) {
+        try {
+            return switch (member.kind()) {
+                case JOB -> client.jobs().get(member.id()).json();
+                case POD -> client.pods().find(member.id()).map(Pod::definition).orElse(Json.MISSING);
+                default -> client.apps().find(member.id()).map(App::json).orElse(Json.MISSING);
+            };
+        } catch (ClientException e) {
+            if (e.status() / 100 == 4) {
+                return Json.MISSING; // the change itself gets the better message
+            }
+            throw e;
+        }
+    }
+
+    /** The secrets and load balancers that it names, and that do not exist. */
+    public List<Fault> faults(Reading reading) {
+        List<Fault> faults = new ArrayList<>();
+        for (Member member : reading.members()) {
+            FieldPath secrets = member.task().below("secrets");
+            secrets.in(reading.json())
+                    .fields()
+                    .forEach((name, secret) -> secret.get("source")
+                            .text()
+                            .flatMap(this::checkSecret)
+                            .ifPresent(text -> faults.add(fault(reading, secrets.below(name, "source"), text))));
+            FieldPath labels = member.path().below("labels");
+            labels.in(reading.json()).fields().forEach((name, value) -> {
+                if (name.matches("HAPROXY_([0-9]+_)?GROUP")) {
+                    checkGroups(value.text("")).ifPresent(text -> faults.add(fault(reading, labels.below(name), text)));
+                }
+            });
+        }
+        return faults;
+    }
+
+    private static Fault fault(Reading reading, FieldPath path, String text) {
+        return new Fault(reading.origins().getOrDefault(path, path), Fault.Type.INEFFECTIVE, text);
+    }
+
+    private Optional<String> checkSecret(String path) {
+        try {
+            return client.secrets().describe(path).isPresent()
+                    ? Optional.empty()
+                    : Optional.of("you have no secret " + path
+                            + "; 'slipway secret list' shows yours, 'slipway secret create' adds one");
+        } catch (ClientException e) {
+            if (e.status() / 100 == 4 && e.status() != 401) {
+                return Optional.of("cannot look up the secret " + path + ": " + e.getMessage());
+            }
+            throw e;
+        }
+    }
+
+    /** A developer may not see edge, and a foreign load balancer is not known. Then only a near miss counts. */
+    private Optional<String> checkGroups(String groups) {
+        List<String> seen = client.apps().withLabels("DCOS_PACKAGE_NAME==edge").stream()
+                .flatMap(edge -> edge.json().at("env", "EDGE_GROUP").text().stream())
+                .toList();
+        List<String> known = seen.isEmpty() ? List.of("external", "internal") : seen;
+        return Stream.of(groups.split("[, ]+"))
+                .filter(group ->
+                        !group.isEmpty() && !group.equals("*") && !known.contains(group) && !known.contains("*"))
+                .filter(group ->
+                        !seen.isEmpty() || Suggestions.nearest(group, known).isPresent())
+                .findFirst()
+                .map(group -> "no edge is known for the group '" + group + "'; expected " + String.join(" or ", known));
+    }
+}

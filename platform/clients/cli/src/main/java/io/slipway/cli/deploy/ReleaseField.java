@@ -1,0 +1,67 @@
+package io.slipway.cli.deploy;
+
+import io.slipway.cli.command.CommandException;
+import io.slipway.client.ReleasePolicy;
+import io.slipway.client.json.Json;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The field {@code release} of a file. Pure.
+ *
+ * @param maxFailures null for the command's default
+ * @param staging steps, checks and their times, as the API has them
+ */
+public record ReleaseField(
+        String strategy,
+        boolean autoRollback,
+        Duration timeout,
+        @Nullable Integer maxFailures,
+        Json staging) {
+    /** That of a file without the field. */
+    static final ReleaseField NONE = of(Json.MISSING);
+
+    /**
+     * Reads it.
+     *
+     * @param field with the types of the catalogue, and its times in seconds
+     * @throws CommandException (usage) if a step or a check cannot be read
+     */
+    public static ReleaseField of(Json field) {
+        String strategy = field.get("strategy").text(StrategyConverter.ROLLING).toLowerCase(Locale.ROOT);
+        Json staging = StagingOptions.json(
+                field.get("steps").items().stream()
+                        .map(step -> step.text(step.toString()))
+                        .toList(),
+                field.get("checks").equals(Json.texts(List.of()))
+                        ? List.of("none")
+                        : field.get("checks").texts(),
+                time(field.get("keepOld")),
+                time(field.get("holdTimeout")));
+        if (strategy.equals(StrategyConverter.ROLLING) && !staging.fields().isEmpty()) {
+            throw CommandException.usage(
+                    "steps, checks, keepOld and holdTimeout need the strategy blue-green or canary.");
+        }
+        return new ReleaseField(
+                strategy,
+                field.get("autoRollback").flag(false) || !strategy.equals(StrategyConverter.ROLLING),
+                Objects.requireNonNullElse(time(field.get("timeout")), Duration.ofMinutes(10)),
+                field.get("maxFailures").number().map(BigDecimal::intValue).orElse(null),
+                staging);
+    }
+
+    private static @Nullable Duration time(Json seconds) {
+        return seconds.number().isEmpty() ? null : Duration.ofMillis(Math.round(seconds.decimal(0) * 1000));
+    }
+
+    /** The fields of the API whose values the cluster can refuse. */
+    public Json policy() {
+        return staging.with("strategy", strategy)
+                .with("timeoutSeconds", ReleasePolicy.seconds(timeout))
+                .with("maxFailures", Objects.requireNonNullElse(maxFailures, 0));
+    }
+}

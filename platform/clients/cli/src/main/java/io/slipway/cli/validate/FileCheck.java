@@ -1,0 +1,155 @@
+package io.slipway.cli.validate;
+
+import io.slipway.cli.app.Definition;
+import io.slipway.cli.command.ClusterFileRules;
+import io.slipway.cli.command.CommandException;
+import io.slipway.cli.command.Finding;
+import io.slipway.cli.compose.ComposeOptions;
+import io.slipway.cli.compose.ImportCommand;
+import io.slipway.cli.connection.Context;
+import io.slipway.cli.definition.ClusterCheck;
+import io.slipway.cli.definition.Kind;
+import io.slipway.cli.deploy.Template;
+import io.slipway.compose.file.Project;
+import io.slipway.runtime.text.SourceText;
+import io.slipway.runtime.text.TextException;
+import io.slipway.yaml.YamlReader;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Finds out what a file is, and checks it as that.
+ *
+ * @param variables as {@code deploy} would get them
+ * @param cluster empty to ask none
+ */
+record FileCheck(Context context, Map<String, String> variables, Optional<ClusterCheck> cluster) {
+    /** The kind of a file that is none of Slipway's. */
+    static final String OTHER = "other";
+
+    private static final Set<String> OF_CLUSTERS =
+            Set.of("masters", "master_list", "cluster-name", "public-agents", "ssh-user");
+    private static final Set<String> OF_DEFINITIONS = Set.of("id", "cmd", "cpus", "mem", "instances");
+
+    /** Builds set them. */
+    private static final Set<String> OF_BUILDS = Set.of("GIT_COMMIT", "BUILD_URL", "ARTIFACT_SHA256");
+
+    /** @param kind such as {@code app} or {@code compose}; {@code unreadable} if that is not known */
+    record Result(String file, String kind, List<Finding> findings) {}
+
+    /** @param named whether the user has named the file, instead of its folder */
+    Result check(String file, boolean named) {
+        List<Finding> findings = new ArrayList<>();
+        String kind = "unreadable";
+        try {
+            SourceText text = Definition.text(context, file);
+            if (ComposeOptions.isCompose(text)) {
+                kind = "compose";
+                ImportCommand.notes(context, withBase(text, named), variables)
+                        .forEach(note -> findings.add(Finding.parse(file, false, note)));
+            } else {
+                kind = check(text, named, findings);
+            }
+        } catch (TextException | CommandException e) {
+            findings.add(Finding.parse(file, true, String.valueOf(e.getMessage())));
+        }
+        findings.sort(Comparator.comparing(Finding::file).thenComparingInt(Finding::line));
+        return new Result(file, kind, findings.stream().distinct().toList());
+    }
+
+    /** In a folder with compose.yaml, the other Compose files are taken to override it. */
+    private List<SourceText> withBase(SourceText text, boolean named) {
+        Path path = Path.of(text.name());
+        Stream<SourceText> base = Project.filesIn(path.resolveSibling("")).stream()
+                .limit(named && !text.name().contains(".override.") ? 0 : 1)
+                .filter(main -> !main.equals(path))
+                .map(main -> Definition.text(context, main.toString()));
+        return Stream.concat(base, Stream.of(text)).toList();
+    }
+
+    private String check(SourceText text, boolean named, List<Finding> findings) {
+        boolean isObject = Definition.isYaml(text)
+                ? YamlReader.read(text).isMap()
+                : text.text().stripLeading().startsWith("{");
+        if (!named && !isObject) {
+            return OTHER;
+        }
+        List<Finding> warnings = new ArrayList<>();
+        Definition definition = filled(text, warnings);
+        Set<String> fields = definition.json().fields().keySet();
+        if (!fields.contains("id")
+                && (!Collections.disjoint(fields, OF_CLUSTERS)
+                        || Path.of(text.name()).endsWith("cluster.yaml"))) {
+            findings.addAll(ServiceLoader.load(ClusterFileRules.class)
+                    .findFirst()
+                    .orElseThrow()
+                    .check(text));
+            return "cluster";
+        }
+        if (!named && Collections.disjoint(fields, OF_DEFINITIONS)) {
+            return OTHER;
+        }
+        findings.addAll(warnings);
+        List<Finding> found;
+        try {
+            found = new DefinitionCheck(text.name(), definition.withFilesBeside(text.name())).run(cluster);
+        } catch (CommandException e) {
+            findings.add(Finding.parse(text.name(), true, String.valueOf(e.getMessage())));
+            found = new DefinitionCheck(text.name(), definition)
+                    .run(cluster).stream()
+                            .filter(one -> !one.message().contains("names a local file"))
+                            .toList();
+        }
+        // A value is not known while its variable is not.
+        List<String> open = Template.fill(text.text(), variables).missing();
+        List<String> lines = Kind.of(definition.json()) == Kind.JOB ? List.of() : text.lines();
+        found.stream().filter(one -> !dependsOn(open, one, lines)).forEach(findings::add);
+        return Kind.of(definition.json()).noun();
+    }
+
+    private static boolean dependsOn(List<String> variables, Finding finding, List<String> lines) {
+        if (finding.line() < 1
+                || finding.line() > lines.size()
+                || finding.message().contains("unknown")) {
+            return false;
+        }
+        // The rule for addresses does not quote its value.
+        String value = finding.message().contains("/uri: ") ? lines.get(finding.line() - 1) : finding.message();
+        return variables.stream().anyMatch(name -> value.contains("${" + name + "}"));
+    }
+
+    /** A variable without a value stays as it is written: only {@code deploy} replaces them, and it takes no jobs. */
+    private Definition filled(SourceText text, List<Finding> warnings) {
+        Set<String> missing =
+                new TreeSet<>(Template.fill(text.text(), variables).missing());
+        Map<String, String> values = new HashMap<>(variables);
+        missing.forEach(name -> values.put(name, OF_BUILDS.contains(name) ? "0".repeat(64) : "${" + name + "}"));
+        Definition definition = Definition.isYaml(text)
+                ? Definition.ofYaml(Template.fill(YamlReader.read(text), values, missing))
+                : Definition.of(
+                        new SourceText(
+                                text.name(), Template.fill(text.text(), values).text()),
+                        repeat -> warnings.add(new Finding(text.name(), repeat.line(), false, repeat.inWords())));
+        String content =
+                Kind.of(definition.json()) == Kind.JOB ? "" : definition.json().toString();
+        missing.stream()
+                .map(name -> "${" + name + "}")
+                .filter(content::contains)
+                .forEach(variable -> warnings.add(new Finding(
+                        text.name(),
+                        text.line(Math.max(0, text.text().indexOf(variable))),
+                        false,
+                        variable + " has no value; set it with --var or --var-file")));
+        return definition;
+    }
+}

@@ -1,0 +1,129 @@
+package io.slipway.node.definitions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.networknt.schema.InputFormat;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
+import io.slipway.cli.definition.Fault;
+import io.slipway.cli.definition.Kind;
+import io.slipway.cli.definition.Misspellings;
+import io.slipway.cli.definition.Reading;
+import io.slipway.client.json.Json;
+import io.slipway.marathonapi.catalogue.Catalogue;
+import io.slipway.marathonapi.catalogue.Labels;
+import io.slipway.testing.Checkout;
+import io.slipway.testing.GeneratedFile;
+import io.slipway.testing.SourceTree;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The catalogue agrees with the masters' readers, the packages and the manual, and what is made from it is current. */
+class CatalogueTest {
+    private static final Pattern READ = Pattern.compile(
+            "(?:fields|inner|given|image|probe|resources|mount|exec|lifecycle)\\s*\\.(?!wrong|inner)\\w+\\(\\s*(?:[0-9.]+,\\s*)?\"(\\w+)\"");
+
+    @ParameterizedTest
+    @EnumSource(Kind.class)
+    void theSchemasAreCurrent(Kind kind) throws IOException {
+        GeneratedFile.check("schemas/" + kind.noun() + ".json", Schema.of(kind));
+    }
+
+    @Test
+    void theReferenceIsCurrent() throws IOException {
+        String path = "docs/reference/definitions.md";
+        String heading = "\n## Fields\n";
+        GeneratedFile.check(
+                path, Files.readString(Checkout.path(path)).split(heading, 2)[0] + heading + DefinitionsPage.tables());
+    }
+
+    @Test
+    void hasEveryFieldThatIsRead() throws IOException {
+        Set<String> read = new TreeSet<>();
+        for (Path source : SourceTree.files(".java")) {
+            if (source.toString()
+                    .matches(
+                            ".*/src/main/.*/(marathonapi|jobs/definition)/(\\w+Reader|JobJson|AutoscaleJson|ConfigFile|Scheduling|Preference|ReleaseJob)\\.java")) {
+                READ.matcher(Files.readString(source)).results().forEach(found -> read.add(found.group(1)));
+            }
+        }
+        assertThat(read).hasSizeGreaterThan(150);
+        Catalogue.entries().forEach(entry -> entry.own().forEach(field -> read.remove(field.name())));
+        assertThat(read).as("all but the parts of versionInfo").containsOnly("lastScalingAt", "lastConfigChangeAt");
+    }
+
+    @Test
+    void hasEveryLabelOfThePackages() throws IOException {
+        Set<String> names = new TreeSet<>();
+        for (Path template : SourceTree.files(".mustache")) {
+            Pattern.compile("\"((?:SLIPWAY|HAPROXY)_\\w+)\"\\s*:")
+                    .matcher(Files.readString(template))
+                    .results()
+                    .forEach(found -> names.add(found.group(1)));
+        }
+        assertThat(names)
+                .filteredOn(name -> Labels.find(name).isEmpty())
+                .as("all but their variables")
+                .containsOnly("SLIPWAY_ACCOUNT_TOKEN", "SLIPWAY_LEAVES");
+    }
+
+    @Test
+    void theExamplesOfTheManualAndWhatTheMastersMakeOfThemAreValid() throws IOException {
+        for (Json example : Samples.documented()) {
+            Kind kind = Kind.of(example);
+            Reading reading = Reading.of(example, kind);
+            assertThat(reading.faults()).as("%s", example).isEmpty();
+            assertThat(objections(kind, example)).as("%s", example).isEmpty();
+            assertThat(objections(kind, example.with("memory", 1))).hasSize(1);
+            Json stored = Samples.stored(kind, reading.json());
+            if (!stored.isMissing()) {
+                Reading again = Reading.of(stored, kind);
+                assertThat(again.faults()).as("%s", stored).isEmpty();
+                assertThat(again.json()).as("the long form is sent as it is").isEqualTo(stored);
+                assertThat(objections(kind, stored)).as("%s", stored).isEmpty();
+            }
+        }
+    }
+
+    /** So the catalogue has the defaults that the masters fill in. */
+    @Test
+    void aMisspellingThatWasDeployedBeforeDropsNothing() throws IOException {
+        List<Json> examples = new ArrayList<>(Samples.documented());
+        List.copyOf(examples)
+                .forEach(one -> examples.add(Samples.stored(
+                        Kind.of(one), Reading.of(one, Kind.of(one)).json())));
+        List<Fault> refused = new ArrayList<>();
+        int tried = 0;
+        for (Json example : examples) {
+            String text = example.toString();
+            for (int end = text.indexOf("\":"); end > 0; end = text.indexOf("\":", end + 1)) {
+                if (Character.isLetter(text.charAt(end - 1))) {
+                    Reading reading = Reading.of(
+                            Json.parse(text.substring(0, end) + "x" + text.substring(end)), Kind.of(example));
+                    Json stored =
+                            reading.isTranslated() ? Samples.stored(reading.kind(), reading.json()) : Json.MISSING;
+                    tried += stored.isMissing() ? 0 : 1;
+                    refused.addAll(Misspellings.dropping(reading, member -> stored, false));
+                }
+            }
+        }
+        assertThat(refused.stream().map(fault -> fault.path().toString()).distinct())
+                .isEmpty();
+        assertThat(tried).isGreaterThan(300);
+    }
+
+    private static List<?> objections(Kind kind, Json definition) {
+        return SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7)
+                .getSchema(Schema.of(kind), InputFormat.JSON)
+                .validate(definition.toString(), InputFormat.JSON);
+    }
+}
