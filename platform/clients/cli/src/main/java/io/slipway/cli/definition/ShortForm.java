@@ -48,6 +48,13 @@ record ShortForm(Draft draft, Member member) {
         if (member.kind() == Kind.POD) {
             containers();
         } else {
+            if (draft.has(at("image"))
+                    && !hasImage()
+                    && !draft.get(at("ports")).items().isEmpty()) {
+                draft.refuse(
+                        at("ports"),
+                        "a list means Marathon's service ports; write 'port: 8080' or 'ports: {http: 8080}'");
+            }
             draft.put(at("container", "docker", "image"), draft.take(at("image")), at("image"));
             ports();
             health();

@@ -73,6 +73,7 @@ class ShortFormTest {
             image: b, port: 80, networks: [{mode: host}]         | /port: on the host's network
             image: b, port: 80, ports: {a: 81}                   | /port: cannot be used together
             image: b, port: 80000, hosts: a                      | /port: got 80000
+            image: b, ports: [80], hosts: a                      | /ports: a list means
             image: b, hosts: a                                   | /hosts: needs the port
             cmd: serve, ports: {a: 8080}                         | /ports: a program without an image
             tls: true                                            | /tls: needs hosts
