@@ -1,0 +1,74 @@
+package io.slipway.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slipway.http.AuthorizedTransport;
+import io.slipway.http.HttpRequest;
+import io.slipway.http.HttpTransport;
+import io.slipway.http.NetworkTransport;
+import io.slipway.testing.Await;
+import io.slipway.testing.Checkout;
+import io.slipway.testing.Ports;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** Every route is sent to a real cluster by every kind of caller. */
+class RouteAnswersTest extends TlsCluster {
+    private static RouteScript script;
+    private static String answers;
+
+    @BeforeAll
+    static void sendAll() throws Exception {
+        Duration limit = Duration.ofSeconds(60);
+        HttpTransport nobody = new NetworkTransport(leader(), limit, limit, Optional.of(user));
+        HttpTransport admin = new AuthorizedTransport(nobody, "token=" + login);
+        List<HttpTransport> callers = new ArrayList<>(List.of(
+                nobody,
+                new NetworkTransport(
+                        leader(), limit, limit, Optional.of(node("a2").context(MASTERS)))));
+        for (String account :
+                List.of("none", "eve viewer /", "bob developer /bank", "ann developer /shop", "otto operator /")) {
+            callers.add(new AuthorizedTransport(nobody, "token=" + account(admin, account.split(" "))));
+        }
+        callers.add(admin);
+        script = new RouteScript(
+                callers,
+                Map.of(
+                        "FOLDER",
+                        Files.createDirectory(folder.resolve("backups")).toString(),
+                        "PASSWORD",
+                        PASSWORD,
+                        "NOWHERE",
+                        "http://127.0.0.1:" + Ports.free()));
+        answers = script.run();
+    }
+
+    /** Creates a user from a name, a role and its path, and returns a token. */
+    private static String account(HttpTransport admin, String... words) throws Exception {
+        String path = "/acs/api/v1/users/" + words[0];
+        Await.get(admin.send(HttpRequest.json("PUT", path, "{\"password\":\"" + PASSWORD + "\"}")));
+        if (words.length > 1) {
+            Await.get(admin.send(HttpRequest.json(
+                    "PUT", path + "/grants", "{\"role\":\"%s\",\"path\":\"%s\"}".formatted(words[1], words[2]))));
+        }
+        return json(Await.get(admin.send(HttpRequest.json(
+                        "POST", "/acs/api/v1/tokens", "{\"name\":\"t\",\"uid\":\"" + words[0] + "\"}"))))
+                .path("token")
+                .asText();
+    }
+
+    @Test
+    void eachCallerGetsTheRecordedAnswers() throws IOException {
+        assertThat(answers.lines().filter(Predicate.not(Files.readAllLines(Checkout.path(RouteScript.FILE))::contains)))
+                .as("answers that differ from %s", RouteScript.FILE)
+                .isEmpty();
+    }
+}
