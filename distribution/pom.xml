@@ -273,6 +273,13 @@
                                     </includes>
                                 </resource>
                                 <resource>
+                                    <directory>${project.basedir}/../platform/control/scheduler/src/main/resources/io/slipway/scheduler/http</directory>
+                                    <targetPath>schemas</targetPath>
+                                    <includes>
+                                        <include>openapi.json</include>
+                                    </includes>
+                                </resource>
+                                <resource>
                                     <directory>${project.basedir}</directory>
                                     <includes>
                                         <include>format-level</include>

@@ -11,8 +11,9 @@ import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.HttpTransport;
 import io.slipway.http.NetworkTransport;
+import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Need;
-import io.slipway.http.paths.ServedPath;
+import io.slipway.http.paths.Route;
 import io.slipway.node.master.Components;
 import io.slipway.testing.Await;
 import java.net.URI;
@@ -55,7 +56,7 @@ class HiddenDefinitionsTest extends TlsCluster {
             /mesos/api/v1:GET_STATE /mesos/master/api/v1:GET_TASKS /mesos/api/v1:SUBSCRIBE /agent/AGENT/state
             /agent/AGENT/api/v1:GET_STATE /agent/AGENT/slave(1)/api/v1:GET_TASKS /system/v1/logs/v2/task/TASK""";
 
-    /** Besides one for each row of the table. */
+    /** Besides one for each route without parameters. */
     private static final String WITHOUT_DEFINITIONS = """
             /v2/info /v2/tasks /mesos/slaves /mesos/roles /mesos/state-summary /mesos/quota /mesos/allocation
             /agent/AGENT/containers /agent/AGENT/monitor/statistics /agent/AGENT/api/v1:GET_CONTAINERS
@@ -176,12 +177,14 @@ class HiddenDefinitionsTest extends TlsCluster {
             expect(reader, path, "shop", text -> text.contains("of-shop") || text.startsWith("30"));
         }
         List<String> others = new ArrayList<>(List.of(WITHOUT_DEFINITIONS.split("\\s+")));
-        for (ServedPath row : Components.PATHS.rows()) {
-            String path = row.path().replace("/**", "").replace("*", "AGENT");
-            boolean listed = (WITH_DEFINITIONS + " " + WITHOUT_DEFINITIONS)
-                    .contains(path + (row.path().endsWith("**") ? "/" : ":"));
-            if ((row.need() == Need.VIEW || row.need() == Need.CALL) && !listed) {
-                others.add(row.methods().contains("GET") ? path : path + ":");
+        for (Component component : Components.PATHS.components()) {
+            for (Route route : component.base().isEmpty() ? component.routes() : List.<Route>of()) {
+                String path =
+                        route.template().text().replace("{agent}", "AGENT").replaceAll("\\|[^/]+", "");
+                // The others are listed above, or need more than a role.
+                if (route.need() == Need.VIEW && !path.matches(".*[{*].*|.*/overview/(stream|users|audit|tokens)")) {
+                    others.add(route.methods().contains("GET") ? path : path + ":");
+                }
             }
         }
         others.forEach(path -> expect(

@@ -6,6 +6,10 @@ import io.slipway.http.AuthorizedTransport;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpTransport;
 import io.slipway.http.NetworkTransport;
+import io.slipway.http.paths.Route;
+import io.slipway.node.master.Components;
+import io.slipway.node.openapi.DescribedAnswers;
+import io.slipway.node.openapi.OpenApi;
 import io.slipway.testing.Await;
 import io.slipway.testing.Checkout;
 import io.slipway.testing.Ports;
@@ -13,10 +17,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -70,5 +78,53 @@ class RouteAnswersTest extends TlsCluster {
         assertThat(answers.lines().filter(Predicate.not(Files.readAllLines(Checkout.path(RouteScript.FILE))::contains)))
                 .as("answers that differ from %s", RouteScript.FILE)
                 .isEmpty();
+    }
+
+    @Test
+    void everyRouteIsSent() {
+        List<Route> missing = new ArrayList<>(Components.PATHS.components().stream()
+                .flatMap(component -> component.handled().stream())
+                .toList());
+        missing.removeAll(script.exchanges().stream()
+                .map(one -> Components.PATHS.match(one.request()).route())
+                .collect(Collectors.toSet()));
+
+        assertThat(missing)
+                .extracting(Route::name)
+                .as("routes that %s lacks", RouteScript.FILE)
+                .isEmpty();
+    }
+
+    @Test
+    void requestsAndAnswersAreAsDescribed() throws IOException {
+        DescribedAnswers described = new DescribedAnswers();
+        List<Route> routes = OpenApi.routes();
+        Set<String> objections = new TreeSet<>();
+        for (RouteScript.Exchange one : script.exchanges()) {
+            Route route = Components.PATHS.match(one.request()).route();
+            if (routes.contains(route) && !one.request().text().contains("typo")) {
+                objections.addAll(described.objections(route, one.request(), one.answer()));
+            }
+        }
+
+        assertThat(objections).isEmpty();
+    }
+
+    /** Only the requests with the field {@code typo} have one. */
+    @Test
+    void unknownFieldsAreNeverSilent() {
+        Set<String> warned = new HashSet<>();
+        for (RouteScript.Exchange one : script.exchanges()) {
+            boolean warns =
+                    one.answer().headers().all("X-Slipway-Warning").toString().contains("unknown");
+            assertThat(warns)
+                    .as(one.request().path())
+                    .isEqualTo(
+                            one.answer().status() < 300 && one.request().text().contains("typo"));
+            if (warns) {
+                warned.add(one.request().path());
+            }
+        }
+        assertThat(warned).contains("/system/v1/backups/schedule", "/slipway/v1/capacity/fit");
     }
 }

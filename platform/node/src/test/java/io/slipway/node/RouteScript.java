@@ -84,7 +84,9 @@ final class RouteScript {
                 .formatted(
                         statuses,
                         Components.PATHS.follower(request),
-                        need == Need.VIEW || need == Need.CALL ? Components.PATHS.shows(request) : "",
+                        need == Need.VIEW || need == Need.CALL
+                                ? Components.PATHS.match(request).shows()
+                                : "",
                         text);
     }
 

@@ -65,12 +65,17 @@ public final class AppRequests {
      */
     public JsonNode read(byte[] body) {
         JsonNode json = parse(body);
+        noteRepeats(body);
+        return json;
+    }
+
+    /** Adds the duplicate fields of a body that is JSON to {@link #remarks}. */
+    public void noteRepeats(byte[] body) {
         try {
             layout(body).repeats().forEach(repeat -> remarks.add(repeat.inWords()));
         } catch (TextException e) {
             remarks.add(e.inWords());
         }
-        return json;
     }
 
     private static JsonLayout layout(byte[] body) {

@@ -39,6 +39,11 @@ public record TaskOwner(boolean job, String path) {
                 .map(matcher -> ofApp(matcher.group(1).replace('_', '/')));
     }
 
+    /** The path of the owner of a task; the root if it has none. */
+    public static String pathOf(String task) {
+        return ofTask(task).map(TaskOwner::path).orElse("/");
+    }
+
     /** An app or a pod. */
     public static TaskOwner ofApp(String id) {
         return new TaskOwner(

@@ -1,19 +1,21 @@
 package io.slipway.events;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.Query;
+import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Parameter;
+import io.slipway.http.paths.Route;
+import io.slipway.http.paths.Routes;
 import io.slipway.http.paths.Shows;
 import io.slipway.http.paths.Sight;
-import io.slipway.json.Json;
+import io.slipway.json.JsonCodec;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -21,22 +23,30 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * {@code GET /system/events}: the event log. Without {@code since} it returns the latest {@code limit} events (default
- * 100, at most 1000), otherwise the first ones after that id. {@code kind} selects kinds, separated by commas. The
- * response is {@code {"events":[...],"next":<since of the next request>}}. Thread-safe.
- */
+/** {@code GET /system/events}: the event log. Thread-safe. */
 public final class EventsApi implements HttpHandler {
+    private static final Routes<EventsApi> ROUTES = Routes.of(Route.of(
+                    "listClusterEvents", "GET", "/system/events", Need.VIEW, "Lists what the cluster decided.")
+            .follower(Follower.READ)
+            .shows(Shows.OWN)
+            .query(
+                    Parameter.whole("since", "The field next of the last answer. Without it, the latest events."),
+                    Parameter.whole("limit", "At most so many: 100, up to 1000."),
+                    Parameter.text("kind", "Only these kinds, separated by commas."))
+            .returns(200, EventPage.class)
+            .by((api, request, path) -> api.list(request)));
+
     /** What it serves. */
-    public static final Component COMPONENT = Component.of("events", "/system/events")
-            .serves("GET", "/system/events", Need.VIEW, "what the cluster decided")
-            .followers("GET HEAD", "/system/events(/.*)?", Follower.READ)
-            .shows("/system/events", Shows.OWN);
+    public static final Component COMPONENT =
+            Component.of("events", "/system/events").serves(ROUTES);
 
     private static final int LIMIT = 100;
     private static final int LIMIT_MAX = 1000;
 
     private final EventFile log;
+    private final Router router = ROUTES.router(this);
+
+    private record EventPage(List<JsonNode> events, long next) {}
 
     /** @param log the event log to serve */
     public EventsApi(EventFile log) {
@@ -45,15 +55,10 @@ public final class EventsApi implements HttpHandler {
 
     @Override
     public CompletionStage<? extends HttpResponse> handle(HttpRequest request) {
-        if (!request.method().equals("GET") && !request.method().equals("HEAD")) {
-            HttpResponse.Full refusal = HttpResponse.message(405, "the event log can only be read: GET");
-            return CompletableFuture.completedStage(
-                    new HttpResponse.Full(405, refusal.headers().with("Allow", "GET, HEAD"), refusal.body()));
-        }
-        if (!request.path().equals("/")) {
-            return CompletableFuture.completedStage(
-                    HttpResponse.message(404, "nothing is served here; the event log is at /system/events"));
-        }
+        return router.handle(request);
+    }
+
+    private CompletionStage<HttpResponse> list(HttpRequest request) {
         Query query = request.query();
         long since;
         long limit;
@@ -105,14 +110,12 @@ public final class EventsApi implements HttpHandler {
     }
 
     private static HttpResponse answer(List<JsonNode> events, long since) {
-        ObjectNode body = Json.object();
-        ArrayNode array = body.putArray("events");
-        events.forEach(array::add);
         long next = events.isEmpty()
                 ? Math.max(0, since)
                 : events.get(events.size() - 1).path("id").asLong();
-        body.put("next", next);
         return new HttpResponse.Full(
-                200, Headers.of("Content-Type", "application/json", "Cache-Control", "no-store"), Json.bytes(body));
+                200,
+                Headers.of("Content-Type", "application/json", "Cache-Control", "no-store"),
+                JsonCodec.PLAIN.bytes(new EventPage(events, next)));
     }
 }

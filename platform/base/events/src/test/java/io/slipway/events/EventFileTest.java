@@ -95,14 +95,17 @@ class EventFileTest {
             }
             LoopbackTransport door = new LoopbackTransport(new EventsApi(log));
 
-            assertThat(ids(json(get(door, "/?limit=2")).path("events"))).containsExactly(4, 5);
-            JsonNode page = json(get(door, "/?since=1&limit=2"));
+            assertThat(ids(json(get(door, "/system/events?limit=2")).path("events")))
+                    .containsExactly(4, 5);
+            JsonNode page = json(get(door, "/system/events?since=1&limit=2"));
             assertThat(ids(page.path("events"))).containsExactly(2, 3);
             assertThat(page.path("next").asLong()).isEqualTo(3);
-            assertThat(ids(json(get(door, "/?kind=odd,none")).path("events"))).containsExactly(2, 4);
-            assertThat(json(get(door, "/?since=5")).path("next").asLong()).isEqualTo(5);
-            assertThat(get(door, "/?since=x").status()).isEqualTo(400);
-            assertThat(get(door, "/?limit=-1").status()).isEqualTo(400);
+            assertThat(ids(json(get(door, "/system/events?kind=odd,none")).path("events")))
+                    .containsExactly(2, 4);
+            assertThat(json(get(door, "/system/events?since=5")).path("next").asLong())
+                    .isEqualTo(5);
+            assertThat(get(door, "/system/events?since=x").status()).isEqualTo(400);
+            assertThat(get(door, "/system/events?limit=-1").status()).isEqualTo(400);
         }
     }
 

@@ -5,7 +5,7 @@ import java.util.Map;
 /**
  * The parameters of a route's template in one path, decoded.
  *
- * @param values name to value; values are never empty
+ * @param values name to value; only those of optional parameters can be empty
  */
 public record PathParameters(Map<String, String> values) {
     /** No parameters. */

@@ -10,20 +10,31 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A path with parameters: {@code /v2/apps/{id...}/tasks/{taskId}}. A parameter matches one segment; one that ends in
- * dots matches one or more with their slashes, as many as possible. A parameter never matches an empty text.
+ * dots matches one or more with their slashes, as many as possible. With a question mark after the dots it may also match
+ * none, and {@code **} is such a parameter without a name. {@code a|b} matches either word.
  *
  * @param text as written
  * @param before the segments before the parameter with dots, or all if there is none
  * @param rest the name of the parameter with dots; empty if there is none
+ * @param optional whether that parameter may be empty
  * @param after the segments after it
  */
-record PathTemplate(String text, List<Segment> before, String rest, List<Segment> after)
+public record PathTemplate(String text, List<Segment> before, String rest, boolean optional, List<Segment> after)
         implements Comparable<PathTemplate> {
 
     /** A segment: a literal or a parameter. */
-    record Segment(boolean place, String text) {}
+    public record Segment(boolean place, String text) {
+        boolean matches(String part) {
+            return place
+                    ? !part.isEmpty()
+                    : text.indexOf('|') < 0
+                            ? text.equals(part)
+                            : List.of(text.split("\\|")).contains(part);
+        }
+    }
 
-    static PathTemplate parse(String text) {
+    /** @throws IllegalArgumentException if the text is no template */
+    public static PathTemplate parse(String text) {
         if (!text.startsWith("/")) {
             throw new IllegalArgumentException("template '" + text + "': must start with a slash");
         }
@@ -31,7 +42,8 @@ record PathTemplate(String text, List<Segment> before, String rest, List<Segment
         List<Segment> after = new ArrayList<>();
         Set<String> names = new HashSet<>();
         String rest = "";
-        for (String part : split(text)) {
+        String named = text.replace("**", "{rest...?}");
+        for (String part : split(named.replace("...?}", "...}"))) {
             Segment segment = segment(text, part);
             if (segment.place && !names.add(segment.text)) {
                 throw new IllegalArgumentException("template '" + text + "': two parameters with the same name");
@@ -44,7 +56,7 @@ record PathTemplate(String text, List<Segment> before, String rest, List<Segment
                 throw new IllegalArgumentException("template '" + text + "': only one parameter may end in dots");
             }
         }
-        return new PathTemplate(text, List.copyOf(before), rest, List.copyOf(after));
+        return new PathTemplate(text, List.copyOf(before), rest, named.contains("...?}"), List.copyOf(after));
     }
 
     private static Segment segment(String template, String part) {
@@ -75,10 +87,9 @@ record PathTemplate(String text, List<Segment> before, String rest, List<Segment
     }
 
     /** The parameters of {@code path}; null if it does not match. */
-    @Nullable
-    PathParameters match(List<String> path) {
+    public @Nullable PathParameters match(List<String> path) {
         int restSize = path.size() - before.size() - after.size();
-        if (rest.isEmpty() ? restSize != 0 : restSize < 1) {
+        if (rest.isEmpty() ? restSize != 0 : restSize < (optional ? 0 : 1)) {
             return null;
         }
         int afterStart = path.size() - after.size();
@@ -88,7 +99,7 @@ record PathTemplate(String text, List<Segment> before, String rest, List<Segment
         Map<String, String> values = new HashMap<>();
         if (!rest.isEmpty()) {
             String taken = String.join("/", path.subList(before.size(), afterStart));
-            if (taken.isEmpty()) {
+            if (taken.isEmpty() && !optional) {
                 return null;
             }
             values.put(rest, taken);
@@ -100,9 +111,7 @@ record PathTemplate(String text, List<Segment> before, String rest, List<Segment
 
     private static boolean matches(List<Segment> segments, List<String> path, int offset) {
         for (int i = 0; i < segments.size(); i++) {
-            Segment segment = segments.get(i);
-            String part = path.get(offset + i);
-            if (segment.place ? part.isEmpty() : !segment.text.equals(part)) {
+            if (!segments.get(i).matches(path.get(offset + i))) {
                 return false;
             }
         }
@@ -131,8 +140,8 @@ record PathTemplate(String text, List<Segment> before, String rest, List<Segment
     }
 
     /**
-     * Sorts the more specific template first: a literal before a parameter, a parameter before one with dots, a longer
-     * end before a shorter one.
+     * Sorts the more specific template first: a literal before a parameter, a parameter before one with dots,
+     * an end with a last literal before one without, and a longer end before a shorter one.
      */
     @Override
     public int compareTo(PathTemplate other) {
@@ -142,6 +151,9 @@ record PathTemplate(String text, List<Segment> before, String rest, List<Segment
             if (byKind != 0) {
                 return byKind;
             }
+        }
+        if (endsInLiteral() != other.endsInLiteral()) {
+            return endsInLiteral() ? -1 : 1;
         }
         int byEnd = Integer.compare(other.after.size(), after.size());
         for (int i = 0; byEnd == 0 && i < after.size(); i++) {
@@ -155,5 +167,9 @@ record PathTemplate(String text, List<Segment> before, String rest, List<Segment
             return before.get(index).place ? 1 : 0;
         }
         return index == before.size() && !rest.isEmpty() ? 2 : 3;
+    }
+
+    private boolean endsInLiteral() {
+        return !after.isEmpty() && !after.get(after.size() - 1).place;
     }
 }

@@ -3,21 +3,12 @@ package io.slipway.http;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes requests to handlers by method and path.
- *
- * <p>A template such as {@code /v2/deployments/{id}} has parameters for one segment; {@code {id...}} matches one or
- * more segments with their slashes, also before a fixed end: {@code /v2/apps/{id...}/tasks/{taskId}}. If several
- * templates match, the most specific one is used, whatever its methods: literals go before parameters, parameters
- * before those with dots, and longer ends before shorter ones. A slash at the end of a path is ignored. HEAD uses the
- * handler of GET.
+ * Passes requests to handlers by method and path, with the rules of {@link PathIndex}.
  *
  * <p>Paths below a mounted prefix go to its handler if no route matches; the longest prefix is used.
  *
@@ -27,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe once all routes are registered, but not during registration.
  */
 public final class Router implements HttpHandler {
-    private final List<Route> routes = new ArrayList<>();
+    private final PathIndex<RoutedHandler> routes = new PathIndex<>();
     private final List<Mount> mounts = new ArrayList<>();
 
     /**
@@ -37,17 +28,7 @@ public final class Router implements HttpHandler {
      * @throws IllegalArgumentException if the template is invalid or already registered
      */
     public Router on(String method, String template, RoutedHandler handler) {
-        PathTemplate parsed = PathTemplate.parse(template);
-        for (Route route : routes) {
-            if (route.template.sameShape(parsed)) {
-                route.add(method, parsed, handler);
-                return this;
-            }
-        }
-        Route route = new Route(parsed, new TreeMap<>());
-        route.add(method, parsed, handler);
-        routes.add(route);
-        routes.sort(Comparator.comparing(Route::template));
+        routes.add(method, PathTemplate.parse(template), true, handler);
         return this;
     }
 
@@ -74,60 +55,23 @@ public final class Router implements HttpHandler {
 
     @Override
     public CompletionStage<? extends HttpResponse> handle(HttpRequest request) {
-        List<String> segments = PathTemplate.split(request.path());
-        for (Route route : routes) {
-            PathParameters parameters = route.template.match(segments);
-            if (parameters != null) {
-                RoutedHandler handler = route.handler(request.method());
-                return handler == null
-                        ? CompletableFuture.completedStage(wrongMethod(request, route))
-                        : handler.handle(request, parameters);
-            }
+        PathIndex.Found<RoutedHandler> found = routes.find(request.method(), request.path());
+        RoutedHandler handler = found.value();
+        if (handler != null) {
+            return handler.handle(request, found.parameters());
         }
         for (Mount mount : mounts) {
             String rest = mount.rest(request.path());
-            if (rest != null) {
+            if (rest != null && found.methods().isEmpty()) {
                 return mount.handler.handle(mount.prefix.isEmpty() ? request : request.withPath(rest));
             }
         }
-        return CompletableFuture.completedStage(
-                HttpResponse.message(404, "there is no route for " + request.method() + " " + request.path()));
+        return CompletableFuture.completedStage(found.refusal(request));
     }
 
-    /** All routes as method and template, such as {@code GET /v2/apps/{id...}}, without mounted handlers. */
-    public List<String> routes() {
-        return routes.stream()
-                .flatMap(route -> route.handlers.keySet().stream().map(method -> method + " " + route.template.text()))
-                .toList();
-    }
-
-    private static HttpResponse wrongMethod(HttpRequest request, Route route) {
-        TreeSet<String> allowed = new TreeSet<>(route.handlers.keySet());
-        if (allowed.contains("GET")) {
-            allowed.add("HEAD");
-        }
-        String list = String.join(", ", allowed);
-        HttpResponse.Full answer = HttpResponse.message(
-                405, request.method() + " is not supported at " + request.path() + "; supported: " + list);
-        return new HttpResponse.Full(405, answer.headers().with("Allow", list), answer.body());
-    }
-
-    private record Route(PathTemplate template, Map<String, RoutedHandler> handlers) {
-        void add(String method, PathTemplate asked, RoutedHandler handler) {
-            if (!asked.equals(template)) {
-                throw new IllegalArgumentException(
-                        "template '" + asked.text() + "': registered as '" + template.text() + "', use the same names");
-            }
-            if (handlers.putIfAbsent(method, handler) != null) {
-                throw new IllegalArgumentException(method + " " + template.text() + " is already registered");
-            }
-        }
-
-        @Nullable
-        RoutedHandler handler(String method) {
-            RoutedHandler handler = handlers.get(method);
-            return handler == null && method.equals("HEAD") ? handlers.get("GET") : handler;
-        }
+    /** Its routes, without mounted handlers. */
+    public PathIndex<RoutedHandler> routes() {
+        return routes;
     }
 
     private record Mount(String prefix, HttpHandler handler) {

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.Module;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.node.LongNode;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.function.Function;
@@ -18,6 +19,10 @@ public final class JsonForms {
     /** Times as milliseconds since 1970. */
     public static final Module EPOCH_MILLIS =
             as(Instant.class, Long.class, Instant::toEpochMilli, Instant::ofEpochMilli);
+
+    /** Whole numbers, which may also be sent as text. */
+    public static final Module LONG_OR_TEXT =
+            tree(Long.class, LongNode::valueOf, json -> JsonPart.root(json).whole());
 
     private JsonForms() {}
 

@@ -7,6 +7,7 @@ import io.slipway.http.HttpResponse;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Route;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -15,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 public final class UiPages implements HttpHandler {
     /** What it serves. */
     public static final Component COMPONENT = Component.of("web UI", "/ui")
-            .serves("GET", "/ui/**", Need.LOGIN, "the files of the web UI")
-            .followers("", "/ui(/.*)?", Follower.HERE);
+            .passes(Route.passed("GET", "/ui/**", Need.LOGIN, "the files of the web UI")
+                    .follower(Follower.HERE));
 
     private @Nullable UiFiles files;
 

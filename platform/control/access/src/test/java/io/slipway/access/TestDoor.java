@@ -20,6 +20,7 @@ import io.slipway.http.HttpResponse;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Need;
 import io.slipway.http.paths.PathTable;
+import io.slipway.http.paths.Route;
 import io.slipway.http.paths.Shows;
 import io.slipway.replication.memory.MemoryDisk;
 import io.slipway.replication.memory.MemoryLog;
@@ -27,6 +28,7 @@ import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.id.Ids;
 import io.slipway.runtime.metrics.Metrics;
 import io.slipway.runtime.testing.SimulatedTime;
+import io.slipway.scheduler.http.MarathonApi;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -46,33 +48,26 @@ public final class TestDoor {
     /** What agents show that have no certificate. */
     public static final BearerToken JOIN_TOKEN = new BearerToken("0123456789abcdef");
 
-    /** Of each kind of path that components outside of this module serve there is one at least. */
-    private static final Component OTHERS = Component.of("others")
-            .serves("HEAD", "/", Need.OPEN, "")
-            .serves("GET", "/ping", Need.OPEN, "")
-            .serves("GET", "/package/locks/*", Need.OPEN, "")
-            .serves("GET", "/", Need.VIEW, "")
-            .serves("DELETE", "/v2/leader", Need.OPERATE, "")
-            .serves("", "/service/**", Need.SERVICE, "")
-            .serves("GET", "/v2/**", Need.VIEW, "")
-            .serves("PATCH", "/v2/groups/**", Need.OPERATE, "")
-            .serves("", "/v2/**", Need.CHANGE, "")
-            .serves("POST", "/package/search", Need.VIEW, "")
-            .serves("POST", "/package/install", Need.DEVELOP, "")
-            .serves("POST", "/package/repository/*", Need.OPERATE, "")
-            .serves("", "/mesos/api/v1/agent", Need.NODE, "")
-            .serves("POST", "/mesos/api/v1", Need.CALL, "")
-            .serves("POST", "/mesos/**", Need.OPERATE, "")
-            .serves("GET POST", "/slipway/v1/logs", Need.FILES, "output of tasks")
-            .serves("GET", "/agent/*/files/*", Need.FILES, "")
-            .serves("GET", "/agent/*/**", Need.VIEW, "")
-            .serves("POST", "/system/v1/masters", Need.OPERATE, "")
-            .shows("/v2/(apps|events)", Shows.OWN)
-            .shows("/v2/routes", Shows.ROUTES)
-            .shows("/mesos/api/v1", Shows.MESOS_TASKS);
+    private static final Component OTHERS = Component.of(
+                    "others", "/", "/package", "/service", "/mesos", "/agent", "/system", "/v2/routes", "/v2/later")
+            .passes(Route.passed("HEAD", "/", Need.OPEN, ""))
+            .passes(Route.passed("GET", "/package/locks/{hash}", Need.OPEN, ""))
+            .passes(Route.passed("GET", "/", Need.VIEW, ""))
+            .passes(Route.passed("", "/service/**", Need.SERVICE, ""))
+            .passes(Route.passed("GET", "/v2/routes", Need.VIEW, "").shows(Shows.ROUTES))
+            .passes(Route.passed("GET", "/v2/later", Need.VIEW, ""))
+            .passes(Route.passed("POST", "/package/search", Need.VIEW, ""))
+            .passes(Route.passed("POST", "/package/install", Need.DEVELOP, ""))
+            .passes(Route.passed("POST", "/package/repository/**", Need.OPERATE, ""))
+            .passes(Route.passed("", "/mesos/api/v1/agent", Need.NODE, ""))
+            .passes(Route.passed("POST", "/mesos/api/v1", Need.CALL, "").shows(Shows.MESOS_TASKS))
+            .passes(Route.passed("POST", "/mesos/**", Need.OPERATE, ""))
+            .passes(Route.passed("GET", "/agent/**", Need.VIEW, ""))
+            .passes(Route.passed("POST", "/system/v1/masters", Need.OPERATE, ""));
 
     /** What requests at this door need. */
-    public static final PathTable PATHS = new PathTable(List.of(AuthApi.COMPONENT, Secrets.COMPONENT, OTHERS));
+    public static final PathTable PATHS = new PathTable(
+            List.of(AuthApi.COMPONENT, Secrets.COMPONENT, MarathonApi.SERVICE, OTHERS, MarathonApi.COMPONENT));
 
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int CHEAP = 4;

@@ -1,20 +1,25 @@
 package io.slipway.admission;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.certificates.AgentsCa;
 import io.slipway.certificates.CertificateException;
 import io.slipway.certificates.CertificateRequest;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
+import io.slipway.http.ParsedBody;
 import io.slipway.http.Peer;
+import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Route;
+import io.slipway.http.paths.Routes;
 import io.slipway.http.tls.NodeTls;
 import io.slipway.json.Json;
+import io.slipway.json.JsonCodec;
 import io.slipway.membership.RetryResponses;
 import io.slipway.replication.NotLeadingException;
 import io.slipway.runtime.config.Setting;
@@ -24,6 +29,7 @@ import io.slipway.runtime.time.Clock;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -33,19 +39,7 @@ import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The API where agents get certificates, and operators create the tokens for that. Thread-safe.
- *
- * <ul>
- *   <li>{@code GET /system/v1/join}: the certificates of the cluster's authorities, without authentication.
- *   <li>{@code POST /system/v1/join} with {@code {"token","csr"}}: issues a certificate in exchange for a token.
- *   <li>{@code POST /system/v1/renew} with {@code {"csr"}}: renews the certificate with which the agent connects.
- *   <li>{@code POST /system/v1/join-tokens} with {@code {"role":"agent","expires":"1h","name"}}, {@code GET
- *       /system/v1/join-tokens}, {@code DELETE /system/v1/join-tokens/<id>}: the tokens.
- *   <li>{@code POST /system/v1/revoked-agents} with {@code {"name"}}: revokes the certificates of that agent; {@code
- *       GET}: all agents with revoked certificates.
- * </ul>
- */
+/** The API where agents get certificates, and operators create the tokens for that. Thread-safe. */
 public final class JoinApi implements HttpHandler {
     /** Where agents join. */
     public static final String JOIN = "/system/v1/join";
@@ -59,14 +53,43 @@ public final class JoinApi implements HttpHandler {
     /** Agents whose certificates are revoked. */
     public static final String REVOKED = "/system/v1/revoked-agents";
 
+    private static final Routes<JoinApi> ROUTES = Routes.of(
+            Route.of("getAuthorities", "GET", JOIN, Need.OPEN, "Returns the certificates of the cluster's authorities.")
+                    .follower(Follower.HERE)
+                    .returns(200, "text/plain")
+                    .by((api, request, path) -> answer(api.authorities())),
+            Route.of("join", "POST", JOIN, Need.OPEN, "Issues an agent's first certificate for a join token.")
+                    .reads(Application.class)
+                    .returns(200, Issued.class)
+                    .by((api, request, path) -> api.join(body(request, Application.class))),
+            Route.of("renew", "POST", RENEW, Need.NODE, "Issues an agent's next certificate.")
+                    .follower(Follower.HERE)
+                    .by((api, request, path) -> answer(api.renew(request.peer(), body(request, Application.class)))),
+            Route.of("listJoinTokens", "GET", TOKENS, Need.ADMINISTER, "Lists the tokens with which agents join.")
+                    .returns(200, Tokens.class)
+                    .by((api, request, path) -> api.admission
+                            .list()
+                            .thenApply(all -> json(
+                                    200, new Tokens(all.stream().map(api::row).toList())))),
+            Route.of("createJoinToken", "POST", TOKENS, Need.ADMINISTER, "Creates a join token.")
+                    .reads(TokenRequest.class)
+                    .returns(201, CreatedToken.class)
+                    .by((api, request, path) -> api.createToken(body(request, TokenRequest.class))),
+            Route.of("revokeJoinToken", "DELETE", TOKENS + "/{id}", Need.ADMINISTER, "Revokes a join token.")
+                    .returns(200, "Message")
+                    .by((api, request, path) -> api.revokeToken(path.get("id"))),
+            Route.of("listRevokedAgents", "GET", REVOKED, Need.OPERATE, "Lists the agents with revoked certificates.")
+                    .returns(200, RevokedList.class)
+                    .by((api, request, path) -> api.admission.revokedAgents().thenApply(JoinApi::revoked)),
+            Route.of("revokeAgent", "POST", REVOKED, Need.OPERATE, "Revokes the certificates of an agent.")
+                    .reads(AgentName.class)
+                    .returns(200, Revocation.class)
+                    .by((api, request, path) ->
+                            api.revoke(body(request, AgentName.class).name().orElse(""))));
+
     /** What it serves. Authorities and renewals do not need the log, so followers answer these themselves. */
     public static final Component COMPONENT = Component.of("admission", JOIN, RENEW, TOKENS, REVOKED)
-            .serves("GET POST", JOIN, Need.OPEN, "an agent's first certificate; its token is checked there")
-            .serves("", TOKENS + "/**", Need.ADMINISTER, "tokens with which agents join")
-            .serves("POST", RENEW, Need.NODE, "an agent's next certificate")
-            .serves("GET POST", REVOKED, Need.OPERATE, "agents whose certificates are revoked")
-            .followers("", RENEW, Follower.HERE)
-            .followers("GET", JOIN, Follower.HERE)
+            .serves(ROUTES)
             .measured("/system/v1");
 
     /** Has the {@code cluster-id} in the response with the authorities, whose certificates may lack it. */
@@ -76,6 +99,41 @@ public final class JoinApi implements HttpHandler {
     private static final Setting<Duration> EXPIRES = Setting.duration("expires", "")
             .only("a time span up to 30d such as 1h", span -> span.compareTo(Admission.VALIDITY_MAX) <= 0);
 
+    private record Application(Optional<String> token, Optional<String> csr) {}
+
+    private record Issued(String certificate) {}
+
+    private record TokenRequest(Optional<String> role, Optional<String> expires, Optional<String> name) {}
+
+    private record Token(
+            String id,
+            String role,
+            Instant made,
+            Instant expires,
+            Optional<String> name,
+            @JsonProperty("used_by") Optional<String> usedBy,
+            @JsonProperty("used_at") Optional<Instant> usedAt,
+            String state) {}
+
+    private record CreatedToken(
+            @JsonUnwrapped Token row,
+            String token,
+            @JsonProperty("ca_fingerprint") String caFingerprint) {}
+
+    private record Tokens(List<Token> tokens) {}
+
+    private record AgentName(Optional<String> name) {}
+
+    private record Revocation(String name, boolean admitted) {}
+
+    private record RevokedRow(
+            String name,
+            String key,
+            @JsonProperty("revoked_at") Instant revokedAt) {}
+
+    private record RevokedList(List<RevokedRow> agents) {}
+
+    private final Router router = ROUTES.router(this);
     private final Admission admission;
     private final NodeTls tls;
     private final Path folder;
@@ -99,7 +157,9 @@ public final class JoinApi implements HttpHandler {
     @Override
     public CompletionStage<HttpResponse> handle(HttpRequest request) {
         try {
-            return route(request).exceptionally(JoinApi::failed);
+            return router.handle(request)
+                    .<HttpResponse>thenApply(response -> response)
+                    .exceptionally(JoinApi::failed);
         } catch (CertificateException | IllegalArgumentException e) {
             return answer(HttpResponse.message(400, String.valueOf(e.getMessage())));
         } catch (UncheckedIOException e) {
@@ -108,72 +168,49 @@ public final class JoinApi implements HttpHandler {
         }
     }
 
-    private CompletionStage<HttpResponse> route(HttpRequest request) {
-        String what = request.method() + " " + request.path();
-        if (what.equals("GET " + JOIN)) {
-            HttpResponse.Full authorities = HttpResponse.text(
-                    200,
-                    Pem.text(tls.root())
-                            + Pem.text(tls.authority(Peer.Role.MASTER))
-                            + Pem.text(tls.authority(Peer.Role.AGENT)));
-            return answer(authorities.withHeaders(
-                    authorities.headers().with(CLUSTER_HEADER, tls.self().cluster())));
-        }
-        if (what.equals("POST " + JOIN)) {
-            return join(Json.parse(request.body()));
-        }
-        if (what.equals("POST " + RENEW)) {
-            return answer(renew(request.peer(), Json.parse(request.body())));
-        }
-        if (what.equals("POST " + TOKENS)) {
-            return createToken(Json.parse(request.body()));
-        }
-        if (what.equals("GET " + TOKENS)) {
-            return admission.list().thenApply(this::list);
-        }
-        if (what.startsWith("DELETE " + TOKENS + "/")) {
-            String id = request.path().substring(TOKENS.length() + 1);
-            return admission
-                    .revoke(id)
-                    .thenApply(known -> known
-                            ? HttpResponse.message(200, "join token " + id + " was revoked")
-                            : HttpResponse.message(404, "there is no join token '" + id + "'"));
-        }
-        if (what.equals("POST " + REVOKED)) {
-            return revoke(Json.parse(request.body()).path("name").asText());
-        }
-        if (what.equals("GET " + REVOKED)) {
-            return admission.revokedAgents().thenApply(JoinApi::revoked);
-        }
-        return answer(HttpResponse.message(
-                405,
-                "expected GET or POST of " + JOIN + ", " + TOKENS + " and " + REVOKED + ", POST of " + RENEW
-                        + ", or DELETE of " + TOKENS + "/<id>"));
+    private static <T> T body(HttpRequest request, Class<T> type) {
+        return JsonCodec.PLAIN.read(ParsedBody.take(request, JsonNode.class, Json::parse), type);
+    }
+
+    private HttpResponse authorities() {
+        HttpResponse.Full authorities = HttpResponse.text(
+                200,
+                Pem.text(tls.root())
+                        + Pem.text(tls.authority(Peer.Role.MASTER))
+                        + Pem.text(tls.authority(Peer.Role.AGENT)));
+        return authorities.withHeaders(
+                authorities.headers().with(CLUSTER_HEADER, tls.self().cluster()));
+    }
+
+    private CompletionStage<HttpResponse> revokeToken(String id) {
+        return admission
+                .revoke(id)
+                .thenApply(known -> known
+                        ? HttpResponse.message(200, "join token " + id + " was revoked")
+                        : HttpResponse.message(404, "there is no join token '" + id + "'"));
     }
 
     private CompletionStage<HttpResponse> revoke(String name) {
         Peer agent = new Peer(tls.self().cluster(), Peer.Role.AGENT, name);
         return admission.revokeAgent(name).thenApply(admitted -> {
             LOG.info("the certificates of {} are revoked", agent);
-            return json(200, Json.object().put("name", name).put("admitted", admitted));
+            return json(200, new Revocation(name, admitted));
         });
     }
 
     private static HttpResponse revoked(List<RevokedAgent> agents) {
-        ObjectNode all = Json.object();
-        ArrayNode list = all.putArray("agents");
-        agents.forEach(agent -> list.addObject()
-                .put("name", agent.name())
-                .put("key", agent.key())
-                .put("revoked_at", agent.at().toString()));
-        return json(200, all);
+        return json(
+                200,
+                new RevokedList(agents.stream()
+                        .map(agent -> new RevokedRow(agent.name(), agent.key(), agent.at()))
+                        .toList()));
     }
 
-    private CompletionStage<HttpResponse> join(JsonNode body) {
-        CertificateRequest request = CertificateRequest.read(body.path("csr").asText());
+    private CompletionStage<HttpResponse> join(Application body) {
+        CertificateRequest request = CertificateRequest.read(body.csr().orElse(""));
         Peer agent = agent(request);
         return admission
-                .admit(body.path("token").asText(), agent.name(), request.keyFingerprint())
+                .admit(body.token().orElse(""), agent.name(), request.keyFingerprint())
                 .thenApply(verdict -> {
                     if (verdict instanceof Admission.Refused refused) {
                         LOG.warn("{} is not admitted: {}", agent, refused.why());
@@ -184,13 +221,13 @@ public final class JoinApi implements HttpHandler {
                 });
     }
 
-    private HttpResponse renew(Optional<Peer> client, JsonNode body) {
+    private HttpResponse renew(Optional<Peer> client, Application body) {
         if (client.isEmpty() || client.get().role() != Peer.Role.AGENT) {
             return HttpResponse.message(
                     client.isEmpty() ? 401 : 403,
                     "an agent renews its certificate over a connection with the current one");
         }
-        CertificateRequest request = CertificateRequest.read(body.path("csr").asText());
+        CertificateRequest request = CertificateRequest.read(body.csr().orElse(""));
         if (!agent(request).equals(client.get())) {
             return HttpResponse.message(403, client.get() + " cannot get the certificate of " + agent(request));
         }
@@ -212,58 +249,48 @@ public final class JoinApi implements HttpHandler {
     /** Masters connect to an agent by its hostname, so the certificate is valid for that host only. */
     private HttpResponse sign(CertificateRequest request, String name) {
         String chain = AgentsCa.load(folder, tls.self().cluster(), clock).sign(request, name, List.of(name), validity);
-        return json(200, Json.object().put("certificate", chain));
+        return json(200, new Issued(chain));
     }
 
-    private CompletionStage<HttpResponse> createToken(JsonNode body) {
-        String role = body.path("role").asText(Peer.Role.AGENT.word());
+    private CompletionStage<HttpResponse> createToken(TokenRequest body) {
+        String role = body.role().orElse(Peer.Role.AGENT.word());
         if (!role.equals(Peer.Role.AGENT.word())) {
             return answer(HttpResponse.message(
                     400,
                     "role '" + role + "': expected agent; certificates of masters are issued when the cluster is"
                             + " installed"));
         }
-        String expires = body.path("expires").asText("1h");
+        String expires = body.expires().orElse("1h");
         Duration span;
         try {
             span = EXPIRES.reader().apply(expires);
         } catch (IllegalArgumentException e) {
             return answer(HttpResponse.message(400, "expires '" + expires + "': expected " + EXPIRES.expected()));
         }
-        Optional<String> name = Optional.ofNullable(body.get("name")).map(JsonNode::asText);
+        Optional<String> name = body.name();
         name.ifPresent(only -> new Peer(tls.self().cluster(), Peer.Role.AGENT, only));
         return admission.make(name, span).thenApply(made -> {
             LOG.info(
                     "{} was created, valid until {}", made.token(), made.token().expires());
-            return json(
-                    201,
-                    json(made.token()).put("token", made.text()).put("ca_fingerprint", Pem.fingerprint(tls.root())));
+            return json(201, new CreatedToken(row(made.token()), made.text(), Pem.fingerprint(tls.root())));
         });
     }
 
-    private HttpResponse list(List<JoinToken> tokens) {
-        ObjectNode all = Json.object();
-        ArrayNode list = all.putArray("tokens");
-        tokens.forEach(token -> list.add(json(token)));
-        return json(200, all);
-    }
-
-    private ObjectNode json(JoinToken token) {
-        ObjectNode json = Json.object()
-                .put("id", token.id())
-                .put("role", Peer.Role.AGENT.word())
-                .put("made", token.made().toString())
-                .put("expires", token.expires().toString());
-        token.name().ifPresent(name -> json.put("name", name));
-        token.use()
-                .ifPresent(use ->
-                        json.put("used_by", use.name()).put("used_at", use.at().toString()));
+    private Token row(JoinToken token) {
         boolean expired = !clock.now().isBefore(token.expires());
-        return json.put("state", token.use().isPresent() ? "used" : expired ? "expired" : "valid");
+        return new Token(
+                token.id(),
+                Peer.Role.AGENT.word(),
+                token.made(),
+                token.expires(),
+                token.name(),
+                token.use().map(use -> use.name()),
+                token.use().map(use -> use.at()),
+                token.use().isPresent() ? "used" : expired ? "expired" : "valid");
     }
 
-    private static HttpResponse json(int status, JsonNode tree) {
-        return HttpResponse.json(status, tree.toString());
+    private static HttpResponse json(int status, Object body) {
+        return HttpResponse.json(status, JsonCodec.PLAIN.bytes(body));
     }
 
     private static HttpResponse failed(Throwable failure) {

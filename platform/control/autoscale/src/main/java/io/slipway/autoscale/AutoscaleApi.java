@@ -1,6 +1,6 @@
 package io.slipway.autoscale;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.autoscale.measure.Measurements;
 import io.slipway.autoscale.rule.Reading;
 import io.slipway.http.HttpHandler;
@@ -9,14 +9,18 @@ import io.slipway.http.HttpResponse;
 import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Route;
+import io.slipway.http.paths.Routes;
 import io.slipway.http.paths.Shows;
 import io.slipway.http.paths.Sight;
-import io.slipway.json.Json;
+import io.slipway.http.paths.Tree;
+import io.slipway.json.JsonCodec;
 import io.slipway.marathonapi.AutoscaleJson;
 import io.slipway.marathonapi.Timestamps;
 import io.slipway.membership.RetryResponses;
 import io.slipway.replication.NotLeadingException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
@@ -24,25 +28,43 @@ import java.util.function.Function;
 public final class AutoscaleApi implements HttpHandler {
     private static final String PATH = "/slipway/v1/autoscale";
 
-    /** Its paths. */
-    public static final Component COMPONENT = Component.of("autoscale", PATH)
-            .serves("GET", PATH + "/**", Need.VIEW, "decisions of the autoscaler")
-            .shows(PATH + "(/.*)?", Shows.OWN);
+    private static final Routes<AutoscaleApi> ROUTES = Routes.of(
+            Route.of("listAutoscaling", "GET", PATH, Need.VIEW, "Lists the decisions of the autoscaler.")
+                    .shows(Shows.OWN)
+                    .returns(200, Listing.class)
+                    .by((api, request, path) -> api.respond(
+                            request,
+                            all -> json(new Listing(
+                                    all.stream().map(AutoscaleApi::row).toList())))),
+            Route.of("getAutoscaling", "GET", PATH + "/{app...}", Need.VIEW, "Returns the decisions for an app.")
+                    .shows(Shows.OWN)
+                    .returns(200, Row.class)
+                    .by((api, request, path) -> api.respond(request, all -> one("/" + path.get("app"), all))));
+
+    /** What it serves. */
+    public static final Component COMPONENT = Component.of("autoscale", PATH).serves(ROUTES);
+
+    private record Listing(List<Row> apps) {}
+
+    private record Row(
+            String id,
+            int instances,
+            @Tree("Autoscale") JsonNode autoscale,
+            Optional<Decision> decision,
+            List<Change> changes) {}
+
+    private record Decision(String at, int instances, int wanted, String rule, String reason, List<Metric> metrics) {}
+
+    private record Metric(String name, String text, Optional<Integer> wanted) {}
+
+    private record Change(String at, int from, int to, String reason) {}
 
     private final Autoscaler autoscaler;
-    private final Router router = new Router();
+    private final Router router = ROUTES.router(this);
 
     /** The API of this autoscaler. */
     public AutoscaleApi(Autoscaler autoscaler) {
         this.autoscaler = autoscaler;
-        router.on(
-                "GET",
-                PATH,
-                (request, at) -> respond(
-                        request,
-                        all -> HttpResponse.json(
-                                200, Json.bytes(Json.object().set("apps", Json.array(all, AutoscaleApi::write))))));
-        router.on("GET", PATH + "/{app...}", (request, at) -> respond(request, all -> one("/" + at.get("app"), all)));
     }
 
     @Override
@@ -69,38 +91,39 @@ public final class AutoscaleApi implements HttpHandler {
         return all.stream()
                 .filter(status -> status.app().id().toString().equals(app))
                 .findFirst()
-                .map(status -> HttpResponse.json(200, Json.bytes(write(status))))
+                .map(status -> json(row(status)))
                 .orElseGet(() -> HttpResponse.message(404, "there is no app " + app + " with the field autoscale"));
     }
 
-    private static ObjectNode write(Autoscaler.Status status) {
-        ObjectNode json = Json.object()
-                .put("id", status.app().id().toString())
-                .put("instances", status.app().instances());
-        json.set("autoscale", AutoscaleJson.write(status.policy()));
-        status.outcome()
-                .ifPresent(outcome -> json.putObject("decision")
-                        .put("at", Timestamps.format(outcome.at()))
-                        .put("instances", outcome.instances())
-                        .put("wanted", outcome.wanted())
-                        .put("rule", outcome.rule().text())
-                        .put("reason", outcome.reason())
-                        .set("metrics", Json.array(outcome.readings(), AutoscaleApi::write)));
-        json.set(
-                "changes",
-                Json.array(
-                        status.history().changes(),
-                        change -> Json.object()
-                                .put("at", Timestamps.format(change.at()))
-                                .put("from", change.from())
-                                .put("to", change.to())
-                                .put("reason", change.reason())));
-        return json;
+    private static Row row(Autoscaler.Status status) {
+        return new Row(
+                status.app().id().toString(),
+                status.app().instances(),
+                AutoscaleJson.write(status.policy()),
+                status.outcome()
+                        .map(outcome -> new Decision(
+                                Timestamps.format(outcome.at()),
+                                outcome.instances(),
+                                outcome.wanted(),
+                                outcome.rule().text(),
+                                outcome.reason(),
+                                outcome.readings().stream()
+                                        .map(AutoscaleApi::metric)
+                                        .toList())),
+                status.history().changes().stream()
+                        .map(change ->
+                                new Change(Timestamps.format(change.at()), change.from(), change.to(), change.reason()))
+                        .toList());
     }
 
-    private static ObjectNode write(Reading reading) {
-        ObjectNode json = Json.object().put("name", reading.metric()).put("text", reading.text());
-        reading.wanted().ifPresent(wanted -> json.put("wanted", wanted));
-        return json;
+    private static Metric metric(Reading reading) {
+        return new Metric(
+                reading.metric(),
+                reading.text(),
+                reading.wanted().stream().boxed().findFirst());
+    }
+
+    private static HttpResponse json(Object body) {
+        return HttpResponse.json(200, JsonCodec.PLAIN.bytes(body));
     }
 }

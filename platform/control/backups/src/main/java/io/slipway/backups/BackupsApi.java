@@ -1,5 +1,6 @@
 package io.slipway.backups;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.backups.file.BackupException;
 import io.slipway.backups.file.BackupFile;
 import io.slipway.backups.store.BackupStore;
@@ -8,9 +9,13 @@ import io.slipway.http.Headers;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
+import io.slipway.http.ParsedBody;
 import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Route;
+import io.slipway.http.paths.Routes;
+import io.slipway.json.Json;
 import io.slipway.json.JsonCodec;
 import io.slipway.json.JsonException;
 import io.slipway.membership.RetryResponses;
@@ -26,17 +31,42 @@ import java.util.concurrent.CompletionStage;
 public final class BackupsApi implements HttpHandler {
     private static final String PATH = "/system/v1/backups";
 
+    private static final Routes<BackupsApi> ROUTES = Routes.of(
+            Route.of("getBackupStatus", "GET", PATH, Need.OPERATE, "Returns the state of scheduled backups.")
+                    .returns(200, BackupStatus.class)
+                    .by((api, request, path) -> api.status()),
+            Route.of("runBackup", "POST", PATH, Need.OPERATE, "Starts a scheduled backup now.")
+                    .returns(202, Requested.class)
+                    .by((api, request, path) -> api.backups.request().thenApply(run -> json(202, new Requested(run)))),
+            Route.of("changeBackupSchedule", "PATCH", PATH + "/schedule", Need.ADMINISTER, "Sets the schedule.")
+                    .reads(ScheduleChange.class)
+                    .returns(200, BackupStatus.class)
+                    .by((api, request, path) -> api.backups
+                            .change(body(request, ScheduleChange.class))
+                            .thenCompose(done -> api.status())),
+            Route.of("deleteBackupSchedule", "DELETE", PATH + "/schedule", Need.ADMINISTER, "Switches backups off.")
+                    .returns(200, BackupStatus.class)
+                    .by((api, request, path) -> api.backups.switchOff().thenCompose(done -> api.status())),
+            Route.of("putInstallerFiles", "PUT", PATH + "/installer", Need.ADMINISTER, "Adds the installer's files.")
+                    .reads(BackupRecord.Installer.class)
+                    .returns(200, BackupStatus.class)
+                    .by((api, request, path) ->
+                            api.backups.keep(installer(request)).thenCompose(done -> api.status())),
+            Route.of("listBackups", "GET", PATH + "/files", Need.OPERATE, "Lists the stored backups.")
+                    .returns(200, Listed.class)
+                    .by((api, request, path) -> api.backups.read(store -> json(200, new Listed(store.backups())))),
+            Route.of("fetchBackup", "GET", PATH + "/files/{name}", Need.ADMINISTER, "Returns a stored backup.")
+                    .returns(200, "application/octet-stream")
+                    .by((api, request, path) -> api.backups.read(store -> file(store, path.get("name")))));
+
     /** What it serves. */
-    public static final Component COMPONENT = Component.of("backups", PATH)
-            .serves("GET POST", PATH, Need.OPERATE, "the state of scheduled backups, and taking one now")
-            .serves("GET", PATH + "/files", Need.OPERATE, "the list of backups")
-            .serves("GET PUT PATCH DELETE", PATH + "/**", Need.ADMINISTER, "the schedule of backups, and their content")
-            .measured("/system/v1");
+    public static final Component COMPONENT =
+            Component.of("backups", PATH).serves(ROUTES).measured("/system/v1");
 
     private static final int BODY_BYTES_MAX = 2 << 20;
 
     private final ScheduledBackups backups;
-    private final Router router;
+    private final Router router = ROUTES.router(this);
 
     private record Requested(long run) {}
 
@@ -44,30 +74,6 @@ public final class BackupsApi implements HttpHandler {
 
     BackupsApi(ScheduledBackups backups) {
         this.backups = backups;
-        this.router = new Router()
-                .on("GET", PATH, (request, path) -> status())
-                .on("POST", PATH, (request, path) -> backups.request().thenApply(run -> json(202, new Requested(run))))
-                .on(
-                        "PATCH",
-                        PATH + "/schedule",
-                        (request, path) -> backups.change(body(request, ScheduleChange.class))
-                                .thenCompose(done -> status()))
-                .on(
-                        "DELETE",
-                        PATH + "/schedule",
-                        (request, path) -> backups.switchOff().thenCompose(done -> status()))
-                .on(
-                        "PUT",
-                        PATH + "/installer",
-                        (request, path) -> backups.keep(installer(request)).thenCompose(done -> status()))
-                .on(
-                        "GET",
-                        PATH + "/files",
-                        (request, path) -> backups.read(store -> json(200, new Listed(store.backups()))))
-                .on(
-                        "GET",
-                        PATH + "/files/{name}",
-                        (request, path) -> backups.read(store -> file(store, path.get("name"))));
     }
 
     @Override
@@ -100,7 +106,7 @@ public final class BackupsApi implements HttpHandler {
             throw new BackupException(
                     "the body has " + request.body().length + " bytes, expected at most " + BODY_BYTES_MAX);
         }
-        return JsonCodec.PLAIN.read(request.body(), type);
+        return JsonCodec.PLAIN.read(ParsedBody.take(request, JsonNode.class, Json::parse), type);
     }
 
     private static HttpResponse json(int status, Object body) {

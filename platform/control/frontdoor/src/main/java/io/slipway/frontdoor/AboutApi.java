@@ -1,6 +1,6 @@
 package io.slipway.frontdoor;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
@@ -8,8 +8,10 @@ import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Route;
+import io.slipway.http.paths.Routes;
 import io.slipway.http.paths.Shows;
-import io.slipway.json.Json;
+import io.slipway.json.JsonCodec;
 import io.slipway.replication.LogException;
 import io.slipway.runtime.version.Build;
 import java.time.Instant;
@@ -27,13 +29,31 @@ import java.util.function.Supplier;
 public final class AboutApi implements HttpHandler {
     private static final String PATH = "/system/v1/about";
 
-    /** What it serves. */
-    public static final Component COMPONENT = Component.of("about", PATH)
-            .serves("GET", PATH, Need.VIEW, "version, id and features of the cluster")
-            .followers("", PATH, Follower.HERE)
-            .shows(PATH, Shows.NO_DEFINITIONS);
+    private static final Routes<AboutApi> ROUTES = Routes.of(
+            Route.of("getAbout", "GET", PATH, Need.VIEW, "Returns the version, id and features of the cluster.")
+                    .follower(Follower.HERE)
+                    .shows(Shows.NO_DEFINITIONS)
+                    .returns(200, About.class)
+                    .by((api, request, path) -> api.answer()));
 
-    private final Router router = new Router().on("GET", PATH, (request, path) -> answer());
+    /** What it serves. */
+    public static final Component COMPONENT = Component.of("about", PATH).serves(ROUTES);
+
+    private record About(
+            String version,
+            Optional<String> commit,
+            @JsonProperty("cluster_id") Optional<String> clusterId,
+            @JsonProperty("cluster_name") String clusterName,
+            @JsonProperty("certificate_expires") Optional<Instant> certificateExpires,
+            Features features) {}
+
+    private record Features(
+            boolean auth,
+            boolean tls,
+            @JsonProperty("several_masters") boolean severalMasters,
+            boolean packages) {}
+
+    private final Router router = ROUTES.router(this);
     private final Supplier<String> cluster;
     private final String name;
     private final boolean auth;
@@ -70,25 +90,17 @@ public final class AboutApi implements HttpHandler {
     }
 
     private CompletionStage<HttpResponse> answer() {
-        ObjectNode about = Json.object().put("version", Build.VERSION);
-        if (!Build.own().commit().isEmpty()) {
-            about.put("commit", Build.own().commit());
-        }
-        String id = cluster.get();
-        if (!id.isEmpty()) {
-            about.put("cluster_id", id);
-        }
-        about.put("cluster_name", name);
-        certificateEnd.get().ifPresent(end -> about.put("certificate_expires", end.toString()));
         try {
-            about.putObject("features")
-                    .put("auth", auth)
-                    .put("tls", tls)
-                    .put("several_masters", severalMasters.getAsBoolean())
-                    .put("packages", true); // on every master
+            About about = new About(
+                    Build.VERSION,
+                    Optional.of(Build.own().commit()).filter(commit -> !commit.isEmpty()),
+                    Optional.of(cluster.get()).filter(id -> !id.isEmpty()),
+                    name,
+                    certificateEnd.get(),
+                    new Features(auth, tls, severalMasters.getAsBoolean(), true));
+            return CompletableFuture.completedFuture(HttpResponse.json(200, JsonCodec.PLAIN.bytes(about)));
         } catch (LogException e) {
             return CompletableFuture.completedFuture(HttpResponse.message(503, String.valueOf(e.getMessage())));
         }
-        return CompletableFuture.completedFuture(HttpResponse.json(200, about.toString()));
     }
 }

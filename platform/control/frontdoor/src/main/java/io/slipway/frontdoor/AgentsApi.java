@@ -5,6 +5,7 @@ import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Route;
 import io.slipway.http.paths.Shows;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.ChangeReview;
@@ -13,6 +14,7 @@ import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.CallerRights;
 import io.slipway.mesosapi.TaskId;
 import io.slipway.mesosapi.TaskInfo;
+import io.slipway.mesosapi.TaskOwner;
 import io.slipway.mesosapi.Unauthorized;
 import io.slipway.output.NestedContainers;
 import java.util.List;
@@ -20,7 +22,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * {@code /agent/<id>/...}: the APIs of agents, through the front door. Thread-safe.
@@ -32,29 +36,49 @@ public record AgentsApi(
         NestedContainers nested,
         BiFunction<AgentId, TaskId, CompletableFuture<Optional<List<TaskInfo>>>> tasks)
         implements HttpHandler {
-    private static final String ANY = "/agent/[^/]+(/slave\\(1\\))?";
+    private static final String ANY = "/agent/{agent}";
+    private static final Pattern VIRTUAL = Pattern.compile("/framework/[^/]+/executor/([^/]+)/latest(?:/.*)?");
+    private static final Pattern SANDBOX = Pattern.compile(".*?/frameworks/[^/]+/executors/([^/]+)(?:/.*)?");
+
+    /** Mesos serves the paths of an agent also below the name of its process. */
+    private static final Pattern PROCESS = Pattern.compile("^(/agent/[^/]+)/slave\\(1\\)(?=/)");
 
     /** What it serves. */
     public static final Component COMPONENT = Component.of("agents", "/agent")
-            .serves("GET", "/agent/*/files/browse", Need.FILES, "files of tasks")
-            .serves("GET", "/agent/*/files/read", Need.FILES, "files of tasks")
-            .serves("GET", "/agent/*/files/download", Need.FILES, "files of tasks")
-            .serves("POST", "/agent/*/api/v1", Need.CALL, "an agent's calls: GET_* read, the rest is for operators")
-            .serves(
-                    "POST",
-                    "/agent/*/slave(1)/api/v1",
-                    Need.CALL,
-                    "an agent's calls: GET_* read, the rest is for operators")
-            .serves("POST", "/agent/*/images/check", Need.DEVELOP, "asking a registry for an image")
-            .serves("POST", "/agent/*/images/prune", Need.OPERATE, "deleting unused images")
-            .serves("", "/agent/*/exec/**", Need.EXEC, "commands in tasks")
-            .serves("POST", "/agent/*/exec-as", Need.OPERATE, "commands in tasks as another user")
-            .serves("GET", "/agent/*/**", Need.VIEW, "an agent's state")
-            .shows(ANY + "/(api/v1|state(\\.json)?)", Shows.MESOS_TASKS)
-            .shows(
-                    ANY + "/(containers|monitor/statistics|health|java|disk/(volume|sandboxes)|metrics(/.*)?)",
-                    Shows.NO_DEFINITIONS)
-            .shows(ANY + "/(system/(health/v1|process)|mesos_dns/v1/.*|net/v1/vips/node)", Shows.NO_DEFINITIONS);
+            .spelled(path -> PROCESS.matcher(path).replaceFirst("$1"))
+            .passes(Route.passed("GET", ANY + "/files/browse|read|download", Need.FILES, "files of tasks")
+                    .about((request, path) ->
+                            List.of(ownerOfFile(request.query().first("path").orElse("")))))
+            .passes(Route.passed(
+                            "POST",
+                            ANY + "/api/v1",
+                            Need.CALL,
+                            "an agent's calls: GET_* read, the rest is for operators")
+                    .shows(Shows.MESOS_TASKS))
+            .passes(Route.passed("POST", ANY + "/images/check", Need.DEVELOP, "asking a registry for an image"))
+            .passes(Route.passed("POST", ANY + "/images/prune", Need.OPERATE, "deleting unused images"))
+            .passes(Route.passed("", ANY + "/exec/**", Need.EXEC, "commands in tasks")
+                    .about((request, path) -> List.of(
+                            TaskOwner.pathOf(request.query().first("task").orElse("")))))
+            .passes(Route.passed("POST", ANY + "/exec-as", Need.OPERATE, "commands in tasks as another user"))
+            .passes(Route.passed("GET", ANY + "/state|state.json", Need.VIEW, "an agent's tasks")
+                    .shows(Shows.MESOS_TASKS))
+            .passes(Route.passed(
+                            "GET", ANY + "/containers|health|java", Need.VIEW, "an agent's containers, health and JDKs")
+                    .shows(Shows.NO_DEFINITIONS))
+            .passes(Route.passed(
+                            "GET",
+                            ANY + "/metrics|monitor|mesos_dns/**",
+                            Need.VIEW,
+                            "an agent's metrics and DNS server")
+                    .shows(Shows.NO_DEFINITIONS))
+            .passes(Route.passed("GET", ANY + "/disk/volume|sandboxes", Need.VIEW, "the use of an agent's disk")
+                    .shows(Shows.NO_DEFINITIONS))
+            .passes(Route.passed("GET", ANY + "/system/health|process/**", Need.VIEW, "an agent's process")
+                    .shows(Shows.NO_DEFINITIONS))
+            .passes(Route.passed("GET", ANY + "/net/v1/vips/node", Need.VIEW, "an agent's connections to virtual IPs")
+                    .shows(Shows.NO_DEFINITIONS))
+            .passes(Route.passed("GET", ANY + "/**", Need.VIEW, "the rest of an agent's state"));
 
     private static final String PREFIX = "/agent/";
 
@@ -108,5 +132,15 @@ public record AgentsApi(
                         return inside.handle(request).thenApply(response -> response);
                     });
         };
+    }
+
+    /** The root for files of no app, such as the agent's log. */
+    private static String ownerOfFile(String path) {
+        return Stream.of(VIRTUAL, SANDBOX)
+                .map(form -> form.matcher(path))
+                .filter(form -> form.matches() && !(path + "/").contains("/../"))
+                .findFirst()
+                .map(form -> TaskOwner.pathOf(form.group(1)))
+                .orElse("/");
     }
 }

@@ -8,6 +8,7 @@ import io.slipway.http.HttpResponse;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Route;
 import io.slipway.http.paths.Shows;
 import io.slipway.ui.UiPages;
 import java.util.Map;
@@ -18,11 +19,12 @@ import java.util.concurrent.CompletionStage;
 public final class IndexPage implements HttpHandler {
     /** What it serves: this path only. */
     public static final Component COMPONENT = Component.of("page", "/")
-            .serves("HEAD", "/", Need.OPEN, "the canonical address, for the dcos CLI")
-            .serves("GET", "/", Need.VIEW, "the page of the cluster")
-            .followers("", "/", Follower.HERE)
-            .measured()
-            .shows("/", Shows.NO_DEFINITIONS);
+            .passes(Route.passed("HEAD", "/", Need.OPEN, "the canonical address, for the dcos CLI")
+                    .follower(Follower.HERE))
+            .passes(Route.passed("GET", "/", Need.VIEW, "the page of the cluster")
+                    .follower(Follower.HERE)
+                    .shows(Shows.NO_DEFINITIONS))
+            .measured();
 
     private final HttpResponse.Full page =
             HtmlPage.load(IndexPage.class, "index.html").response(200, Map.of());

@@ -12,12 +12,14 @@ import io.slipway.http.Headers;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
-import io.slipway.http.PathParameters;
 import io.slipway.http.Peer;
 import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Parameter;
+import io.slipway.http.paths.Route;
+import io.slipway.http.paths.Routes;
 import io.slipway.http.paths.Shows;
 import io.slipway.http.paths.Sight;
 import io.slipway.json.Json;
@@ -43,20 +45,37 @@ import java.util.concurrent.TimeUnit;
 /** {@code /slipway/v1/history}. See {@code docs/cluster/history.md}. Thread-safe. */
 public final class HistoryApi implements HttpHandler {
     private static final String PATH = "/slipway/v1/history";
-    private static final String CHARTS = PATH + "/(cluster|(services|nodes|releases)/.*)";
     static final String FILES = PATH + "/files";
     static final Headers BINARY = Headers.of("Content-Type", "application/octet-stream");
 
+    private static final Routes<HistoryApi> ROUTES = Routes.of(
+            ofChart("getClusterHistory", "/cluster", "the cluster")
+                    .by((api, request, path) -> api.answer(() -> json(api.chart(
+                            request, "cluster", Row.CLUSTER, Set.of(Figure.TASK_MEMORY, Figure.TASK_LIMIT))))),
+            ofChart("getServiceHistory", "/services/{id...}", "an app or pod")
+                    .by((api, request, path) -> api.answer(() -> json(api.service(request, path.get("id"))))),
+            ofChart("getNodeHistory", "/nodes/{id}", "a node")
+                    .by((api, request, path) -> api.answer(() -> json(api.node(request, path.get("id"))))),
+            ofChart("getReleaseHistory", "/releases/{release}", "a release")
+                    .query(Parameter.text("service", "One of its apps, if it has several."))
+                    .by((api, request, path) -> api.answer(() -> json(api.release(request, path.get("release"))))),
+            Route.of(
+                            "listHistoryFiles",
+                            "GET",
+                            FILES,
+                            Need.NODE,
+                            "Lists the history's files; with TLS only for masters.")
+                    .by((api, request, path) -> api.forMasters(request, () -> json(api.store.inventory()))),
+            Route.of("getHistoryFile", "GET", FILES + "/{name}", Need.NODE, "Returns one of them.")
+                    .by((api, request, path) -> api.forMasters(request, () -> api.file(path.get("name")))),
+            Route.of("putHistoryFile", "PUT", FILES + "/{name}", Need.NODE, "Adds one of them.")
+                    .by((api, request, path) -> api.forMasters(request, () -> {
+                        api.store.add(path.get("name"), request.body());
+                        return HttpResponse.empty(204);
+                    })));
+
     /** What it serves. */
-    public static final Component COMPONENT = Component.of("history", PATH)
-            .serves(
-                    "GET PUT",
-                    FILES + "/**",
-                    Need.NODE,
-                    "copies of the history between masters; with TLS only for them")
-            .serves("GET", PATH + "/**", Need.VIEW, "the last 24 hours")
-            .followers("GET HEAD", CHARTS, Follower.READ)
-            .shows(CHARTS, Shows.OWN);
+    public static final Component COMPONENT = Component.of("history", PATH).serves(ROUTES);
 
     private static final Duration BEFORE_RELEASE = Duration.ofMinutes(5);
     private static final String OWN_PROCESS = HttpRequest.get(FILES).remoteAddress();
@@ -66,11 +85,11 @@ public final class HistoryApi implements HttpHandler {
     private final Sources sources;
     private final Clock clock;
     private final boolean tls;
-    private final Router router = new Router();
+    private final Router router = ROUTES.router(this);
     private final Semaphore open = new Semaphore(REQUESTS_MAX);
 
     private interface Action {
-        HttpResponse run(HttpRequest request, PathParameters path) throws IOException;
+        HttpResponse run() throws IOException;
     }
 
     HistoryApi(HistoryStore store, Sources sources, Clock clock, boolean tls) {
@@ -78,28 +97,6 @@ public final class HistoryApi implements HttpHandler {
         this.store = store;
         this.sources = sources;
         this.clock = clock;
-        on(
-                "GET",
-                PATH + "/cluster",
-                (request, path) ->
-                        json(chart(request, "cluster", Row.CLUSTER, Set.of(Figure.TASK_MEMORY, Figure.TASK_LIMIT))));
-        on("GET", PATH + "/services/{id...}", (request, path) -> json(service(request, path.get("id"))));
-        on("GET", PATH + "/nodes/{id}", (request, path) -> json(node(request, path.get("id"))));
-        on("GET", PATH + "/releases/{release}", (request, path) -> json(release(request, path.get("release"))));
-        on("GET", FILES, (request, path) -> json(store.inventory()));
-        on(
-                "GET",
-                FILES + "/{name}",
-                (request, path) -> new HttpResponse.Full(
-                        200,
-                        BINARY,
-                        store.file(path.get("name"))
-                                .orElseThrow(
-                                        () -> new ApiError(404, "The history has no file " + path.get("name") + "."))));
-        on("PUT", FILES + "/{name}", (request, path) -> {
-            store.add(path.get("name"), request.body());
-            return HttpResponse.empty(204);
-        });
     }
 
     @Override
@@ -113,26 +110,40 @@ public final class HistoryApi implements HttpHandler {
                 && request.headers().all("X-Forwarded-For").stream().allMatch(OWN_PROCESS::equals);
     }
 
-    private Action forMasters(Action action) {
-        return (request, path) -> !tls || isFromMaster(request)
-                ? action.run(request, path)
-                : HttpResponse.message(403, "Only masters may copy the history's files. Read " + PATH + "/cluster.");
+    private static Route.Builder ofChart(String name, String path, String subject) {
+        return Route.of(name, "GET", PATH + path, Need.VIEW, "Returns up to 24 hours of " + subject + ".")
+                .follower(Follower.READ)
+                .shows(Shows.OWN)
+                .query(
+                        Parameter.text("since", "How long ago it begins, such as 90m, or a time."),
+                        Parameter.text("until", "The same for its end."),
+                        Parameter.whole("points", "At most so many points; 400 without it."))
+                .returns(200, Chart.class);
     }
 
-    private void on(String method, String template, Action action) {
-        Action checked = template.startsWith(FILES) ? forMasters(action) : action;
-        router.on(
-                method,
-                template,
-                (request, path) -> open.tryAcquire()
-                        ? CompletableFuture.supplyAsync(() -> answer(checked, request, path), Blocking.THREADS)
-                        : CompletableFuture.completedFuture(HttpResponse.message(
-                                503, "The history is busy with " + REQUESTS_MAX + " requests. Try again.")));
+    private CompletionStage<HttpResponse> forMasters(HttpRequest request, Action action) {
+        return answer(() -> !tls || isFromMaster(request)
+                ? action.run()
+                : HttpResponse.message(403, "Only masters may copy the history's files. Read " + PATH + "/cluster."));
     }
 
-    private HttpResponse answer(Action action, HttpRequest request, PathParameters path) {
+    private HttpResponse file(String name) throws IOException {
+        return new HttpResponse.Full(
+                200,
+                BINARY,
+                store.file(name).orElseThrow(() -> new ApiError(404, "The history has no file " + name + ".")));
+    }
+
+    private CompletionStage<HttpResponse> answer(Action action) {
+        return open.tryAcquire()
+                ? CompletableFuture.supplyAsync(() -> run(action), Blocking.THREADS)
+                : CompletableFuture.completedFuture(HttpResponse.message(
+                        503, "The history is busy with " + REQUESTS_MAX + " requests. Try again."));
+    }
+
+    private HttpResponse run(Action action) {
         try {
-            return action.run(request, path);
+            return action.run();
         } catch (ApiError e) {
             return HttpResponse.json(e.status(), Json.bytes(e.body()));
         } catch (IOException e) {

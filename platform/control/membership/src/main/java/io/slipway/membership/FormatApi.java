@@ -7,8 +7,10 @@ import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Route;
+import io.slipway.http.paths.Routes;
 import io.slipway.http.paths.Shows;
-import io.slipway.json.Json;
+import io.slipway.json.JsonCodec;
 import io.slipway.replication.FormatLevel;
 import io.slipway.replication.FormatLevelException;
 import io.slipway.replication.raft.RaftLog;
@@ -21,28 +23,31 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The format level of the log, on the leader: {@code GET /system/v1/format} shows it, and {@code POST
- * /system/v1/format/finalize} raises it to the latest. Thread-safe.
- */
+/** Shows and raises the format level of the log, on the leader. Thread-safe. */
 public final class FormatApi implements HttpHandler {
     private static final String PATH = MastersApi.PREFIX + "/format";
     private static final String FINALIZE = PATH + "/finalize";
 
+    private static final Routes<FormatApi> ROUTES = Routes.of(
+            Route.of("getFormat", "GET", PATH, Need.VIEW, "Returns the format level of the log.")
+                    .follower(Follower.READ)
+                    .shows(Shows.NO_DEFINITIONS)
+                    .returns(200, Status.class)
+                    .by((api, request, path) -> CompletableFuture.completedFuture(api.status())),
+            Route.of("finalizeUpgrade", "POST", FINALIZE, Need.ADMINISTER, "Raises the format level to the latest.")
+                    .returns(200, Status.class)
+                    .by((api, request, path) -> api.finalizeUpgrade()));
+
     /** What it serves. */
-    public static final Component COMPONENT = Component.of("format", PATH)
-            .serves("GET", PATH, Need.VIEW, "the format level of the log")
-            .serves("POST", FINALIZE, Need.ADMINISTER, "finalizing an upgrade")
-            .followers("GET HEAD", PATH, Follower.READ)
-            .measured(MastersApi.PREFIX)
-            .shows(PATH, Shows.NO_DEFINITIONS);
+    public static final Component COMPONENT =
+            Component.of("format", PATH).serves(ROUTES).measured(MastersApi.PREFIX);
 
     private static final Logger LOG = LoggerFactory.getLogger(FormatApi.class);
     private static final int PROBLEMS_SHOWN = 10;
 
-    private final Router router = new Router()
-            .on("GET", PATH, (request, path) -> CompletableFuture.completedFuture(status()))
-            .on("POST", FINALIZE, (request, path) -> finalizeUpgrade());
+    private record Status(int level, int latest, boolean finalized) {}
+
+    private final Router router = ROUTES.router(this);
     private final RaftLog log;
     private final Supplier<CompletableFuture<List<String>>> agentProblems;
 
@@ -60,12 +65,7 @@ public final class FormatApi implements HttpHandler {
     private HttpResponse status() {
         int level = log.formatLevel();
         return HttpResponse.json(
-                200,
-                Json.object()
-                        .put("level", level)
-                        .put("latest", FormatLevel.LATEST)
-                        .put("finalized", level == FormatLevel.LATEST)
-                        .toString());
+                200, JsonCodec.PLAIN.bytes(new Status(level, FormatLevel.LATEST, level == FormatLevel.LATEST)));
     }
 
     private CompletionStage<HttpResponse> finalizeUpgrade() {

@@ -1,18 +1,25 @@
 package io.slipway.membership;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
+import io.slipway.http.ParsedBody;
+import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Parameter;
+import io.slipway.http.paths.PathSegments;
+import io.slipway.http.paths.Route;
+import io.slipway.http.paths.Routes;
 import io.slipway.http.paths.Shows;
 import io.slipway.json.Json;
+import io.slipway.json.JsonCodec;
 import io.slipway.json.JsonException;
+import io.slipway.json.JsonForms;
 import io.slipway.replication.LogException;
 import io.slipway.replication.NotLeadingException;
 import io.slipway.replication.raft.MemberStatus;
@@ -20,6 +27,7 @@ import io.slipway.replication.raft.RaftLogConfig.Member;
 import io.slipway.runtime.config.ConfigException;
 import io.slipway.runtime.version.Build;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -33,9 +41,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The API of operators to list, add and remove masters, on the leader: {@code GET /system/v1/masters}, {@code POST
- * /system/v1/masters} to add or replace one, {@code DELETE /system/v1/masters/<id>}, {@code GET /system/v1/backup}, and
- * {@code DELETE /v2/leader}. Thread-safe.
+ * The API of operators to list, add and remove masters, on the leader. Thread-safe.
  *
  * <p>A change that takes longer than {@link #ANSWER_LIMIT} is answered with 202 and continues; the list shows the
  * result.
@@ -44,14 +50,35 @@ public final class MastersApi implements HttpHandler {
     /** The paths of masters and backup begin with it. */
     public static final String PREFIX = "/system/v1";
 
+    private static final String MASTERS = PREFIX + "/masters";
+
+    private static final Routes<MastersApi> ROUTES = Routes.of(
+            Route.of("takeBackup", "GET", PREFIX + "/backup", Need.ADMINISTER, "Returns all state, with its keys.")
+                    .follower(Follower.READ)
+                    .returns(200, "application/octet-stream")
+                    .by((api, request, path) -> api.backup()),
+            Route.of("listMasters", "GET", MASTERS, Need.VIEW, "Lists the masters.")
+                    .follower(Follower.READ)
+                    .shows(Shows.NO_DEFINITIONS)
+                    .returns(200, Listing.class)
+                    .by((api, request, path) ->
+                            api.log.builds().<HttpResponse>thenApply(api::list).exceptionally(MastersApi::failed)),
+            Route.of("addMaster", "POST", MASTERS, Need.OPERATE, "Adds or replaces a master.")
+                    .reads(NewMember.class)
+                    .returns(200, Listing.class)
+                    .returns(202, "Message")
+                    .by((api, request, path) -> api.add(ParsedBody.take(request, JsonNode.class, Json::parse))),
+            Route.of("removeMaster", "DELETE", MASTERS + "/{id}", Need.OPERATE, "Removes a master.")
+                    .query(Parameter.flag("force", "Remove one that responds although another does not."))
+                    .returns(200, Listing.class)
+                    .returns(202, "Message")
+                    .by((api, request, path) -> api.remove(
+                            path.get("id"), request.query().first("force").equals(Optional.of("true")))));
+
     /** What it serves. */
     public static final Component COMPONENT = Component.of("masters", PREFIX + "/masters", PREFIX + "/backup")
-            .serves("GET", PREFIX + "/backup", Need.ADMINISTER, "everything that is remembered, keys and hashes too")
-            .serves("GET", PREFIX + "/masters/**", Need.VIEW, "the masters")
-            .serves("POST DELETE", PREFIX + "/masters/**", Need.OPERATE, "adding and removing masters")
-            .followers("GET HEAD", PREFIX + "/(masters|backup)", Follower.READ)
-            .measured(PREFIX)
-            .shows(PREFIX + "/masters(/.*)?", Shows.NO_DEFINITIONS);
+            .serves(ROUTES)
+            .measured(PREFIX);
 
     /** A member that has been silent for longer is not counted for the majority that a change needs. */
     static final Duration SILENCE_MAX = Duration.ofSeconds(5);
@@ -59,7 +86,29 @@ public final class MastersApi implements HttpHandler {
     static final Duration ANSWER_LIMIT = Duration.ofSeconds(20);
 
     private static final Logger LOG = LoggerFactory.getLogger(MastersApi.class);
-    private static final String MASTERS = PREFIX + "/masters";
+
+    private record NewMember(
+            Optional<String> id, Optional<String> host, Optional<Long> port, Optional<String> replace) {}
+
+    private record Listing(
+            Optional<String> leader,
+            @JsonProperty("last_backup") Optional<Instant> lastBackup,
+            List<Row> masters) {}
+
+    private record Row(
+            String id,
+            String host,
+            int port,
+            String role,
+            long term,
+            @JsonProperty("last_index") Optional<Long> lastIndex,
+            Optional<Long> lag,
+            @JsonProperty("silent_ms") Optional<Long> silentMs,
+            Optional<String> version,
+            Optional<String> commit,
+            Optional<String> url) {}
+
+    private final Router router = ROUTES.router(this);
     private final LogMembership log;
     private final Leadership leadership;
 
@@ -71,30 +120,10 @@ public final class MastersApi implements HttpHandler {
 
     @Override
     public CompletionStage<HttpResponse> handle(HttpRequest request) {
-        String path = request.path();
-        String method = request.method();
         try {
-            if (path.equals(PREFIX + "/backup")) {
-                return method.equals("GET") ? backup() : refuse(405, "GET is the only method here");
-            }
-            if (path.equals(MASTERS) && method.equals("GET")) {
-                return log.builds()
-                        .<HttpResponse>thenApply(builds -> json(200, list(builds)))
-                        .exceptionally(MastersApi::failed);
-            }
-            if (path.equals(MASTERS) && method.equals("POST")) {
-                return add(Json.parse(request.body()));
-            }
-            if (path.startsWith(MASTERS + "/") && method.equals("DELETE")) {
-                boolean force =
-                        request.query().first("force").filter("true"::equals).isPresent();
-                return remove(path.substring(MASTERS.length() + 1), force);
-            }
-            return path.startsWith(MASTERS)
-                    ? refuse(405, "expected GET or POST of " + MASTERS + ", or DELETE of " + MASTERS + "/<id>")
-                    : refuse(404, "not found; the paths here are " + MASTERS + " and " + PREFIX + "/backup");
+            return router.handle(request).thenApply(response -> response);
         } catch (JsonException e) {
-            return refuse(400, "the body is not JSON: " + e.getMessage());
+            return refuse(400, "the body cannot be read: " + e.getMessage());
         } catch (LogException e) {
             return refuse(503, String.valueOf(e.getMessage()));
         }
@@ -102,7 +131,9 @@ public final class MastersApi implements HttpHandler {
 
     /** The scheduler's API, except for {@code DELETE /v2/leader}: the log elects the leader, not the scheduler. */
     public HttpHandler inFrontOf(HttpHandler scheduler) {
-        return request -> request.method().equals("DELETE") && request.path().equals("/v2/leader") && hasOthers()
+        return request -> request.method().equals("DELETE")
+                        && PathSegments.of(request.path()).equals(List.of("v2", "leader"))
+                        && hasOthers()
                 ? transferLeadership()
                 : scheduler.handle(request);
     }
@@ -130,39 +161,39 @@ public final class MastersApi implements HttpHandler {
                 || (member.silentMs() >= 0 && member.silentMs() < SILENCE_MAX.toMillis());
     }
 
-    private ObjectNode list(Map<String, Build> builds) {
-        ObjectNode answer = Json.object();
-        log.leader().ifPresent(leader -> answer.put("leader", leader));
-        leadership.lastBackup().ifPresent(time -> answer.put("last_backup", time.toString()));
-        ArrayNode masters = answer.putArray("masters");
-        for (MemberStatus status : log.members()) {
-            Member member = status.member();
-            ObjectNode one = masters.addObject()
-                    .put("id", member.id())
-                    .put("host", member.host())
-                    .put("port", member.port())
-                    .put("role", status.role().name().toLowerCase(Locale.ROOT))
-                    .put("term", status.term());
-            known(one, "last_index", status.lastIndex());
-            known(one, "lag", status.lag());
-            known(one, "silent_ms", status.silentMs());
-            Optional.ofNullable(builds.get(member.id()))
-                    .ifPresent(build -> one.put("version", build.version()).put("commit", build.commit()));
-            leadership.url(member.id()).ifPresent(url -> one.put("url", url.toString()));
-        }
-        return answer;
+    private HttpResponse.Full list(Map<String, Build> builds) {
+        List<Row> rows = log.members().stream()
+                .map(status -> row(
+                        status, Optional.ofNullable(builds.get(status.member().id()))))
+                .toList();
+        return HttpResponse.json(200, JsonCodec.PLAIN.bytes(new Listing(log.leader(), leadership.lastBackup(), rows)));
     }
 
-    private static void known(ObjectNode one, String field, long value) {
-        if (value >= 0) {
-            one.put(field, value);
-        }
+    private Row row(MemberStatus status, Optional<Build> build) {
+        Member member = status.member();
+        return new Row(
+                member.id(),
+                member.host(),
+                member.port(),
+                status.role().name().toLowerCase(Locale.ROOT),
+                status.term(),
+                known(status.lastIndex()),
+                known(status.lag()),
+                known(status.silentMs()),
+                build.map(Build::version),
+                build.map(Build::commit),
+                leadership.url(member.id()).map(Object::toString));
+    }
+
+    private static Optional<Long> known(long value) {
+        return value < 0 ? Optional.empty() : Optional.of(value);
     }
 
     private CompletionStage<HttpResponse> add(JsonNode body) {
-        String id = body.path("id").asText();
-        String host = body.path("host").asText();
-        int port = body.path("port").asInt(0);
+        NewMember wanted = new JsonCodec(JsonForms.LONG_OR_TEXT).read(body, NewMember.class);
+        String id = wanted.id().orElse("");
+        String host = wanted.host().orElse("");
+        int port = wanted.port().orElse(0L).intValue();
         if (id.isEmpty() || host.isEmpty() || port < 1) {
             return refuse(
                     400,
@@ -170,7 +201,7 @@ public final class MastersApi implements HttpHandler {
                             + " listens for the others, got " + body);
         }
         Member added = new Member(id, host, port);
-        String replaced = body.path("replace").asText();
+        String replaced = wanted.replace().orElse("");
         LOG.info(
                 "adding master '{}' at {}{}",
                 id,
@@ -242,7 +273,7 @@ public final class MastersApi implements HttpHandler {
     }
 
     private HttpResponse changed() {
-        HttpResponse.Full answer = json(200, list(Map.of()));
+        HttpResponse.Full answer = list(Map.of());
         int size = log.members().size();
         return size % 2 == 1
                 ? answer
@@ -289,9 +320,5 @@ public final class MastersApi implements HttpHandler {
 
     private static CompletionStage<HttpResponse> refuse(int status, String why) {
         return CompletableFuture.completedFuture(HttpResponse.message(status, why));
-    }
-
-    private static HttpResponse.Full json(int status, JsonNode tree) {
-        return HttpResponse.json(status, tree.toString());
     }
 }

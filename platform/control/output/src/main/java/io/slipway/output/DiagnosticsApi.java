@@ -12,8 +12,8 @@ import io.slipway.http.HttpTransport;
 import io.slipway.http.LoopbackTransport;
 import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
-import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Route;
 import io.slipway.json.Json;
 import io.slipway.mesoswire.Refusal;
 import io.slipway.runtime.files.WholeFile;
@@ -42,8 +42,7 @@ public final class DiagnosticsApi implements HttpHandler {
 
     /** What it serves. */
     public static final Component COMPONENT = Component.of("diagnostics", PREFIX)
-            .serves("", PREFIX + "/**", Need.OPERATE, "support archives")
-            .followers("", PREFIX + "(/.*)?", Follower.ASK);
+            .passes(Route.passed("", PREFIX + "/**", Need.OPERATE, "support archives"));
 
     static final int MAX = 10;
 

@@ -7,15 +7,18 @@ import io.slipway.http.HttpResponse;
 import io.slipway.http.ServerSentEvents;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Route;
 import io.slipway.json.Json;
 import io.slipway.master.http.MasterAccess;
 import io.slipway.master.tasks.Task;
 import io.slipway.master.view.MasterView;
 import io.slipway.mesosapi.ExecutorInfo;
+import io.slipway.mesosapi.TaskOwner;
 import io.slipway.mesoswire.Refusal;
 import io.slipway.runtime.loop.Blocking;
 import io.slipway.runtime.time.Clock;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -42,14 +45,17 @@ public record LogsApi(
     /** What it serves. */
     public static final Component COMPONENT = Component.of(
                     "logs", "/system/v1/logs", "/system/v1/leader", "/system/v1/agent")
-            .serves("GET", "/system/v1/logs/v2/task/**", Need.FILES, "files of tasks, by lines")
-            .serves("GET", "/system/v1/logs/v2/component/**", Need.OPERATE, "the log of the leading master")
-            .serves(
+            .passes(Route.passed("GET", "/system/v1/logs/v2/task/{task}/**", Need.FILES, "files of tasks, by lines")
+                    .about((request, path) -> List.of(TaskOwner.pathOf(path.get("task")))))
+            .passes(Route.passed(
+                    "GET", "/system/v1/logs/v2/component/**", Need.OPERATE, "the log of the leading master"))
+            .passes(Route.passed(
                     "GET",
                     "/system/v1/leader/mesos/logs/v2/component/**",
                     Need.OPERATE,
-                    "the log of the leading master")
-            .serves("GET", "/system/v1/agent/*/logs/v2/component/**", Need.OPERATE, "the log of an agent");
+                    "the log of the leading master"))
+            .passes(Route.passed(
+                    "GET", "/system/v1/agent/{agent}/logs/v2/component/**", Need.OPERATE, "the log of an agent"));
 
     private static final Pattern TASK = Pattern.compile("/system/v1/logs/v2/task/([^/]+)(?:/file/(.+))?/?");
     private static final Pattern NODE =

@@ -9,13 +9,14 @@ import io.slipway.http.ResponseReader;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Parameter;
+import io.slipway.http.paths.Route;
+import io.slipway.http.paths.Routes;
 import io.slipway.runtime.loop.Failures;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * The log of any master, through any master, also without a leader. Thread-safe.
@@ -27,26 +28,36 @@ public record MasterLogsApi(String self, HttpHandler ownFiles, Function<String, 
         implements HttpHandler {
     private static final String PREFIX = "/system/v1/master-logs";
     private static final String READ = "/files/read";
-    private static final Pattern OF_MASTER = Pattern.compile(PREFIX + "/([^/]+)" + READ);
+
+    private static final Routes<MasterLogsApi> ROUTES = Routes.of(
+            Route.of("readMasterLog", "GET", PREFIX + "/{id}/files/read", Need.OPERATE, "Reads the log of any master.")
+                    .follower(Follower.HERE)
+                    .query(
+                            Parameter.text("path", "Always /master/log."),
+                            Parameter.whole("offset", "The first byte; -1 returns the size."),
+                            Parameter.whole("length", "At most so many bytes."))
+                    .returns(200, "data:text offset:whole")
+                    .by((api, request, path) -> api.read(request, path.get("id"))),
+            Route.of("readOwnLog", "GET", PREFIX, Need.NODE, "Reads the log of this master, for the other masters.")
+                    .follower(Follower.HERE)
+                    .by((api, request, path) -> api.readOwn(request)));
 
     /** What it serves. */
-    public static final Component COMPONENT = Component.of("master logs", PREFIX)
-            .serves("GET", PREFIX + "/*" + READ, Need.OPERATE, "the log of any master")
-            .serves("GET", PREFIX, Need.NODE, "the log of this master, for the other masters")
-            .followers("", PREFIX + "(/.*)?", Follower.HERE);
+    public static final Component COMPONENT =
+            Component.of("master logs", PREFIX).serves(ROUTES);
 
     @Override
     public CompletionStage<? extends HttpResponse> handle(HttpRequest request) {
-        Matcher named = OF_MASTER.matcher(request.path());
-        if (request.path().equals(PREFIX)) {
-            return request.peer().filter(peer -> peer.role() == Peer.Role.AGENT).isPresent()
-                    ? refuse(403, "agents may not read the log of a master")
-                    : ownFiles.handle(request.withPath(READ));
-        }
-        if (!named.matches() || !request.method().equals("GET")) {
-            return refuse(404, "expected GET " + PREFIX + "/ID" + READ + "?path=" + MasterLog.PATH);
-        }
-        String id = named.group(1);
+        return ROUTES.router(this).handle(request);
+    }
+
+    private CompletionStage<? extends HttpResponse> readOwn(HttpRequest request) {
+        return request.peer().filter(peer -> peer.role() == Peer.Role.AGENT).isPresent()
+                ? refuse(403, "agents may not read the log of a master")
+                : ownFiles.handle(request.withPath(READ));
+    }
+
+    private CompletionStage<? extends HttpResponse> read(HttpRequest request, String id) {
         if (id.equals(self)) {
             return ownFiles.handle(request.withPath(READ));
         }

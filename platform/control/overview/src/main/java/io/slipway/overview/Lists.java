@@ -1,10 +1,18 @@
 package io.slipway.overview;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.events.EventsApi;
+import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.Query;
+import io.slipway.http.paths.Follower;
+import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Parameter;
+import io.slipway.http.paths.Route;
+import io.slipway.http.paths.Routes;
+import io.slipway.http.paths.Shows;
 import io.slipway.http.paths.Sight;
 import io.slipway.json.Json;
 import io.slipway.marathonapi.ApiError;
@@ -24,9 +32,9 @@ import io.slipway.scheduler.snapshot.SchedulerSnapshot;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
@@ -37,11 +45,83 @@ final class Lists {
     /** That many events are in memory. */
     private static final int EVENTS = 999;
 
-    private final Sources sources;
-    private final Map<String, Kind> kinds = new TreeMap<>();
+    private static final List<String> RESOURCES = List.of("cpus", "mem", "disk", "gpus");
 
-    /** @param order the default of {@code sort} */
-    private record Kind(String order, Function<HttpRequest, CompletionStage<List<Row>>> rows) {}
+    static final Parameter WORDS = Parameter.text("q", "Words that a row must all contain.");
+    static final Parameter SERVICE = Parameter.text("service", "The id of an app or pod.");
+
+    static final Routes<Lists> ROUTES = Routes.of(
+            list("services", Shows.OWN)
+                    .follower(Follower.READ)
+                    .query(
+                            Parameter.text("group", "The group whose content is listed."),
+                            Parameter.text("label", "A selector of labels, such as team==shop."),
+                            Parameter.flag("flat", "List all services below the group."))
+                    .by(page("id", (lists, request) -> done(services(lists.services(request), request.query())))),
+            list("instances", Shows.OWN)
+                    .follower(Follower.READ)
+                    .query(SERVICE)
+                    .by(page("index", (lists, request) -> done(lists.instances(request)))),
+            list("releases", Shows.OWN)
+                    .follower(Follower.READ)
+                    .query(SERVICE)
+                    .by(page(
+                            "-started",
+                            (lists, request) ->
+                                    done(ReleaseRows.of(lists.snapshot(request), path(request.query(), "service"))))),
+            list("nodes", Shows.NO_DEFINITIONS)
+                    .query(Parameter.flag("placed", "Add the largest tasks of each."))
+                    .query(RESOURCES.stream()
+                            .map(name -> new Parameter(name, "number", "Only agents that have so much free."))
+                            .toArray(Parameter[]::new))
+                    .by(page(
+                            "host",
+                            (lists, request) -> lists.nodes().thenApply(nodes -> nodes(nodes, request.query())))),
+            list("tasks", Shows.NO_DEFINITIONS)
+                    .query(Parameter.text("node", "The id of an agent."))
+                    .by(page(
+                            "name",
+                            (lists, request) -> lists.nodes()
+                                    .thenApply(nodes -> nodes.tasks(
+                                            request.query().first("node").orElse(""))))),
+            list("jobs", Shows.OWN)
+                    .by(page(
+                            "id",
+                            (lists, request) -> lists.sources
+                                    .jobs()
+                                    .get()
+                                    .thenApplyAsync(jobs -> JobRows.of(jobs, Sight.of(request))))),
+            list("events", Shows.OWN)
+                    .query(
+                            Parameter.text("about", "The id of a service, job or agent."),
+                            Parameter.flag("older", "Also read the files of the event log."))
+                    .by(page("-number", (lists, request) -> lists.events(request.query(), Sight.of(request)))),
+            list("health", Shows.NO_DEFINITIONS).by(from("-severity", "/system/health/v1/report", JsonRows::health)),
+            list("vips", Shows.NO_DEFINITIONS)
+                    .by(from("id", "/net/v1/vips/table", json -> JsonRows.of(json.path("vips"), "vip", "protocol"))),
+            list("routes", Shows.OWN).by(from("id", "/net/v1/endpoints", json -> JsonRows.of(json.path("apps"), "id"))),
+            list("roles", Shows.NO_DEFINITIONS)
+                    .by(from("id", "/mesos/roles", json -> JsonRows.of(json.path("roles"), "name"))),
+            list("users", Shows.NO_DEFINITIONS)
+                    .by(from("id", "/acs/api/v1/users", json -> JsonRows.of(json.path("array"), "uid"))),
+            list("audit", Shows.NO_DEFINITIONS)
+                    .by(from("-time", "/system/v1/audit?last=1000", json -> JsonRows.of(json.path("audit")))),
+            list("secrets", Shows.OWN)
+                    .by(from(
+                            "id",
+                            "/secrets/v1/secret/default?list=true&details=true",
+                            json -> JsonRows.secrets(json.path("secrets")))),
+            list("tokens", Shows.NO_DEFINITIONS)
+                    .query(Parameter.flag("all", "Those of all users."))
+                    .by(page(
+                            "-created",
+                            (lists, request) -> lists.get(
+                                            request,
+                                            "/acs/api/v1/tokens?all="
+                                                    + request.query().flag("all", false))
+                                    .thenApply(json -> JsonRows.of(json.path("array"), "id")))));
+
+    private final Sources sources;
 
     /** Another API has refused the request; its response is passed on. */
     static final class Refused extends RuntimeException {
@@ -61,59 +141,48 @@ final class Lists {
 
     Lists(Sources sources) {
         this.sources = sources;
-        add("services", "id", request -> done(services(services(request), request.query())));
-        add(
-                "instances",
-                "index",
-                request -> done(InstanceRows.of(snapshot(request), path(request.query(), "service"))));
-        add(
-                "releases",
-                "-started",
-                request -> done(ReleaseRows.of(snapshot(request), path(request.query(), "service"))));
-        add("nodes", "host", request -> nodes().thenApply(nodes -> nodes(nodes, request.query())));
-        add(
-                "tasks",
-                "name",
-                request -> nodes().thenApply(nodes ->
-                        nodes.tasks(request.query().first("node").orElse(""))));
-        add("jobs", "id", request -> sources.jobs().get().thenApplyAsync(jobs -> JobRows.of(jobs, Sight.of(request))));
-        add("events", "-number", request -> events(request.query(), Sight.of(request)));
-        from("health", "-severity", "/system/health/v1/report", JsonRows::health);
-        from("vips", "id", "/net/v1/vips/table", json -> JsonRows.of(json.path("vips"), "vip", "protocol"));
-        from("routes", "id", "/net/v1/endpoints", json -> JsonRows.of(json.path("apps"), "id"));
-        from("roles", "id", "/mesos/roles", json -> JsonRows.of(json.path("roles"), "name"));
-        from("users", "id", "/acs/api/v1/users", json -> JsonRows.of(json.path("array"), "uid"));
-        from("audit", "-time", "/system/v1/audit?last=1000", json -> JsonRows.of(json.path("audit")));
-        add(
-                "secrets",
-                "id",
-                request -> get(request, "/secrets/v1/secret/default?list=true&details=true")
-                        .thenApply(json -> JsonRows.secrets(json.path("secrets"))));
-        add(
-                "tokens",
-                "-created",
-                request -> get(
-                                request,
-                                "/acs/api/v1/tokens?all=" + request.query().flag("all", false))
-                        .thenApply(json -> JsonRows.of(json.path("array"), "id")));
     }
 
-    private void add(String name, String order, Function<HttpRequest, CompletionStage<List<Row>>> rows) {
-        kinds.put(name, new Kind(order, rows));
+    private static Route.Builder list(String name, Shows shows) {
+        return Route.of(
+                        name + "Page",
+                        "GET",
+                        OverviewApi.PATH + "/" + name,
+                        Need.VIEW,
+                        "Returns a page of " + name + ", if the caller may read their own API.")
+                .shows(shows)
+                .query(
+                        WORDS,
+                        Parameter.text("status", "Only rows with these statuses, separated by commas."),
+                        Parameter.text("sort", "A column; with a minus before it, the largest first."),
+                        Parameter.text("after", "The field next or previous of the last answer."),
+                        Parameter.whole("limit", "At most so many rows: 100, up to 200."))
+                .returns(200, "Page");
     }
 
-    private void from(String name, String order, String path, Function<JsonNode, List<Row>> rows) {
-        add(name, order, request -> get(request, path).thenApply(rows));
+    /** @param order the default of {@code sort} */
+    private static Routes.Action<Lists> page(
+            String order, BiFunction<Lists, HttpRequest, CompletionStage<List<Row>>> rows) {
+        return (lists, request, path) -> {
+            ListQuery query = ListQuery.of(request.query(), order);
+            return rows.apply(lists, request)
+                    .thenApply(all -> lists.answer(Page.of(all, query).json()));
+        };
     }
 
-    /** @throws ApiError 404 for an unknown name, 400 for invalid parameters */
-    CompletionStage<Page> page(String name, HttpRequest request) {
-        Kind kind = kinds.get(name);
-        if (kind == null) {
-            throw new ApiError(404, "There is no list '" + name + "'; there are " + String.join(", ", kinds.keySet()));
-        }
-        ListQuery query = ListQuery.of(request.query(), kind.order());
-        return kind.rows().apply(request).thenApply(rows -> Page.of(rows, query));
+    private static Routes.Action<Lists> from(String order, String path, Function<JsonNode, List<Row>> rows) {
+        return page(order, (lists, request) -> lists.get(request, path).thenApply(rows));
+    }
+
+    /** Adds the time of the server, because that of a browser can be wrong. */
+    HttpResponse answer(ObjectNode json) {
+        json.put("now", sources.scheduler().get().clock().now().toString());
+        return new HttpResponse.Full(
+                200, Headers.of("Content-Type", "application/json", "Cache-Control", "no-store"), Json.bytes(json));
+    }
+
+    List<Row> instances(HttpRequest request) {
+        return InstanceRows.of(snapshot(request), path(request.query(), "service"));
     }
 
     private SchedulerSnapshot snapshot(HttpRequest caller) {
@@ -155,7 +224,7 @@ final class Lists {
 
     private static List<Row> nodes(NodeRows nodes, Query query) {
         Map<String, Double> free = new HashMap<>();
-        for (String name : List.of("cpus", "mem", "disk", "gpus")) {
+        for (String name : RESOURCES) {
             query.first(name).ifPresent(text -> free.put(name, amount(name, text)));
         }
         List<Row> rows = free.isEmpty() ? nodes.all() : nodes.withFree(free);

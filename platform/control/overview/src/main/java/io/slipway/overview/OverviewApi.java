@@ -2,16 +2,17 @@ package io.slipway.overview;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.slipway.http.Headers;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.HttpTransport;
-import io.slipway.http.PathParameters;
 import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Parameter;
+import io.slipway.http.paths.Route;
+import io.slipway.http.paths.Routes;
 import io.slipway.http.paths.Shows;
 import io.slipway.http.paths.Sight;
 import io.slipway.json.Json;
@@ -39,21 +40,61 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiFunction;
 
 /** {@code /slipway/v1/overview}: what the web UI reads. See {@code docs/reference/overview.md}. Thread-safe. */
 public final class OverviewApi implements HttpHandler {
-    private static final String PATH = "/slipway/v1/overview";
+    static final String PATH = "/slipway/v1/overview";
+
+    private static final Routes<OverviewApi> ROUTES = Routes.of(
+            Route.of("getOverview", "GET", PATH, Need.VIEW, "Returns the worst services and nodes, and the capacity.")
+                    .shows(Shows.OWN)
+                    .returns(200, "services:Page nodes:Page deployments:[object] capacity:object now:text")
+                    .by((api, request, path) -> api.summary(request).thenApply(api.lists::answer)),
+            Route.of("streamChanges", "GET", PATH + "/stream", Need.VIEW, "Sends the ids of what changes.")
+                    .follower(Follower.HERE)
+                    .shows(Shows.NO_DEFINITIONS)
+                    .returns(200, "text/event-stream")
+                    .by((api, request, path) -> CompletableFuture.completedStage(api.stream.open())),
+            Route.of("awaitChanges", "GET", PATH + "/changes", Need.VIEW, "Waits for the ids of what changes.")
+                    .shows(Shows.NO_DEFINITIONS)
+                    .query(Parameter.text("since", "The field next of the last answer."))
+                    .returns(200, "changed:{[text]} next:text now:text")
+                    .by((api, request, path) -> api.log
+                            .after(request.query().first("since").orElse(""))
+                            .thenApply(api.lists::answer)),
+            Route.of("getCounts", "GET", PATH + "/counts", Need.VIEW, "Counts all apps and their running tasks.")
+                    .shows(Shows.NO_DEFINITIONS)
+                    .returns(200, "apps:whole tasksRunning:whole now:text")
+                    .by((api, request, path) -> CompletableFuture.completedStage(api.lists.answer(
+                            new ServiceRows(api.sources.scheduler().get()).counts()))),
+            Route.of("search", "GET", PATH + "/search", Need.VIEW, "Finds services, nodes and jobs.")
+                    .shows(Shows.OWN)
+                    .query(Lists.WORDS)
+                    .returns(200, "services:Page nodes:Page jobs:Page now:text")
+                    .by((api, request, path) -> api.search(request).thenApply(api.lists::answer)),
+            Route.of("getUsage", "GET", PATH + "/usage", Need.VIEW, "Returns what a page of instances uses.")
+                    .shows(Shows.OWN)
+                    .query(Lists.SERVICE)
+                    .returns(200, "tasks:{object} now:text")
+                    .by((api, request, path) -> api.usage(
+                                    request,
+                                    Page.of(api.lists.instances(request), ListQuery.of(request.query(), "index")))
+                            .thenApply(api.lists::answer)),
+            Route.of("getServiceRow", "GET", PATH + "/services/{id...}", Need.VIEW, "Returns the row of an app or pod.")
+                    .follower(Follower.READ)
+                    .shows(Shows.OWN)
+                    .returns(200, "object")
+                    .by((api, request, path) -> CompletableFuture.completedStage(
+                            api.lists.answer(api.lists.services(request).details(Lists.path(path.get("id")))))),
+            Route.of("getNodeRow", "GET", PATH + "/nodes/{id}", Need.VIEW, "Returns the row of an agent.")
+                    .shows(Shows.NO_DEFINITIONS)
+                    .returns(200, "object")
+                    .by((api, request, path) ->
+                            api.lists.nodes().thenApply(nodes -> api.lists.answer(node(nodes, path.get("id"))))));
 
     /** What it serves. */
-    public static final Component COMPONENT = Component.of("overview", PATH)
-            .serves("GET", PATH + "/**", Need.VIEW, "lists and changes; lists of other APIs need their permissions too")
-            .followers("", PATH + "/stream", Follower.HERE)
-            .followers("GET HEAD", PATH + "/(services(/.*)?|instances|releases)", Follower.READ)
-            .shows(PATH + "(/(services(/.*)?|instances|releases|jobs|events|routes|secrets|search|usage))?", Shows.OWN)
-            .shows(
-                    PATH + "/(nodes(/.*)?|tasks|health|vips|roles|users|audit|tokens|counts|changes|stream)",
-                    Shows.NO_DEFINITIONS);
+    public static final Component COMPONENT =
+            Component.of("overview", PATH).serves(ROUTES).serves(Lists.ROUTES);
 
     private static final int PROBLEMS_MAX = 10;
     private static final int HITS_MAX = 20;
@@ -62,60 +103,32 @@ public final class OverviewApi implements HttpHandler {
 
     private final Lists lists;
     private final Sources sources;
-    private final Router router = new Router();
+    private final Router router = ROUTES.router(this);
+    private final ChangeLog log;
+    private final ChangeStream stream;
 
     /** @param leader reaches this API at the leader, as a node of the cluster */
     public OverviewApi(ComponentContext context, Sources sources, HttpTransport leader) {
         this.sources = sources;
         this.lists = new Lists(sources);
-        ChangeLog log = new ChangeLog(
+        this.log = new ChangeLog(
                 context.loop(),
                 context.ids().hex(4),
                 new ClusterChanges(sources.scheduler(), sources.events(), sources.writes()));
         sources.onSnapshot().accept(log::wake);
         sources.events().onEvent(log::wake);
         sources.writes().onWrite(log::wake);
-        ChangeStream stream = new ChangeStream(
+        this.stream = new ChangeStream(
                 context.loop(), since -> leader.send(HttpRequest.get(PATH + "/changes?since=" + since)));
-        router.on("GET", PATH + "/stream", (request, path) -> CompletableFuture.completedStage(stream.open()));
-        on("", (request, path) -> summary(request));
-        on(
-                "/changes",
-                (request, path) -> log.after(request.query().first("since").orElse("")));
-        on(
-                "/counts",
-                (request, path) -> CompletableFuture.completedStage(
-                        new ServiceRows(sources.scheduler().get()).counts()));
-        on("/search", (request, path) -> search(request));
-        on("/usage", (request, path) -> lists.page("instances", request).thenCompose(page -> usage(request, page)));
-        on("/{list}", (request, path) -> lists.page(path.get("list"), request).thenApply(Page::json));
-        on(
-                "/services/{id...}",
-                (request, path) ->
-                        CompletableFuture.completedStage(lists.services(request).details(Lists.path(path.get("id")))));
-        on("/nodes/{id}", (request, path) -> lists.nodes().thenApply(nodes -> node(nodes, path.get("id"))));
-    }
-
-    private void on(String template, BiFunction<HttpRequest, PathParameters, CompletionStage<ObjectNode>> reader) {
-        router.on(
-                "GET",
-                PATH + template,
-                (request, path) -> CompletableFuture.completedStage(request)
-                        .thenCompose(same -> reader.apply(same, path))
-                        .thenApply(this::answer)
-                        .exceptionally(OverviewApi::failed));
+        Lists.ROUTES.addTo(router, lists);
     }
 
     @Override
     public CompletionStage<? extends HttpResponse> handle(HttpRequest request) {
-        return router.handle(request);
-    }
-
-    /** With the time of the server, because that of a browser can be wrong. */
-    private HttpResponse answer(ObjectNode json) {
-        json.put("now", sources.scheduler().get().clock().now().toString());
-        return new HttpResponse.Full(
-                200, Headers.of("Content-Type", "application/json", "Cache-Control", "no-store"), Json.bytes(json));
+        return CompletableFuture.completedStage(request)
+                .thenCompose(router::handle)
+                .<HttpResponse>thenApply(response -> response)
+                .exceptionally(OverviewApi::failed);
     }
 
     /** The response to a refusal, or to a master that cannot answer. Other failures are thrown again. */

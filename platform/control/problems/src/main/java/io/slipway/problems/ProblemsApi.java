@@ -7,6 +7,9 @@ import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Parameter;
+import io.slipway.http.paths.Route;
+import io.slipway.http.paths.Routes;
 import io.slipway.http.paths.Shows;
 import io.slipway.http.paths.Sight;
 import io.slipway.json.JsonCodec;
@@ -24,13 +27,20 @@ import java.util.function.Supplier;
 public final class ProblemsApi implements HttpHandler {
     private static final String PATH = "/slipway/v1/problems";
 
-    /** What it serves. */
-    public static final Component COMPONENT = Component.of("problems", PATH)
-            .serves("GET", PATH, Need.VIEW, "what needs a person")
-            .followers("GET HEAD", PATH, Follower.READ)
-            .shows(PATH, Shows.OWN);
+    private static final Routes<Supplier<CompletableFuture<ProblemList>>> ROUTES =
+            Routes.of(Route.of("listProblems", "GET", PATH, Need.VIEW, "Lists what needs a person.")
+                    .follower(Follower.READ)
+                    .shows(Shows.OWN)
+                    .query(
+                            Parameter.whole("limit", "At most so many."),
+                            Parameter.text("subject", "Only those of this app, job or node."))
+                    .returns(200, Page.class)
+                    .by((list, request, path) -> list.get().thenApply(all -> answer(request, all))));
 
-    private final Router router = new Router();
+    /** What it serves. */
+    public static final Component COMPONENT = Component.of("problems", PATH).serves(ROUTES);
+
+    private final Router router;
 
     /** @param total how many problems match, whatever the limit */
     private record Page(List<Problem> problems, int total, List<String> unchecked, Instant at) {
@@ -39,7 +49,7 @@ public final class ProblemsApi implements HttpHandler {
     }
 
     ProblemsApi(Supplier<CompletableFuture<ProblemList>> list) {
-        router.on("GET", PATH, (request, path) -> list.get().thenApply(all -> answer(request, all)));
+        router = ROUTES.router(list);
     }
 
     @Override

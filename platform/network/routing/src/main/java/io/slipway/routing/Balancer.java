@@ -4,7 +4,7 @@ import io.slipway.endpoints.Counts;
 import io.slipway.endpoints.Endpoint;
 import io.slipway.endpoints.TaskTraffic;
 import io.slipway.http.Servers;
-import io.slipway.routing.Route.Backend;
+import io.slipway.routing.ServiceRoute.Backend;
 import io.slipway.runtime.time.Clock;
 import java.net.URI;
 import java.time.Duration;
@@ -95,8 +95,8 @@ final class Balancer {
     }
 
     /** Of routes to versions with different options, the one with the backend whose turn it is. */
-    synchronized Route route(List<Route> routes, String client) {
-        List<Backend> all = Route.backendsOf(routes);
+    synchronized ServiceRoute route(List<ServiceRoute> routes, String client) {
+        List<Backend> all = ServiceRoute.backendsOf(routes);
         boolean sticky = routes.stream().anyMatch(route -> route.labels().sticky());
         return all.stream()
                 .min(order(all, sticky ? client : null))

@@ -8,9 +8,13 @@ import io.slipway.endpoints.EndpointFeed;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
+import io.slipway.http.Router;
 import io.slipway.http.VersionedFeed;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Parameter;
+import io.slipway.http.paths.Route;
+import io.slipway.http.paths.Routes;
 import io.slipway.http.paths.Shows;
 import io.slipway.http.paths.Sight;
 import io.slipway.json.Json;
@@ -22,7 +26,6 @@ import io.slipway.marathonapi.Timestamps;
 import io.slipway.runtime.collections.PersistentMap;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -30,13 +33,19 @@ import org.jspecify.annotations.Nullable;
 public final class EndpointsApi implements HttpHandler, AutoCloseable {
     private static final String PATH = "/net/v1/endpoints";
 
+    private static final Routes<EndpointsApi> ROUTES = Routes.of(
+            Route.of("listEndpoints", "GET", PATH, Need.VIEW, "Lists the apps for load balancers, with their tasks.")
+                    .shows(Shows.ROUTES)
+                    .query(Parameter.text("since", "Wait until the version is another than this."))
+                    .returns(200, "version:text apps:[BalancedApp]")
+                    .by((api, request, path) -> api.list(request)));
+
     /** What it serves. */
-    public static final Component COMPONENT = Component.of("endpoints", PATH)
-            .serves("GET", PATH, Need.VIEW, "apps for load balancers, with their tasks")
-            .shows(PATH, Shows.ROUTES);
+    public static final Component COMPONENT = Component.of("endpoints", PATH).serves(ROUTES);
 
     private static final Duration WAIT = Duration.ofSeconds(10);
 
+    private final Router router = ROUTES.router(this);
     private final VersionedFeed<PersistentMap<PathId, AppEndpoints>> versions;
 
     /** @param process tells its versions from those of other masters and earlier processes */
@@ -60,9 +69,10 @@ public final class EndpointsApi implements HttpHandler, AutoCloseable {
 
     @Override
     public CompletionStage<HttpResponse> handle(HttpRequest request) {
-        if (!request.path().equals(PATH)) {
-            return CompletableFuture.completedStage(HttpResponse.message(404, "expected " + PATH));
-        }
+        return router.handle(request).thenApply(response -> response);
+    }
+
+    private CompletionStage<HttpResponse> list(HttpRequest request) {
         String known = request.query().first("since").orElse("");
         // Not on the feed's thread.
         return versions.awaitChange(known, WAIT)

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * @param route the route of the request
  * @param host the host name and port of the front door in the request
  */
-record ProxyHeaders(Route route, String host) {
+record ProxyHeaders(ServiceRoute route, String host) {
     private static final String FOR = "X-Forwarded-For";
     private static final Set<String> REPLACED = Set.of(
             "x-forwarded-for",

@@ -68,27 +68,27 @@ final class RouteTable implements EndpointFeed.Listener {
         }
 
         /** Where the next request of a client goes. */
-        Route route(String client) {
-            List<Route> all = routes();
+        ServiceRoute route(String client) {
+            List<ServiceRoute> all = routes();
             return all.size() == 1 ? all.get(0) : balancer.route(all, client);
         }
 
-        private List<Route> routes() {
+        private List<ServiceRoute> routes() {
             AppEndpoints present = app;
             Computed known = computed;
             if (known != null && (known.from == present || clock.nanoTime() - known.keepUntilNanos < 0)) {
                 return known.routes;
             }
             long begin = clock.nanoTime();
-            List<Route> routes = Route.all(name, present);
-            balancer.keep(Route.backendsOf(routes));
+            List<ServiceRoute> routes = ServiceRoute.all(name, present);
+            balancer.keep(ServiceRoute.backendsOf(routes));
             long end = clock.nanoTime();
             computed = new Computed(present, end + REST_FACTOR * (end - begin), routes);
             return routes;
         }
     }
 
-    private record Computed(AppEndpoints from, long keepUntilNanos, List<Route> routes) {}
+    private record Computed(AppEndpoints from, long keepUntilNanos, List<ServiceRoute> routes) {}
 
     /** @param by the version of the app that has the name */
     private record Claim(RunSpec by, AppEndpoints app) {}
@@ -161,7 +161,7 @@ final class RouteTable implements EndpointFeed.Listener {
         ended.removeIf(Balancer::isIdle);
         ended.forEach(balancer -> known.putAll(balancer.traffic(List.of(), tasks)));
         for (Service service : services.values()) {
-            known.putAll(service.balancer().traffic(Route.backendsOf(service.routes()), tasks));
+            known.putAll(service.balancer().traffic(ServiceRoute.backendsOf(service.routes()), tasks));
             String app = service.app.app().id().toString();
             if (tasks.contains(app)) {
                 long unserved = service.unserved.get();

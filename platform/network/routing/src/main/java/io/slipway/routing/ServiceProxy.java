@@ -10,6 +10,7 @@ import io.slipway.http.HttpResponse;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Route;
 import io.slipway.marathonapi.PathId;
 import io.slipway.runtime.time.Clock;
 import java.util.Arrays;
@@ -28,8 +29,8 @@ public final class ServiceProxy implements HttpHandler {
 
     /** All paths that {@link #serves} accepts. Each master knows the endpoints, so followers respond themselves. */
     public static final Component COMPONENT = Component.of("services", PREFIX)
-            .serves("", PREFIX + "/**", Need.SERVICE, "services of apps, by their names")
-            .followers("", "(?s)" + PREFIX + "/(?!(marathon|metronome)(/|\\z)).*", Follower.HERE);
+            .passes(Route.passed("", PREFIX + "/**", Need.SERVICE, "services of apps, by their names")
+                    .follower(Follower.HERE));
 
     /** Services that are part of the master, not apps. */
     private static final List<String> OWN = List.of(PREFIX + "/marathon", PREFIX + "/metronome");
@@ -77,7 +78,7 @@ public final class ServiceProxy implements HttpHandler {
                 .skip(1)
                 .toList();
         RouteTable.Service service = routes.find(segments).orElse(null);
-        Route route = service == null ? null : service.route(client(request));
+        ServiceRoute route = service == null ? null : service.route(client(request));
         ServiceAccess.Decision decision = route == null
                 ? access.check(request, PathId.ROOT, false)
                 : access.check(request, route.app(), route.labels().ownLogin());
@@ -118,7 +119,10 @@ public final class ServiceProxy implements HttpHandler {
     }
 
     private HttpResponse relay(
-            HttpRequest request, RouteTable.Service service, Route route, ServiceAccess.Decision.Allowed allowed) {
+            HttpRequest request,
+            RouteTable.Service service,
+            ServiceRoute route,
+            ServiceAccess.Decision.Allowed allowed) {
         ProxyHeaders headers =
                 new ProxyHeaders(route, request.headers().first("Host").orElse(""));
         return new HttpResponse.Relay(
@@ -130,7 +134,7 @@ public final class ServiceProxy implements HttpHandler {
                         access.setsSessionCookie(name, value) ? Optional.empty() : headers.toClient(name, value));
     }
 
-    private Headers vouched(Route route, Headers fields) {
+    private Headers vouched(ServiceRoute route, Headers fields) {
         return route.proof().isEmpty()
                 ? fields
                 : access.secret(route.proof())

@@ -1,20 +1,22 @@
 package io.slipway.routing;
 
-import io.slipway.endpoints.Counts;
-import io.slipway.endpoints.Endpoint;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.endpoints.Proxies;
 import io.slipway.endpoints.ProxyKind;
-import io.slipway.endpoints.Refusal;
 import io.slipway.endpoints.TaskTraffic;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.LongPolls;
+import io.slipway.http.ParsedBody;
+import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Route;
+import io.slipway.http.paths.Routes;
 import io.slipway.json.Json;
+import io.slipway.json.JsonCodec;
 import io.slipway.json.JsonException;
-import io.slipway.json.JsonPart;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -27,6 +29,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -38,10 +41,23 @@ public final class TrafficApi implements HttpHandler, AutoCloseable {
     static final String NODE = PREFIX + "/node";
     private static final String BALANCER = PREFIX + "/balancer";
 
+    private static final Routes<TrafficApi> ROUTES = Routes.of(
+            Route.of(
+                            "reportNodeTraffic",
+                            "POST",
+                            NODE,
+                            Need.NODE,
+                            "Takes the report of a front door or of virtual IPs.")
+                    .by((api, request, path) -> api.receive(
+                            request,
+                            report -> report.kind().orElseThrow(() -> new JsonException("kind", "it is missing")))),
+            Route.of("reportTraffic", "POST", BALANCER, Need.BALANCER, "Takes the report of a load balancer.")
+                    .reads(TrafficReport.class)
+                    .returns(200, Wanted.class)
+                    .by((api, request, path) -> api.receive(request, report -> ProxyKind.EDGE)));
+
     /** What it serves. */
-    public static final Component COMPONENT = Component.of("traffic", PREFIX)
-            .serves("POST", NODE, Need.NODE, "reports of front doors and virtual IPs")
-            .serves("POST", BALANCER, Need.BALANCER, "reports of load balancers");
+    public static final Component COMPONENT = Component.of("traffic", PREFIX).serves(ROUTES);
 
     private static final Duration AWAITED = Duration.ofMillis(200);
     private static final Duration COUNTING = Duration.ofSeconds(1);
@@ -50,8 +66,9 @@ public final class TrafficApi implements HttpHandler, AutoCloseable {
     /** In a large cluster each proxy reports less often, so that the leader gets about 500 reports per second. */
     private static final Duration PER_PROXY = Duration.ofMillis(2);
 
-    private static final int NAME_MAX = 255;
+    private record Wanted(Set<String> tasks) {}
 
+    private final Router router = ROUTES.router(this);
     private final Proxies proxies;
     private final Map<ProxyKind, LongPolls> waiting = new EnumMap<>(ProxyKind.class);
     private volatile boolean closed;
@@ -69,26 +86,28 @@ public final class TrafficApi implements HttpHandler, AutoCloseable {
 
     @Override
     public CompletionStage<HttpResponse> handle(HttpRequest request) {
-        if (!request.method().equals("POST") || !List.of(NODE, BALANCER).contains(request.path())) {
-            return CompletableFuture.completedStage(HttpResponse.message(404, "expected POST " + BALANCER));
-        } else if (closed) {
+        return router.handle(request).thenApply(response -> response);
+    }
+
+    private CompletionStage<HttpResponse> receive(HttpRequest request, Function<TrafficReport, ProxyKind> kind) {
+        if (closed) {
             return CompletableFuture.completedStage(HttpResponse.message(503, "this master is stopping"));
         }
         try {
-            JsonPart report = JsonPart.root(Json.parse(request.body()));
-            return take(
-                    report, request.path().equals(NODE) ? report.get("kind").choice(ProxyKind.class) : ProxyKind.EDGE);
+            TrafficReport report =
+                    TrafficReport.JSON.read(ParsedBody.take(request, JsonNode.class, Json::parse), TrafficReport.class);
+            return take(report, kind.apply(report));
         } catch (JsonException e) {
             return CompletableFuture.completedStage(HttpResponse.message(400, "not a report: " + e.getMessage()));
         }
     }
 
-    private CompletionStage<HttpResponse> take(JsonPart report, ProxyKind kind) {
-        String id = kind + " " + name(report.get("id"));
+    private CompletionStage<HttpResponse> take(TrafficReport report, ProxyKind kind) {
+        String id = kind + " " + report.id();
         Map<String, TaskTraffic> all = new HashMap<>();
-        report.list("tasks", TrafficApi::task).forEach(task -> all.put(task.getKey(), task.getValue()));
+        report.tasks().forEach(task -> all.put(task.task(), task.traffic()));
         Map<String, TaskTraffic> tasks = proxies.ledger().report(id, kind, all, proxies.wanted(kind));
-        Duration pause = switch (proxies.report(id, name(report.get("host")), kind, tasks, about(report))) {
+        Duration pause = switch (proxies.report(id, report.host(), kind, tasks, report.about())) {
             case AWAITED -> AWAITED;
             case COUNTING -> COUNTING;
             case IDLE -> IDLE;
@@ -102,49 +121,8 @@ public final class TrafficApi implements HttpHandler, AutoCloseable {
             proxies.answers(id, Duration.ZERO);
             Set<String> next = new LinkedHashSet<>(proxies.wanted(kind));
             next.addAll(proxies.ledger().ask(id));
-            return HttpResponse.json(200, Json.bytes(Json.object().set("tasks", Json.texts(next))));
+            return HttpResponse.json(200, JsonCodec.PLAIN.bytes(new Wanted(next)));
         });
-    }
-
-    private static Proxies.About about(JsonPart report) {
-        return new Proxies.About(
-                report.get("task", JsonPart::text, ""),
-                report.list(
-                        "refused",
-                        one -> new Refusal(
-                                one.get("app").text(),
-                                one.get("configuredAt").text(),
-                                one.get("reason").text())),
-                report.list(
-                        "faults",
-                        one -> new Proxies.Fault(
-                                one.get("app").text(),
-                                one.get("reason").text(),
-                                one.get("critical", JsonPart::bool, false))));
-    }
-
-    private static String name(JsonPart json) {
-        if (json.text().isEmpty() || json.text().length() > NAME_MAX) {
-            throw json.wrong("expected 1 to " + NAME_MAX + " characters");
-        }
-        return json.text();
-    }
-
-    private static Map.Entry<String, TaskTraffic> task(JsonPart json) {
-        return Map.entry(
-                json.get("task").text(),
-                new TaskTraffic(
-                        (int) Math.min(Endpoint.WEIGHT_MAX, count(json, "weight")),
-                        count(json, "open"),
-                        new Counts(count(json, "requests"), count(json, "errors"), count(json, "millis"))));
-    }
-
-    private static long count(JsonPart task, String name) {
-        long count = task.get(name).whole();
-        if (count < 0) {
-            throw task.get(name).wrong("expected 0 or more");
-        }
-        return count;
     }
 
     /** Answers the reports that wait, which would delay the end of the server. */

@@ -6,7 +6,7 @@ import io.slipway.endpoints.Counts;
 import io.slipway.endpoints.Endpoint;
 import io.slipway.endpoints.TaskTraffic;
 import io.slipway.http.Servers;
-import io.slipway.routing.Route.Backend;
+import io.slipway.routing.ServiceRoute.Backend;
 import io.slipway.runtime.testing.SimulatedTime;
 import java.net.URI;
 import java.time.Duration;

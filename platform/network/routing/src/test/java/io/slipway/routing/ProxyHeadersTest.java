@@ -22,17 +22,18 @@ class ProxyHeadersTest {
 
     private static ProxyHeaders fields(boolean stripped) {
         return new ProxyHeaders(
-                new Route(
+                new ServiceRoute(
                         new ServiceLabels("x", "http", 0, stripped, false, false),
                         PathId.absolute("/x"),
                         List.of(
-                                new Route.Backend(
+                                new ServiceRoute.Backend(
                                         "t",
                                         URI.create("http://10.0.0.8:31006"),
                                         Endpoint.State.READY,
                                         100,
                                         Duration.ofSeconds(10)),
-                                new Route.Backend("t", SERVER, Endpoint.State.READY, 100, Duration.ofSeconds(10))),
+                                new ServiceRoute.Backend(
+                                        "t", SERVER, Endpoint.State.READY, 100, Duration.ofSeconds(10))),
                         ""),
                 "slipway:7070");
     }

@@ -12,7 +12,7 @@ import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.ServiceLabels;
 import io.slipway.marathonapi.VersionInfo;
-import io.slipway.routing.Route.Backend;
+import io.slipway.routing.ServiceRoute.Backend;
 import io.slipway.runtime.testing.SimulatedTime;
 import java.net.URI;
 import java.time.Duration;
@@ -36,7 +36,7 @@ class RouteTableTest {
         feed.publisher.subscribe(table);
     }
 
-    private Route route(String... segments) {
+    private ServiceRoute route(String... segments) {
         return table.find(List.of(segments)).orElseThrow().route("client");
     }
 
@@ -50,7 +50,7 @@ class RouteTableTest {
     void everyEndpointIsABackendAtTheHostPortOfTheIndex() {
         feed.put(app("/ci/jenkins", "jenkins"), ready("b"), endpoint("::1", Endpoint.State.STOPPING));
 
-        Route route = route("jenkins", "job", "x");
+        ServiceRoute route = route("jenkins", "job", "x");
         assertThat(route.backends())
                 .containsExactly(
                         new Backend(
@@ -216,7 +216,7 @@ class RouteTableTest {
         Balancer balancer = table.find(List.of("a")).orElseThrow().balancer();
         int fresh = 0;
         for (int i = 0; i < 100; i++) {
-            Route route = route("a");
+            ServiceRoute route = route("a");
             String host = balancer.choose(route.backends(), null)
                     .next()
                     .orElseThrow()

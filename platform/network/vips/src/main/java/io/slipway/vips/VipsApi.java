@@ -7,6 +7,8 @@ import io.slipway.http.HttpResponse;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Route;
+import io.slipway.http.paths.Routes;
 import io.slipway.http.paths.Shows;
 import io.slipway.json.Json;
 import io.slipway.vips.copy.VipChanges;
@@ -26,30 +28,34 @@ public record VipsApi(VipChanges changes, Supplier<Optional<NodeVips>> node) imp
     private static final String ALL = "/net/v1/vips";
     private static final String TABLE = "/net/v1/vips/table";
 
+    private static final Routes<VipsApi> ROUTES = Routes.of(
+            Route.of("awaitVips", "GET", VipChanges.PATH, Need.NODE, "Waits for changes of virtual IPs.")
+                    .by((api, request, path) -> api.changes
+                            .since(request.query().first("since").orElse(""))
+                            .thenApply(VipsApi::json)),
+            Route.of("listVips", "GET", ALL, Need.VIEW, "Lists the virtual IPs, as dcos-net does.")
+                    .shows(Shows.NO_DEFINITIONS)
+                    .returns(200, "[object]")
+                    .by((api, request, path) -> api.page(VipJson::asDcosNet)),
+            Route.of("getVipTable", "GET", TABLE, Need.VIEW, "Lists them with all backends, and labels without effect.")
+                    .shows(Shows.NO_DEFINITIONS)
+                    .returns(200, "vips:[Vip] problems:[VipProblem]")
+                    .by((api, request, path) -> api.page(table -> VipJson.changes(VipTable.EMPTY, table))),
+            Route.of("getVipConnections", "GET", NODE, Need.VIEW, "Lists this master's connections to virtual IPs.")
+                    .follower(Follower.HERE)
+                    .shows(Shows.NO_DEFINITIONS)
+                    .returns(200, "path:text problems:[text] connections:[VipConnections]")
+                    .by((api, request, path) -> api.node
+                            .get()
+                            .map(VipsApi::report)
+                            .orElseGet(() -> CompletableFuture.completedStage(json(Optional.empty())))));
+
     /** What it serves. */
-    public static final Component COMPONENT = Component.of("vips", ALL)
-            .serves("GET", VipChanges.PATH, Need.NODE, "virtual IPs for masters and agents")
-            .serves("GET", ALL, Need.VIEW, "virtual IPs, as dcos-net lists them")
-            .serves("GET", TABLE, Need.VIEW, "virtual IPs with all backends, and labels without effect")
-            .serves("GET", NODE, Need.VIEW, "this master's connections to virtual IPs")
-            .followers("", NODE, Follower.HERE)
-            .shows(String.join("|", ALL, TABLE, NODE), Shows.NO_DEFINITIONS);
+    public static final Component COMPONENT = Component.of("vips", ALL).serves(ROUTES);
 
     @Override
     public CompletionStage<? extends HttpResponse> handle(HttpRequest request) {
-        return switch (request.path()) {
-            case VipChanges.PATH ->
-                changes.since(request.query().first("since").orElse("")).thenApply(VipsApi::json);
-            case ALL -> page(VipJson::asDcosNet);
-            case TABLE -> page(table -> VipJson.changes(VipTable.EMPTY, table));
-            case NODE ->
-                node.get()
-                        .map(VipsApi::report)
-                        .orElseGet(() -> CompletableFuture.completedStage(json(Optional.empty())));
-            default ->
-                CompletableFuture.completedStage(
-                        HttpResponse.message(404, "expected " + ALL + ", " + TABLE + " or " + NODE));
-        };
+        return ROUTES.router(this).handle(request);
     }
 
     /** The page {@link #NODE}. */

@@ -104,7 +104,7 @@ public final class AgentNode implements Node {
     }
 
     private static HttpHandler withEvents(HttpHandler agent, HttpHandler events) {
-        return request -> request.path().equals(EVENTS) ? events.handle(request.withPath("/")) : agent.handle(request);
+        return request -> request.path().equals(EVENTS) ? events.handle(request) : agent.handle(request);
     }
 
     @Override

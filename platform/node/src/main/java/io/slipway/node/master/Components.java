@@ -32,6 +32,8 @@ import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.Need;
 import io.slipway.http.paths.PathTable;
+import io.slipway.http.paths.Route;
+import io.slipway.http.paths.Routes;
 import io.slipway.http.paths.Shows;
 import io.slipway.http.paths.Started;
 import io.slipway.jobs.Jobs;
@@ -89,10 +91,12 @@ import java.util.Optional;
 
 /** All components of a master, each with its wiring. A component that is not in this list is not served. */
 public final class Components {
-    private static final Component PROCESS = Component.of("process", "/system/process")
-            .serves("GET", "/system/process", Need.VIEW, "this process")
-            .followers("", "/system/process", Follower.HERE)
-            .shows("/system/process", Shows.NO_DEFINITIONS);
+    private static final Routes<ProcessPage> PROCESS = Routes.of(Route.of(
+                    "getProcess", "GET", "/system/process", Need.VIEW, "Returns the memory and threads of this master.")
+            .follower(Follower.HERE)
+            .shows(Shows.NO_DEFINITIONS)
+            .returns(200, "text/plain")
+            .by((api, request, path) -> api.handle(request)));
 
     /** If the prefix of one component is below that of another, the longer one comes first. */
     static final List<Wiring> ALL = List.of(
@@ -122,8 +126,10 @@ public final class Components {
             Wiring.running(JoinApi.COMPONENT, Components::join),
             Wiring.serving(DiagnosticsApi.COMPONENT, Components::diagnostics).withoutPrefix(),
             Wiring.serving(HealthApi.COMPONENT, Components::health).withoutPrefix(),
-            Wiring.serving(EventsApi.COMPONENT, Components::events).withoutPrefix(),
-            Wiring.serving(PROCESS, context -> new ProcessPage()),
+            Wiring.serving(EventsApi.COMPONENT, Components::events),
+            Wiring.serving(
+                    Component.of("process", "/system/process").serves(PROCESS),
+                    context -> PROCESS.router(new ProcessPage())),
             Wiring.serving(AboutApi.COMPONENT, Components::about),
             Wiring.serving(
                     AgentsApi.COMPONENT,

@@ -10,6 +10,7 @@ import io.slipway.events.EventFile;
 import io.slipway.frontdoor.AgentRoutes;
 import io.slipway.frontdoor.FrontDoor;
 import io.slipway.frontdoor.PagePorts;
+import io.slipway.frontdoor.UnknownFieldWarnings;
 import io.slipway.http.AuthorizedTransport;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpHandler;
@@ -147,7 +148,8 @@ public final class ControlPlane {
             process.closers().add("network", shared.network());
         }
         restoration = restored.map(pending -> new Restoration(base, shared, pending));
-        local = writes.inFrontOf(shared.enforcement().inFrontOf(running.router()));
+        local = writes.inFrontOf(
+                shared.enforcement().inFrontOf(new UnknownFieldWarnings(Components.PATHS, running.router())));
     }
 
     /**

@@ -1,7 +1,7 @@
 package io.slipway.node.master;
 
 import io.slipway.access.enforcement.FrameworkPaths;
-import io.slipway.access.permissions.Targets;
+import io.slipway.access.permissions.Owners;
 import io.slipway.access.teamsetup.TeamCluster;
 import io.slipway.jobs.Jobs;
 import io.slipway.marathonapi.ApiError;
@@ -65,7 +65,7 @@ record MasterTeams(Master master, Scheduler scheduler, Jobs jobs) implements Tea
             Stream.concat(framework.charged().stream(), framework.unreachable().stream())
                     .filter(task -> !task.state().terminal())
                     .filter(task -> isOf(team, task.info().role())
-                            || Targets.ofTask(task.id().value()).isWithin(path))
+                            || Owners.ofTask(task.id().value()).isWithin(path))
                     .forEach(task -> active.add("the task " + task.id()));
         }
         Stream.concat(view.agents().stream().map(AgentView::info), view.awaited().values().stream())

@@ -1,7 +1,7 @@
 package io.slipway.node.master;
 
+import io.slipway.access.permissions.Owners;
 import io.slipway.access.permissions.Requester;
-import io.slipway.access.permissions.Targets;
 import io.slipway.alerts.Alerts;
 import io.slipway.alerts.HttpSender;
 import io.slipway.alerts.http.AlertsApi;
@@ -56,7 +56,7 @@ final class MonitoringWiring {
                 base.masters()::to,
                 base.config().agentProof().isPresent(),
                 context.shared().master()::view,
-                Targets::ofTask));
+                Owners::ofTask));
     }
 
     /** A master of 0.1.0 does not announce its front door, but records it when it leads. */

@@ -23,7 +23,7 @@ public final class RequestRoutes {
     /** The route names of masters and agents; requests for any other path are counted as {@code other}. */
     public static RouteNames names(PathTable paths) {
         return new RouteNames(
-                Stream.concat(paths.routes().stream(), OF_AGENT.stream()).toList());
+                Stream.concat(paths.metricNames().stream(), OF_AGENT.stream()).toList());
     }
 
     /** Whether programs send a request all the time: nodes, frameworks, load balancers, and followers of output. */

@@ -1,6 +1,6 @@
 package io.slipway.node.policy;
 
-import io.slipway.access.permissions.Targets;
+import io.slipway.access.permissions.Owners;
 import io.slipway.mesosapi.Confinement;
 import io.slipway.mesosapi.FrameworkId;
 import io.slipway.mesosapi.TaskId;
@@ -65,7 +65,7 @@ final class RecordingAgent implements AgentGateway.Listener {
     /** The tasks whose ids name this path. */
     List<TaskInfo> at(String path) {
         return launched.stream()
-                .filter(task -> Targets.ofTask(task.taskId().value()).toString().equals(path))
+                .filter(task -> Owners.ofTask(task.taskId().value()).toString().equals(path))
                 .toList();
     }
 

@@ -1,117 +1,94 @@
 package io.slipway.http.paths;
 
-import java.util.ArrayList;
+import io.slipway.http.Router;
 import java.util.List;
-import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
- * The definition of what a component of a master serves at the front door. Components create theirs with {@link #of},
- * {@link #serves}, {@link #followers} and {@link #measured}.
+ * What a component of a master serves at the front door.
  *
  * @param name the component's name, for messages and documentation
  * @param prefixes the component handles all requests to these paths and below them; no slash at the end
- * @param paths the permissions of paths; the first match is used
- * @param followers how followers handle requests; the first match is used, and other requests are forwarded to the
- *     leader
- * @param routes the route names in metrics: a request has the longest of these paths that it equals or is below
- * @param shown what paths show to callers from whom other teams are hidden; the first match is used
+ * @param base what comes before the paths of its routes; empty unless it is an alias
+ * @param spelling converts a path into the form that the templates have
+ * @param handled its routes that have a handler
+ * @param passed for its other paths; the first match is used, and repeated slashes are ignored
+ * @param metricNames a request is counted by the longest of these paths that it equals or is below
  */
 public record Component(
         String name,
         List<String> prefixes,
-        List<ServedPath> paths,
-        List<FollowerRule> followers,
-        List<String> routes,
-        List<ShownPath> shown) {
-    /** Copies the lists. */
-    public Component {
-        prefixes = List.copyOf(prefixes);
-        paths = List.copyOf(paths);
-        followers = List.copyOf(followers);
-        routes = List.copyOf(routes);
-        shown = List.copyOf(shown);
-    }
-
-    /**
-     * How a follower handles requests.
-     *
-     * @param methods upper case; empty for all
-     * @param path matches the whole path of the request
-     */
-    public record FollowerRule(Set<String> methods, Pattern path, Follower does) {
-        boolean fits(String method, String asked) {
-            return (methods.isEmpty() || methods.contains(method))
-                    && path.matcher(asked).matches();
-        }
-    }
-
-    /**
-     * A component that is measured by its prefixes. Without further definitions, only admins can use it, and followers
-     * forward all requests to the leader.
-     */
+        String base,
+        UnaryOperator<String> spelling,
+        List<Route> handled,
+        List<Route> passed,
+        List<String> metricNames) {
+    /** A component without routes, which is measured by its prefixes. */
     public static Component of(String name, String... prefixes) {
-        return new Component(name, List.of(prefixes), List.of(), List.of(), List.of(prefixes), List.of());
+        return new Component(name, List.of(prefixes), "", path -> path, List.of(), List.of(), List.of(prefixes));
     }
 
-    /**
-     * A copy with the permission for a path.
-     *
-     * @param methods separated by spaces; empty for all. GET includes HEAD
-     * @param path such as {@code /v2/apps/**}; see {@link ServedPath}
-     * @param what a description for the documentation
-     */
-    public Component serves(String methods, String path, Need need, String what) {
-        return new Component(
-                name,
-                prefixes,
-                with(paths, new ServedPath(split(methods), path, need, what)),
-                followers,
-                routes,
-                shown);
+    /** A copy with these routes too. */
+    public Component serves(Routes<?> routes) {
+        List<Route> all = Stream.concat(handled.stream(), routes.all().stream().map(Routes.Handled::route))
+                .toList();
+        return new Component(name, prefixes, base, spelling, all, passed, metricNames);
     }
 
-    /**
-     * A copy with paths that followers do not just forward to the leader.
-     *
-     * @param methods separated by spaces; empty for all
-     * @param path a regular expression for the whole path
-     */
-    public Component followers(String methods, String path, Follower does) {
-        return new Component(
-                name,
-                prefixes,
-                paths,
-                with(followers, new FollowerRule(split(methods), Pattern.compile(path), does)),
-                routes,
-                shown);
+    /** A copy with one more {@link Route#passed} route. */
+    public Component passes(Route.Builder route) {
+        List<Route> all =
+                Stream.concat(passed.stream(), Stream.of(route.build())).toList();
+        return new Component(name, prefixes, base, spelling, handled, all, metricNames);
     }
 
-    /** @param path matches the whole path of the request */
-    public record ShownPath(Pattern path, Shows shows) {}
-
-    /**
-     * A copy with paths that stay readable for callers from whom other teams are hidden.
-     *
-     * @param path a regular expression for the whole path
-     */
-    public Component shows(String path, Shows shows) {
-        return new Component(
-                name, prefixes, paths, followers, routes, with(shown, new ShownPath(Pattern.compile(path), shows)));
+    /** A copy whose paths have several spellings, which its handler treats alike. */
+    public Component spelled(UnaryOperator<String> usual) {
+        return new Component(name, prefixes, base, usual, handled, passed, metricNames);
     }
 
-    /** A copy with other route names in metrics than its prefixes. */
+    /** The same routes below a prefix. */
+    public Component alias(String otherName, String prefix) {
+        return new Component(otherName, List.of(prefix), prefix, spelling, handled, passed, List.of(prefix));
+    }
+
+    /** A copy with other names in metrics than its prefixes. */
     public Component measured(String... as) {
-        return new Component(name, prefixes, paths, followers, List.of(as), shown);
+        return new Component(name, prefixes, base, spelling, handled, passed, List.of(as));
     }
 
-    private static Set<String> split(String methods) {
-        return methods.isEmpty() ? Set.of() : Set.of(methods.split(" "));
+    /** All its routes, in the order in which they are tried. */
+    public List<Route> routes() {
+        return Stream.concat(handled.stream(), passed.stream()).toList();
     }
 
-    private static <T> List<T> with(List<T> list, T last) {
-        List<T> longer = new ArrayList<>(list);
-        longer.add(last);
-        return longer;
+    /** Whether a path is at or below one of its prefixes; the prefix {@code /} is only that path. */
+    public boolean owns(String path) {
+        for (String prefix : prefixes) {
+            if (path.startsWith(prefix)
+                    && (path.length() == prefix.length()
+                            || (prefix.length() > 1 && path.charAt(prefix.length()) == '/'))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Checks the router behind its passed routes.
+     *
+     * @param prefix what the front door removes from paths before the router gets them
+     * @throws IllegalStateException if the router has a route without a permission
+     */
+    public void requirePermissions(String prefix, Router router) {
+        PathTable table = new PathTable(List.of(this));
+        for (String key : router.routes().keys()) {
+            String[] parts = key.split(" ");
+            if (owns(prefix + parts[1]) && !table.knows(parts[0], prefix + parts[1])) {
+                throw new IllegalStateException(
+                        "the route " + key + " has no permission; add one to the component '" + name + "'");
+            }
+        }
     }
 }

@@ -42,4 +42,9 @@ public enum Need {
     public String who() {
         return who;
     }
+
+    /** Whether it depends on the {@link Target} of a request. */
+    boolean hasTarget() {
+        return this == FILES || this == EXEC || this == CHANGE || this == SECRET;
+    }
 }

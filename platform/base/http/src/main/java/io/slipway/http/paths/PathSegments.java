@@ -17,13 +17,4 @@ public final class PathSegments {
         }
         return segments;
     }
-
-    /** The same without {@code /service/marathon}, an alias for the scheduler's paths. */
-    public static List<String> canonical(String path) {
-        List<String> segments = of(path);
-        boolean marathon = segments.size() >= 2
-                && segments.get(0).equals("service")
-                && segments.get(1).equals("marathon");
-        return marathon ? segments.subList(2, segments.size()) : segments;
-    }
 }

@@ -2,83 +2,106 @@ package io.slipway.http.paths;
 
 import io.slipway.http.HeadAsGet;
 import io.slipway.http.HttpRequest;
+import io.slipway.http.HttpResponse;
+import io.slipway.http.PathIndex;
+import io.slipway.http.PathParameters;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * The permissions of all requests at the front door, and how followers handle them, from the definitions of all
- * components. The first matching row is used. Other requests are for admins only and are forwarded to the leader, so a
- * new path is protected until its permission is defined. Immutable.
+ * Finds the route of each request at the front door, in the same way as its handler is found: by the first component
+ * that owns its path, and then by that one's templates. Requests without a route are for admins only and are forwarded
+ * to the leader. Immutable.
  */
 public final class PathTable {
-    private static final String MARATHON = "/service/marathon";
+    private static final Route UNKNOWN =
+            Route.passed("", "/**", Need.ADMINISTER, "").build();
 
-    private final List<ServedPath> rows;
-    private final List<Component.FollowerRule> followers;
-    private final List<String> routes;
-    private final List<Component.ShownPath> shown;
+    private final List<Indexed> all;
 
-    /** Creates the table for these components. */
+    private record Indexed(Component component, PathIndex<Route> index) {
+        static Indexed of(Component component) {
+            PathIndex<Route> index = new PathIndex<>();
+            component
+                    .handled()
+                    .forEach(route -> route.methods()
+                            .forEach(method -> index.add(method, route.template(), route.exclusive(), route)));
+            return new Indexed(component, index);
+        }
+
+        String path(HttpRequest request) {
+            return component
+                    .spelling()
+                    .apply(request.path().substring(component.base().length()));
+        }
+
+        Optional<Match> match(HttpRequest request) {
+            String method = HeadAsGet.sentMethod(request);
+            String path = path(request);
+            PathIndex.Found<Route> found = index.find(method, path);
+            if (found.value() != null) {
+                return Optional.of(new Match(found.value(), found.parameters(), request));
+            }
+            List<String> segments = PathSegments.of(path);
+            for (Route route : component.passed()) {
+                PathParameters parameters = route.has(method) ? route.template().match(segments) : null;
+                if (parameters != null) {
+                    return Optional.of(new Match(route, parameters, request));
+                }
+            }
+            return Optional.empty();
+        }
+    }
+
+    /** @throws IllegalArgumentException if a component has a route twice */
     public PathTable(List<Component> components) {
-        rows = components.stream()
-                .flatMap(component -> component.paths().stream())
-                .toList();
-        followers = components.stream()
-                .flatMap(component -> component.followers().stream())
-                .toList();
-        shown = components.stream()
-                .flatMap(component -> component.shown().stream())
-                .toList();
-        routes = components.stream()
-                .flatMap(component -> component.routes().stream())
-                .toList();
+        all = components.stream().map(Indexed::of).toList();
+    }
+
+    private Optional<Indexed> owner(HttpRequest request) {
+        return all.stream().filter(one -> one.component.owns(request.path())).findFirst();
+    }
+
+    /** The route of a request. */
+    public Match match(HttpRequest request) {
+        return find(request).orElseGet(() -> new Match(UNKNOWN, PathParameters.NONE, request));
+    }
+
+    private Optional<Match> find(HttpRequest request) {
+        return owner(request).flatMap(owner -> owner.match(request));
     }
 
     /** The permission that a request needs. */
     public Need need(HttpRequest request) {
-        return find(HeadAsGet.sentMethod(request), request.path())
-                .map(ServedPath::need)
-                .orElse(Need.ADMINISTER);
-    }
-
-    /** Whether a permission is defined for the path. */
-    public boolean knows(String method, String path) {
-        return find(method, path).isPresent();
-    }
-
-    private Optional<ServedPath> find(String method, String path) {
-        List<String> segments = PathSegments.canonical(path);
-        return rows.stream().filter(row -> row.fits(method, segments)).findFirst();
-    }
-
-    /** What a request shows to a caller from whom other teams are hidden. */
-    public Shows shows(HttpRequest request) {
-        String path = "/" + String.join("/", PathSegments.canonical(request.path()));
-        return shown.stream()
-                .filter(rule -> rule.path().matcher(path).matches() && !path.contains("/../"))
-                .findFirst()
-                .map(Component.ShownPath::shows)
-                .orElse(Shows.NOTHING);
+        return match(request).need();
     }
 
     /** How followers handle a request. */
     public Follower follower(HttpRequest request) {
-        String whole = request.path();
-        String path = whole.startsWith(MARATHON + "/") ? whole.substring(MARATHON.length()) : whole;
-        return followers.stream()
-                .filter(rule -> rule.fits(request.method(), path))
-                .findFirst()
-                .map(Component.FollowerRule::does)
-                .orElse(Follower.ASK);
+        return match(request).route().follower();
     }
 
-    /** All rows, in order of evaluation. */
-    public List<ServedPath> rows() {
-        return rows;
+    /** Whether a route has this method and path. */
+    public boolean knows(String method, String path) {
+        return find(HttpRequest.get(path).withMethod(method)).isPresent();
     }
 
-    /** The route names in metrics; see {@link io.slipway.http.RouteNames}. */
-    public List<String> routes() {
-        return routes;
+    /** The answer 404 or 405, if the component that owns the path declares its handlers and has none for it. */
+    public Optional<HttpResponse.Full> missing(HttpRequest request) {
+        return owner(request)
+                .filter(owner -> !owner.component.handled().isEmpty()
+                        && owner.match(request).isEmpty())
+                .map(owner ->
+                        owner.index.find(request.method(), owner.path(request)).refusal(request));
+    }
+
+    /** In the order in which they are tried. */
+    public List<Component> components() {
+        return all.stream().map(Indexed::component).toList();
+    }
+
+    /** See {@link io.slipway.http.RouteNames}. */
+    public List<String> metricNames() {
+        return all.stream().flatMap(one -> one.component.metricNames().stream()).toList();
     }
 }

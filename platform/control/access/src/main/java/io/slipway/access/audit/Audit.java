@@ -1,9 +1,9 @@
 package io.slipway.access.audit;
 
 import io.slipway.access.permissions.Identity;
-import io.slipway.access.permissions.Targets;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.RequestIds;
+import io.slipway.http.paths.Match;
 import io.slipway.http.paths.Need;
 import io.slipway.http.paths.PathTable;
 import io.slipway.marathonapi.ApiError;
@@ -47,9 +47,10 @@ public final class Audit {
 
     /** Whether the audit log contains such requests: those that change something, and those that read a secret. */
     public boolean concerns(HttpRequest request) {
-        Need need = paths.need(request);
+        Match match = paths.match(request);
+        Need need = match.need();
         if (need == Need.SECRET) {
-            return !Targets.asksForNames(request);
+            return !match.targets().isEmpty();
         }
         boolean protocol = request.path().endsWith("/api/v1/scheduler")
                 || (request.method().equals("POST")
@@ -63,15 +64,13 @@ public final class Audit {
      * @param who the name of the caller
      * @param token the id of the caller's token; empty if there was none
      */
-    public void call(HttpRequest request, String who, Identity.Kind kind, String token, int status) {
+    public void call(HttpRequest request, String targets, String who, Identity.Kind kind, String token, int status) {
         List<String> fields = fields(who, request);
         fields.addAll(List.of("account", kind.name().toLowerCase(java.util.Locale.ROOT)));
         add(fields, "token", token);
         fields.addAll(List.of("method", request.method(), "path", clean(request.path())));
         add(fields, "query", query(request.query().values()));
-        if (paths.need(request) == Need.CHANGE) {
-            add(fields, "concerns", targets(request));
-        }
+        add(fields, "concerns", targets);
         Command.of(request).ifPresent(command -> {
             add(fields, "concerns", clean(command.target()));
             add(fields, "program", clean(command.program()));
@@ -116,15 +115,15 @@ public final class Audit {
                 .collect(Collectors.joining("&")));
     }
 
-    private static String targets(HttpRequest request) {
-        String underWay = Targets.underWay(request);
-        if (!underWay.isEmpty()) {
-            return underWay;
+    /** What a request changes. To be called before its handler takes the parsed body. */
+    public String targets(HttpRequest request) {
+        Match match = paths.match(request);
+        if (match.need() != Need.CHANGE) {
+            return "";
         }
         try {
-            return clean(Targets.of(request).stream()
+            return clean(match.route().target().names(request, match.parameters()).stream()
                     .limit(TARGETS_MAX)
-                    .map(Object::toString)
                     .collect(Collectors.joining(" ")));
         } catch (ApiError unreadable) {
             return "";

@@ -1,10 +1,12 @@
 package io.slipway.access.audit;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.slipway.http.HttpHandler;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
-import io.slipway.json.Json;
+import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Parameter;
+import io.slipway.http.paths.Route;
+import io.slipway.http.paths.Routes;
 import io.slipway.json.JsonCodec;
 import io.slipway.json.JsonException;
 import io.slipway.runtime.loop.Failures;
@@ -12,19 +14,25 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/**
- * {@code GET /system/v1/audit}: the lines that an {@link AuditQuery} selects, oldest first, as {@code {"audit":[...]}}.
- * Followers deliver theirs with {@code POST /system/v1/audit/lines}. Thread-safe.
- */
-record AuditApi(ClusterAudit audit) implements HttpHandler {
-    @Override
-    public CompletionStage<HttpResponse> handle(HttpRequest request) {
-        if (request.method().equals("POST") && request.path().equals("/lines")) {
-            return receive(request);
-        }
-        if (!request.method().equals("GET") && !request.method().equals("HEAD")) {
-            return refuse(405, "the audit log can only be read: GET /system/v1/audit?last=100");
-        }
+/** {@code /system/v1/audit}: the audit log of all masters. Thread-safe. */
+public record AuditApi(ClusterAudit audit) {
+    /** What it serves. */
+    public static final Routes<AuditApi> ROUTES = Routes.of(
+            Route.of("listAudit", "GET", "/system/v1/audit", Need.ADMINISTER, "Lists the audit log, oldest first.")
+                    .query(
+                            Parameter.whole("last", "At most so many, the newest: 100, up to 1000."),
+                            Parameter.text("who", "Only the lines of this caller."),
+                            Parameter.text("outcome", "One of done, refused and failed."),
+                            Parameter.text("since", "The earliest time."),
+                            Parameter.text("until", "The time before which they end."))
+                    .returns(200, Lines.class)
+                    .by((api, request, path) -> api.list(request)),
+            Route.of("copyAudit", "POST", "/system/v1/audit/lines", Need.NODE, "Adds the lines of another master.")
+                    .by((api, request, path) -> api.receive(request)));
+
+    private record Lines(List<JsonNode> audit) {}
+
+    private CompletionStage<HttpResponse> list(HttpRequest request) {
         try {
             return audit.read(AuditQuery.of(request.query())).thenApply(AuditApi::answer);
         } catch (IllegalArgumentException e) {
@@ -55,9 +63,10 @@ record AuditApi(ClusterAudit audit) implements HttpHandler {
     }
 
     private static HttpResponse answer(List<AuditLine> lines) {
-        ObjectNode body = Json.object();
-        body.putArray("audit").addAll(lines.stream().map(AuditLine::json).toList());
-        HttpResponse.Full answer = HttpResponse.json(200, body.toString());
+        HttpResponse.Full answer = HttpResponse.json(
+                200,
+                JsonCodec.PLAIN.bytes(
+                        new Lines(lines.stream().map(AuditLine::json).toList())));
         return new HttpResponse.Full(200, answer.headers().with("Cache-Control", "no-store"), answer.body());
     }
 }

@@ -97,9 +97,9 @@ public final class ClusterAudit implements EventLog, AutoCloseable {
         (AuditLine.isAnonymous(kind, outcome) ? anonymous : known).file().log(kind, fields);
     }
 
-    /** Serves the paths below {@code /system/v1/audit}, without that prefix. */
+    /** Serves the paths below {@code /system/v1/audit}. */
     public HttpHandler api() {
-        return new AuditApi(this);
+        return AuditApi.ROUTES.router(new AuditApi(this));
     }
 
     private void tick() {

@@ -1,7 +1,7 @@
 package io.slipway.access.audit;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.slipway.access.permissions.Targets;
+import io.slipway.access.permissions.Owners;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.paths.PathSegments;
 import io.slipway.json.Json;
@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 record Command(String target, String program, String user) {
     /** Empty for other requests. */
     static Optional<Command> of(HttpRequest request) {
-        List<String> segments = PathSegments.canonical(request.path());
+        List<String> segments = PathSegments.of(request.path());
         if (segments.size() < 3 || !segments.get(0).equals("agent")) {
             return Optional.empty();
         }
@@ -31,7 +31,7 @@ record Command(String target, String program, String user) {
             return segments.get(segments.size() - 1).equals("v1") ? nested(request) : Optional.empty();
         }
         String task = request.query().first("task").orElse("");
-        PathId app = Targets.ofTask(task);
+        PathId app = Owners.ofTask(task);
         JsonNode body = segments.size() == 3 ? body(() -> Format.object(request.body())) : Json.object();
         return Optional.of(new Command(
                 app.isRoot() ? task : app.toString(),

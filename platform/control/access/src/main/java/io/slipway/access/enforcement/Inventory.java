@@ -1,6 +1,6 @@
 package io.slipway.access.enforcement;
 
-import io.slipway.access.permissions.Targets;
+import io.slipway.access.permissions.Owners;
 import io.slipway.access.policy.Policy;
 import io.slipway.access.policy.PolicyState;
 import io.slipway.access.policy.TaskWishes;
@@ -53,7 +53,7 @@ public record Inventory(Group root, List<AppDefinition> jobs, List<Running> fram
             running.tasks().stream()
                     .filter(task -> Confinement.of(task).isEmpty())
                     .forEach(task -> paths.add(
-                            path.isRoot() ? Targets.ofTask(task.taskId().value()) : path));
+                            path.isRoot() ? Owners.ofTask(task.taskId().value()) : path));
         }
         return paths;
     }

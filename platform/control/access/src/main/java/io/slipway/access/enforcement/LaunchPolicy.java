@@ -1,7 +1,7 @@
 package io.slipway.access.enforcement;
 
 import io.slipway.access.names.NameGuard;
-import io.slipway.access.permissions.Targets;
+import io.slipway.access.permissions.Owners;
 import io.slipway.access.policy.Permit;
 import io.slipway.access.policy.Policies;
 import io.slipway.access.policy.Power;
@@ -45,7 +45,7 @@ public final class LaunchPolicy implements LaunchGuard {
         }
         TaskInfo first = tasks.get(0);
         boolean builtIn = FrameworkPaths.isBuiltIn(framework);
-        PathId path = builtIn ? Targets.ofTask(first.taskId().value()) : FrameworkPaths.of(framework);
+        PathId path = builtIn ? Owners.ofTask(first.taskId().value()) : FrameworkPaths.of(framework);
         if (builtIn && path.isRoot()) {
             throw new Unauthorized("the task id " + first.taskId() + " names no app, pod or job");
         }
@@ -93,7 +93,7 @@ public final class LaunchPolicy implements LaunchGuard {
     /** The apps of paths that are not confined are those of operators, and their tasks see the routes of all teams. */
     private static void checkNotOfOperators(Judge judge, TaskInfo task) {
         for (String id : ids(task)) {
-            PathId named = Targets.ofTask(id);
+            PathId named = Owners.ofTask(id);
             if (!named.isRoot() && !id.contains("@") && !judge.confines(named)) {
                 throw new Unauthorized("the id " + id + " looks like that of an operator's app or job at " + named
                         + "; use one such as " + named.safe() + "@worker-1");
@@ -104,14 +104,14 @@ public final class LaunchPolicy implements LaunchGuard {
     /** The API takes a task for one of the app that its id names, and gives it that app's secrets. */
     private static void checkWithin(PathId scope, TaskInfo task) {
         for (String id : ids(task)) {
-            PathId named = Targets.ofTask(id);
+            PathId named = Owners.ofTask(id);
             if (!named.isRoot() && !named.isWithin(scope)) {
                 throw new Unauthorized("the id " + id + " is one of " + named + ", but the framework belongs to "
                         + scope + "; use one such as " + scope.safe() + "@worker-1");
             }
         }
         for (String secret : task.secretPaths()) {
-            if (!Targets.secret(secret).isWithin(scope)) {
+            if (!Owners.ofSecret(secret).isWithin(scope)) {
                 throw new Unauthorized("a framework of " + scope + " may not use the secret '" + secret
                         + "'; store it below " + scope);
             }

@@ -11,15 +11,19 @@ import io.slipway.access.teams.UnixUser;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
-import io.slipway.http.Router;
+import io.slipway.http.ParsedBody;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Parameter;
+import io.slipway.http.paths.Route;
+import io.slipway.http.paths.Routes;
 import io.slipway.http.paths.Shows;
 import io.slipway.http.paths.Sight;
 import io.slipway.json.Json;
 import io.slipway.json.JsonCodec;
 import io.slipway.json.JsonException;
 import io.slipway.json.JsonForms;
+import io.slipway.json.RecordFields;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.PathId;
 import io.slipway.replication.NotLeadingException;
@@ -30,24 +34,36 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** {@code /system/v1/policies}: shows and changes policies. Thread-safe. */
 public final class PolicyApi {
     private static final String PREFIX = "/system/v1/policies";
 
-    /** The paths of this API. */
-    public static final Component COMPONENT = Component.of("policies", PREFIX)
-            .serves("GET", PREFIX + "/report", Need.OPERATE, "the workloads that break their policy")
-            .serves("GET", PREFIX + "/**", Need.VIEW, "policies")
-            .serves("POST", PREFIX, Need.ADMINISTER, "changing and enforcing policies")
-            .shows(PREFIX + "(/effective)?", Shows.OWN);
+    private static final Routes<Enforcement> ROUTES = Routes.of(
+            Route.of("listPolicies", "GET", PREFIX, Need.VIEW, "Lists the policies.")
+                    .shows(Shows.OWN)
+                    .returns(200, All.class)
+                    .by((api, request, path) ->
+                            answer(() -> CompletableFuture.completedFuture(all(api.judge(), request)))),
+            Route.of("getEffectivePolicy", "GET", PREFIX + "/effective", Need.VIEW, "Returns what applies to a path.")
+                    .shows(Shows.OWN)
+                    .query(Parameter.text("path", "A group, app or pod."))
+                    .returns(200, Effective.class)
+                    .by((api, request, path) ->
+                            answer(() -> CompletableFuture.completedFuture(effective(api.judge(), request)))),
+            Route.of("getPolicyReport", "GET", PREFIX + "/report", Need.OPERATE, "Lists what breaks its policy.")
+                    .returns(200, Report.class)
+                    .by((api, request, path) -> answer(api::report)),
+            Route.of("changePolicies", "POST", PREFIX, Need.ADMINISTER, "Changes or enforces policies.")
+                    .reads(PolicyChange.class)
+                    .returns(200, Report.class)
+                    .by((api, request, path) -> answer(() -> api.change(who(request), change(request)))));
+
+    /** What it serves. */
+    public static final Component COMPONENT = Component.of("policies", PREFIX).serves(ROUTES);
 
     private static final JsonCodec JSON =
             new JsonCodec(JsonForms.text(PathId.class, PathId::absolute), JsonForms.text(Permit.class, Permit::parse));
-    private static final List<String> FIELDS = Stream.of(PolicyChange.class.getRecordComponents())
-            .map(field -> field.getName())
-            .toList();
 
     private record Entry(PathId path, boolean confined, List<Rule> rules, int storageMb) {}
 
@@ -73,19 +89,7 @@ public final class PolicyApi {
                     "this cluster has no logins, so it has no policies;"
                             + " start it with 'slipway up --auth', or set auth = true"));
         }
-        Router router = new Router();
-        router.on(
-                "GET",
-                PREFIX,
-                (request, any) -> answer(() -> CompletableFuture.completedFuture(all(enforcement.judge(), request))));
-        router.on(
-                "GET",
-                PREFIX + "/effective",
-                (request, any) ->
-                        answer(() -> CompletableFuture.completedFuture(effective(enforcement.judge(), request))));
-        router.on("GET", PREFIX + "/report", (request, any) -> answer(enforcement::report));
-        router.on("POST", PREFIX, (request, any) -> answer(() -> enforcement.change(who(request), change(request))));
-        return router;
+        return ROUTES.router(enforcement);
     }
 
     private static Identity who(HttpRequest request) {
@@ -127,11 +131,9 @@ public final class PolicyApi {
     }
 
     private static PolicyChange change(HttpRequest request) {
-        JsonNode body = Json.parse(request.body());
-        body.fieldNames().forEachRemaining(name -> {
-            if (!FIELDS.contains(name)) {
-                throw ApiError.badRequest("field '" + name + "' is unknown; expected some of " + FIELDS);
-            }
+        JsonNode body = ParsedBody.take(request, JsonNode.class, Json::parse);
+        RecordFields.unknownAtTop(body, PolicyChange.class).forEach(field -> {
+            throw ApiError.badRequest(field.inWords());
         });
         return JSON.read(body, PolicyChange.class);
     }

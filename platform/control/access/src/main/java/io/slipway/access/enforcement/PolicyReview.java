@@ -2,8 +2,8 @@ package io.slipway.access.enforcement;
 
 import io.slipway.access.names.NameGuard;
 import io.slipway.access.permissions.Identity;
+import io.slipway.access.permissions.Owners;
 import io.slipway.access.permissions.Requester;
-import io.slipway.access.permissions.Targets;
 import io.slipway.access.policy.TaskWishes;
 import io.slipway.access.policy.Wish;
 import io.slipway.marathonapi.ApiError;
@@ -222,7 +222,7 @@ final class PolicyReview implements ChangeReview, CallerRights {
     public void checkExec(List<TaskInfo> tasks) {
         for (TaskInfo task : tasks) {
             Workload running = new Workload(
-                    Targets.ofTask(task.taskId().value()), "exec", Workload.Origin.ANYBODY, TaskWishes.of(tasks));
+                    Owners.ofTask(task.taskId().value()), "exec", Workload.Origin.ANYBODY, TaskWishes.of(tasks));
             checkEntering(
                     running,
                     Confinement.of(task).isPresent(),

@@ -1,6 +1,7 @@
 package io.slipway.access.http;
 
 import io.slipway.access.audit.Audit;
+import io.slipway.access.audit.AuditApi;
 import io.slipway.access.login.Login;
 import io.slipway.access.passwords.Passwords;
 import io.slipway.access.sso.SingleSignOn;
@@ -15,6 +16,7 @@ import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.Need;
 import io.slipway.http.paths.PathTable;
+import io.slipway.http.paths.Route;
 import io.slipway.http.paths.Shows;
 import io.slipway.runtime.metrics.Metrics;
 import io.slipway.runtime.time.Clock;
@@ -25,34 +27,29 @@ import java.util.function.Supplier;
 
 /** The API for users, tokens and logins, with the login page and the pages that the dcos CLI reads. */
 public final class AuthApi {
-    /** The paths of this API. */
+    /** What it serves. */
     public static final Component COMPONENT = Component.of(
                     "auth", "/acs", "/login", "/metadata", "/dcos-metadata", "/pkgpanda", "/ca", "/system/v1/audit")
-            .serves("GET POST", "/login", Need.OPEN, "the page to log in with a browser")
-            .serves("", "/acs/api/v1/auth/login", Need.OPEN, "logging in")
-            .serves("GET", SsoLoginApi.START + "/**", Need.OPEN, "single sign-on with a browser")
-            .serves("POST", SsoLoginApi.REDEEM, Need.OPEN, "single sign-on of a command")
-            .serves("", SsoApi.PATH, Need.ADMINISTER, "the settings of single sign-on")
-            .serves("GET", "/acs/api/v1/auth/providers", Need.OPEN, "the ways to log in")
-            .serves("GET", "/acs/api/v1/auth/jwks", Need.OPEN, "the public keys of tokens")
-            .serves("GET", "/ca/dcos-ca.crt", Need.OPEN, "the certificate of the cluster's authority")
-            .serves("GET", "/dcos-metadata/**", Need.OPEN, "the version, for the dcos CLI")
-            .serves("GET POST", "/acs/api/v1/auth/logout", Need.LOGIN, "ending one's own token")
-            .serves("GET", "/acs/api/v1/auth/whoami", Need.LOGIN, "who one is")
-            .serves("", "/acs/api/v1/auth/keys/**", Need.ADMINISTER, "signing keys and their rotation")
-            .serves("", "/acs/api/v1/tokens/**", Need.LOGIN, "API tokens: one's own; of others admins only")
-            .serves("POST", "/acs/api/v1/auth/password", Need.LOGIN, "changing one's own password")
-            .serves("", "/acs/api/v1/users/**", Need.ADMINISTER, "users, service accounts, grants")
-            .serves("GET", "/system/v1/audit", Need.ADMINISTER, "the audit log")
-            .serves("POST", "/system/v1/audit/lines", Need.NODE, "audit lines of the other masters")
-            .serves("GET", "/metadata", Need.VIEW, "the id of the cluster, for the dcos CLI")
-            .serves("GET", "/pkgpanda/active.buildinfo.full.json", Need.VIEW, "the build, for the dcos CLI")
-            .followers("POST", "/login|/acs/api/v1/auth/login", Follower.LOGIN)
-            .followers("", "/login|/acs/api/v1/auth/(login|providers|jwks|whoami)", Follower.HERE)
-            .followers("", SsoLoginApi.START, Follower.HERE)
-            .followers("", "/metadata|/(ca|dcos-metadata|pkgpanda)/.*", Follower.HERE)
-            .measured("/acs/api/v1/auth", "/acs/api/v1/users", "/acs/api/v1/tokens", "/login")
-            .shows("/metadata|/pkgpanda/.*", Shows.NO_DEFINITIONS);
+            .serves(LoginApi.ROUTES)
+            .serves(SsoLoginApi.ROUTES)
+            .serves(SsoApi.ROUTES)
+            .serves(TokensApi.ROUTES)
+            .serves(UsersApi.ROUTES)
+            .serves(AuditApi.ROUTES)
+            .passes(Route.passed("", LoginApi.PATH, Need.OPEN, "other methods, which clients of DC/OS try")
+                    .follower(Follower.HERE))
+            .passes(Route.passed("GET", "/ca/dcos-ca.crt", Need.OPEN, "the certificate of the cluster's authority")
+                    .follower(Follower.HERE))
+            .passes(Route.passed("GET", "/dcos-metadata/**", Need.OPEN, "the version, for the dcos CLI")
+                    .follower(Follower.HERE))
+            .passes(Route.passed("GET", "/metadata", Need.VIEW, "the id of the cluster, for the dcos CLI")
+                    .follower(Follower.HERE)
+                    .shows(Shows.NO_DEFINITIONS))
+            .passes(Route.passed(
+                            "GET", "/pkgpanda/active.buildinfo.full.json", Need.VIEW, "the build, for the dcos CLI")
+                    .follower(Follower.HERE)
+                    .shows(Shows.NO_DEFINITIONS))
+            .measured("/acs/api/v1/auth", "/acs/api/v1/users", "/acs/api/v1/tokens", "/login");
 
     private final Directory directory;
     private final Callers callers;
@@ -120,12 +117,13 @@ public final class AuthApi {
             SingleSignOn sso) {
         Router router = open(cluster);
         UsersApi users = new UsersApi(directory, sessions, passwords, cryptoExecutor);
-        users.register(router);
-        new SsoApi(sso).register(router);
-        new SsoLoginApi(sso, tokenIssuer, clock, cluster.secure).register(router);
-        new LoginApi(tokenIssuer, clock, cluster.secure).register(router);
-        new TokensApi(callers, directory, sessions, tokens, login, users, clock, cluster.secure).register(router);
-        return router.mount("/system/v1/audit", auditApi);
+        UsersApi.ROUTES.addTo(router, users);
+        SsoApi.ROUTES.addTo(router, new SsoApi(sso));
+        SsoLoginApi.ROUTES.addTo(router, new SsoLoginApi(sso, tokenIssuer, clock, cluster.secure));
+        LoginApi.ROUTES.addTo(router, new LoginApi(tokenIssuer, clock, cluster.secure));
+        TokensApi.ROUTES.addTo(
+                router, new TokensApi(callers, directory, sessions, tokens, login, users, clock, cluster.secure));
+        return router.mount("/", auditApi);
     }
 
     /** The API of a cluster without login: the pages that need none. All other paths return an error that says so. */
@@ -152,6 +150,7 @@ public final class AuthApi {
                         () -> directory.accounts().cluster(),
                         cluster.authority)
                 .register(router);
+        COMPONENT.requirePermissions("", router);
         return router;
     }
 }

@@ -13,6 +13,8 @@ import io.slipway.http.Headers;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
+import io.slipway.http.ParsedBody;
+import io.slipway.http.paths.Match;
 import io.slipway.http.paths.Need;
 import io.slipway.http.paths.PathTable;
 import io.slipway.http.paths.Sight;
@@ -31,7 +33,7 @@ import java.util.concurrent.CompletionStage;
  *
  * <ul>
  *   <li>Without valid credentials the status is 401 with {@code WWW-Authenticate}; browsers get the login page.
- *   <li>Without permission it is 403.
+ *   <li>Without permission it is 403. Any role learns that a route does not exist, without reaching its component.
  *   <li>While no master leads and the credentials cannot be checked, it is 503.
  *   <li>A request with a cookie that could change something must come from a page of this site.
  *   <li>Allowed requests are passed on with the token in {@code Authorization} and without the cookie, so that every
@@ -82,8 +84,10 @@ public final class Gate implements HttpHandler {
     }
 
     @Override
-    public CompletionStage<? extends HttpResponse> handle(HttpRequest request) {
-        Need need = paths.need(request);
+    public CompletionStage<? extends HttpResponse> handle(HttpRequest received) {
+        HttpRequest request = ParsedBody.shared(received);
+        Match match = paths.match(request);
+        Need need = match.need();
         if (need == Need.SERVICE) {
             return inside.handle(request).thenApply(answer -> endOnPermissionChange(answer, request));
         }
@@ -93,16 +97,16 @@ public final class Gate implements HttpHandler {
         return BasicAuth.isUsedBy(request)
                 ? basic.withToken(request)
                         .<CompletionStage<HttpResponse>>handle((known, failure) -> failure == null
-                                ? authorize(known, need, ReplicationLag.ATTEMPTS)
+                                ? authorize(known, match, ReplicationLag.ATTEMPTS)
                                 : done(notLoggedIn(failure)))
                         .thenCompose(answer -> answer)
-                : authorize(request, need, ReplicationLag.ATTEMPTS);
+                : authorize(request, match, ReplicationLag.ATTEMPTS);
     }
 
-    private CompletionStage<HttpResponse> authorize(HttpRequest request, Need need, int attempts) {
+    private CompletionStage<HttpResponse> authorize(HttpRequest request, Match match, int attempts) {
         Caller caller = callers.of(request);
         if (caller instanceof Caller.Unknown unknown) {
-            return retryOrRefuse(request, need, unknown, attempts);
+            return retryOrRefuse(request, match, unknown, attempts);
         }
         Caller.Known known = (Caller.Known) caller;
         if (known.cookie() && !isFromOwnSite(request)) {
@@ -113,16 +117,21 @@ public final class Gate implements HttpHandler {
                     "a request by cookie that changes something must come from a page of this site, or carry the field"
                             + " X-Requested-With; programs send the token in Authorization");
         }
-        Verdict verdict = Verdict.of(known.identity(), need, request);
+        Verdict verdict = Verdict.of(known.identity(), match);
         if (!verdict.allows()) {
+            Optional<HttpResponse.Full> missing = paths.missing(request);
+            if (missing.isPresent() && known.identity().mayView()) {
+                return done(missing.get());
+            }
             return refuse(request, known, verdict.status(), verdict.why());
         }
         HttpRequest passed = withoutCookie(request, known).with(Requester.class, known.requester());
         Sight sight = callers.sights().of(known.identity());
+        Need need = match.need();
         boolean judged = need == Need.CHANGE || need == Need.EXEC || need == Need.SECRET;
-        return new LimitedReads(paths, callers.sights(), inside)
-                .handle(judged ? reviewed(passed, known) : passed, need, known.identity(), sight)
-                .thenApply(answer -> responses.watched(answer, () -> isStillAllowed(known, need, request, sight)));
+        return new LimitedReads(callers.sights(), inside)
+                .handle(judged ? reviewed(passed, known) : passed, match, known.identity(), sight)
+                .thenApply(answer -> responses.watched(answer, () -> isStillAllowed(known, match, sight)));
     }
 
     /** Adds the check of the results of a change to the request. */
@@ -130,12 +139,12 @@ public final class Gate implements HttpHandler {
         return request.with(ChangeReview.class, new ResultReview(known.present()));
     }
 
-    private boolean isStillAllowed(Caller.Known known, Need need, HttpRequest request, Sight sight) {
+    private boolean isStillAllowed(Caller.Known known, Match match, Sight sight) {
         Optional<Identity> present = known.present().get();
         return present.isPresent()
                 && callers.sights().of(present.get()).equals(sight)
                 && (present.get().equals(known.identity())
-                        || Verdict.of(present.get(), need, request).allows());
+                        || Verdict.of(present.get(), match).allows());
     }
 
     /**
@@ -180,13 +189,13 @@ public final class Gate implements HttpHandler {
 
     /** A follower may receive a new user or token within a moment, so it retries before it refuses a request. */
     private CompletionStage<HttpResponse> retryOrRefuse(
-            HttpRequest request, Need need, Caller.Unknown unknown, int attempts) {
+            HttpRequest request, Match match, Caller.Unknown unknown, int attempts) {
         Optional<String> awaited = lag.awaited().get();
         if (unknown.doubt() != Sessions.Doubt.NONE && awaited.isPresent()) {
             return done(Bodies.error(AuthError.noLeader(awaited.get())));
         }
         if (unknown.doubt() == Sessions.Doubt.UNHEARD && lag.isPossible() && attempts > 1) {
-            return lag.retry(() -> authorize(request, need, attempts - 1));
+            return lag.retry(() -> authorize(request, match, attempts - 1));
         }
         metrics.count("auth.refused", "status", "401");
         return done(
@@ -226,7 +235,13 @@ public final class Gate implements HttpHandler {
     private CompletionStage<HttpResponse> refuse(HttpRequest request, Caller.Known known, int status, String why) {
         metrics.count("auth.refused", "status", String.valueOf(status));
         if (audit.concerns(request)) {
-            audit.call(request, known.identity().name(), known.identity().kind(), known.token(), status);
+            audit.call(
+                    request,
+                    audit.targets(request),
+                    known.identity().name(),
+                    known.identity().kind(),
+                    known.token(),
+                    status);
         }
         return CompletableFuture.completedStage(HttpResponse.message(status, why));
     }

@@ -10,20 +10,59 @@ import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.Query;
-import io.slipway.http.Router;
+import io.slipway.http.paths.Follower;
+import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Route;
+import io.slipway.http.paths.Routes;
+import io.slipway.http.paths.Tree;
 import io.slipway.json.Json;
 import io.slipway.runtime.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Logins: {@code POST /acs/api/v1/auth/login} for programs, {@code /login} for browsers. Every master can handle them.
  * With TLS, followers forward them to the leader, so that a single master counts the failed attempts.
  */
 final class LoginApi {
-    private static final String PATH = "/acs/api/v1/auth/login";
+    static final String PATH = "/acs/api/v1/auth/login";
+
+    static final Routes<LoginApi> ROUTES = Routes.of(
+            Route.of("logIn", "POST", PATH, Need.OPEN, "Logs in, and returns a token.")
+                    .follower(Follower.LOGIN)
+                    .reads(Credentials.class)
+                    .returns(200, Session.class)
+                    .by((api, request, path) -> Bodies.guarded(() -> api.byProgram(request))),
+            Route.of("listProviders", "GET", "/acs/api/v1/auth/providers", Need.OPEN, "Lists the ways to log in.")
+                    .follower(Follower.HERE)
+                    .returns(200, "object")
+                    .by((api, request, path) -> done(Bodies.json(200, api.providers()))),
+            Route.of("getLoginPage", "GET", "/login", Need.OPEN, "Shows the form to log in with a browser.")
+                    .follower(Follower.HERE)
+                    .returns(200, "text/html")
+                    .by((api, request, path) -> done(api.page()
+                            .form(
+                                    200,
+                                    "",
+                                    "",
+                                    LoginRedirect.checked(
+                                            request.query().first("to").orElse(""))))),
+            Route.of("sendLoginForm", "POST", "/login", Need.OPEN, "Logs in with that form.")
+                    .follower(Follower.LOGIN)
+                    .reads("application/x-www-form-urlencoded")
+                    .returns(303)
+                    .by((api, request, path) -> api.byForm(request)));
+
+    private record Credentials(
+            Optional<String> uid,
+            Optional<String> password,
+            Optional<String> token,
+            @Tree("whole") Optional<JsonNode> exp) {}
+
+    record Session(@Nullable String uid, String token) {}
 
     private final TokenIssuer tokenIssuer;
     private final Clock clock;
@@ -36,31 +75,16 @@ final class LoginApi {
         this.secure = secure;
     }
 
-    void register(Router router) {
-        router.on("POST", PATH, (request, path) -> Bodies.guarded(() -> byProgram(request)));
-        router.on("GET", "/acs/api/v1/auth/providers", (request, path) -> done(Bodies.json(200, providers())));
-        router.on(
-                "GET",
-                "/login",
-                (request, path) -> done(page().form(
-                                200,
-                                "",
-                                "",
-                                LoginRedirect.checked(
-                                        request.query().first("to").orElse("")))));
-        router.on("POST", "/login", (request, path) -> byForm(request));
-    }
-
     /**
      * Expects {@code {"uid","password"}}, or from a service account {@code {"uid","token"}} or {@code {"token"}}.
      * {@code exp} is when the new token expires. Clients of DC/OS take the token from the body or from the cookie.
      */
     private CompletableFuture<HttpResponse> byProgram(HttpRequest request) {
-        JsonNode body = Bodies.read(request, List.of("uid", "password", "token", "exp"));
-        String token = Bodies.text(body, "token").orElse("");
-        String uid = Bodies.text(body, "uid").orElse(token.isEmpty() ? "" : Tokens.claimedUid(token));
-        String password = Bodies.text(body, "password").orElse("");
-        Instant until = until(body.path("exp"));
+        Credentials body = Bodies.read(request, Credentials.class);
+        String token = body.token().orElse("");
+        String uid = body.uid().orElse(token.isEmpty() ? "" : Tokens.claimedUid(token));
+        String password = body.password().orElse("");
+        Instant until = body.exp().map(this::until).orElse(Instant.MAX);
         if (uid.isEmpty() || password.isEmpty() == token.isEmpty()) {
             throw AuthError.invalid("expected {\"uid\":...,\"password\":...}, or of a service account"
                     + " {\"uid\":...,\"token\":...} with a token that its private key has signed (RS256; uid, exp)");
@@ -69,15 +93,12 @@ final class LoginApi {
                         ? tokenIssuer.byPassword(request, uid, password, until)
                         : tokenIssuer.byServiceToken(request, uid, token, until))
                 .thenApply(issued -> {
-                    HttpResponse answer = Bodies.json(200, Json.object().put("token", issued.text()));
+                    HttpResponse answer = Bodies.json(200, new Session(null, issued.text()));
                     return answer.withHeaders(answer.headers().with("Set-Cookie", cookie(issued)));
                 });
     }
 
     private Instant until(JsonNode exp) {
-        if (exp.isMissingNode() || exp.isNull()) {
-            return Instant.MAX;
-        }
         boolean valid = exp.isNumber() && exp.canConvertToLong() && exp.longValue() < Integer.MAX_VALUE * 100L;
         Instant until = valid ? Instant.ofEpochSecond(exp.longValue()) : Instant.MIN;
         if (!until.isAfter(clock.now())) {

@@ -5,6 +5,7 @@ import io.slipway.access.permissions.Verdict;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
+import io.slipway.http.ParsedBody;
 import io.slipway.http.paths.PathTable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -19,7 +20,8 @@ import java.util.concurrent.CompletionStage;
  */
 public record OnBehalf(Callers callers, PathTable paths, HttpHandler inside, String prefix) implements HttpHandler {
     @Override
-    public CompletionStage<? extends HttpResponse> handle(HttpRequest request) {
+    public CompletionStage<? extends HttpResponse> handle(HttpRequest received) {
+        HttpRequest request = ParsedBody.shared(received);
         if (request.method().equals("GET") || request.method().equals("HEAD")) {
             return inside.handle(request);
         }
@@ -29,7 +31,7 @@ public record OnBehalf(Callers callers, PathTable paths, HttpHandler inside, Str
         }
         Caller.Known known = (Caller.Known) caller;
         HttpRequest absolute = request.withPath(prefix + request.path());
-        Verdict verdict = Verdict.of(known.identity(), paths.need(absolute), absolute);
+        Verdict verdict = Verdict.of(known.identity(), paths.match(absolute));
         return verdict.allows()
                 ? inside.handle(Gate.reviewed(request, known).with(Requester.class, known.requester()))
                 : CompletableFuture.completedStage(HttpResponse.message(verdict.status(), verdict.why()));

@@ -6,10 +6,9 @@ import io.slipway.access.users.AuthError;
 import io.slipway.access.users.Provider;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
-import io.slipway.http.Router;
-import io.slipway.json.JsonCodec;
-import io.slipway.json.JsonException;
-import java.lang.reflect.RecordComponent;
+import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Route;
+import io.slipway.http.paths.Routes;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;
@@ -18,12 +17,25 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** {@code /acs/api/v1/sso}: the settings of single sign-on. For admins only; it never returns the client secret. */
 record SsoApi(SingleSignOn sso) {
     static final String PATH = "/acs/api/v1/sso";
+
+    static final Routes<SsoApi> ROUTES = Routes.of(
+            Route.of("getSso", "GET", PATH, Need.ADMINISTER, "Returns the settings of single sign-on.")
+                    .returns(200, View.class)
+                    .by((api, request, path) -> Bodies.guarded(() -> CompletableFuture.completedFuture(
+                            api.view(api.sso.provider().orElseThrow(SsoApi::off))))),
+            Route.of("changeSso", "PATCH", PATH, Need.ADMINISTER, "Sets up or changes single sign-on.")
+                    .reads(Change.class)
+                    .returns(200, View.class)
+                    .by((api, request, path) -> Bodies.guarded(() -> api.configure(api.changed(read(request))))),
+            Route.of("deleteSso", "DELETE", PATH, Need.ADMINISTER, "Removes single sign-on with its users.")
+                    .returns(204)
+                    .by((api, request, path) ->
+                            Bodies.guarded(() -> api.sso.remove().thenApply(done -> HttpResponse.empty(204)))));
 
     private static final Duration TIME_MAX = Duration.ofDays(30);
     private static final Provider DEFAULTS = new Provider(
@@ -81,20 +93,6 @@ record SsoApi(SingleSignOn sso) {
                 "this cluster has no single sign-on; an admin sets it up with 'slipway auth sso set'");
     }
 
-    void register(Router router) {
-        router.on(
-                        "GET",
-                        PATH,
-                        (request, path) -> Bodies.guarded(() -> CompletableFuture.completedFuture(
-                                view(sso.provider().orElseThrow(SsoApi::off)))))
-                .on("PATCH", PATH, (request, path) -> Bodies.guarded(() -> configure(changed(read(request)))))
-                .on(
-                        "DELETE",
-                        PATH,
-                        (request, path) ->
-                                Bodies.guarded(() -> sso.remove().thenApply(done -> HttpResponse.empty(204))));
-    }
-
     /** Clients take a 502 for a change that may have been made. */
     private CompletableFuture<HttpResponse> configure(Provider wanted) {
         return sso.configure(wanted)
@@ -110,15 +108,9 @@ record SsoApi(SingleSignOn sso) {
                                 : failure));
     }
 
+    /** Some providers have numbers as the ids of clients, so values are converted to text. */
     private static Change read(HttpRequest request) {
-        List<String> fields = Stream.of(Change.class.getRecordComponents())
-                .map(RecordComponent::getName)
-                .toList();
-        try {
-            return JsonCodec.PLAIN.read(Bodies.read(request, fields), Change.class);
-        } catch (JsonException e) {
-            throw AuthError.invalid(String.valueOf(e.getMessage()));
-        }
+        return Bodies.convert(Bodies.object(request, Change.class), Change.class);
     }
 
     /** The secret, the users and the names of groups belong to one issuer, so that cannot be changed. */
@@ -235,6 +227,6 @@ record SsoApi(SingleSignOn sso) {
                 provider.recheck().toSeconds(),
                 provider.validFor().toSeconds(),
                 sso.problem());
-        return Bodies.json(200, JsonCodec.PLAIN.tree(view));
+        return Bodies.json(200, view);
     }
 }

@@ -1,6 +1,5 @@
 package io.slipway.access.http;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.access.sso.LoginAttempt;
 import io.slipway.access.sso.Seals;
 import io.slipway.access.sso.SingleSignOn;
@@ -12,7 +11,10 @@ import io.slipway.http.HtmlPage;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.Query;
-import io.slipway.http.Router;
+import io.slipway.http.paths.Follower;
+import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Route;
+import io.slipway.http.paths.Routes;
 import io.slipway.json.Json;
 import io.slipway.json.JsonCodec;
 import io.slipway.replication.NotLeadingException;
@@ -22,7 +24,6 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -60,14 +61,22 @@ record SsoLoginApi(SingleSignOn sso, TokenIssuer issuer, Clock clock, boolean se
      */
     private record Pending(LoginAttempt attempt, String page, String challenge, int port, boolean showsToken) {}
 
-    void register(Router router) {
-        router.on("GET", START, (request, path) -> forBrowser(() -> start(request)))
-                .on("GET", LoginAttempt.CALLBACK, (request, path) -> forBrowser(() -> finish(request)))
-                .on(
-                        "POST",
-                        REDEEM,
-                        (request, path) -> Bodies.guarded(() -> CompletableFuture.completedFuture(redeem(request))));
-    }
+    static final Routes<SsoLoginApi> ROUTES = Routes.of(
+            Route.of("startSsoLogin", "GET", START, Need.OPEN, "Sends a browser to the provider of single sign-on.")
+                    .follower(Follower.HERE)
+                    .returns(303)
+                    .by((api, request, path) -> api.forBrowser(() -> api.start(request))),
+            Route.of("finishSsoLogin", "GET", LoginAttempt.CALLBACK, Need.OPEN, "Logs in a browser that comes back.")
+                    .returns(200, "text/html")
+                    .returns(303)
+                    .by((api, request, path) -> api.forBrowser(() -> api.finish(request))),
+            Route.of("redeemSsoCode", "POST", REDEEM, Need.OPEN, "Exchanges the code of a command for a token.")
+                    .reads(Code.class)
+                    .returns(200, LoginApi.Session.class)
+                    .by((api, request, path) ->
+                            Bodies.guarded(() -> CompletableFuture.completedFuture(api.redeem(request)))));
+
+    private record Code(Optional<String> code, Optional<String> verifier) {}
 
     private Provider provider() {
         return sso.provider()
@@ -162,12 +171,9 @@ record SsoLoginApi(SingleSignOn sso, TokenIssuer issuer, Clock clock, boolean se
     }
 
     private HttpResponse redeem(HttpRequest request) {
-        JsonNode body = Bodies.read(request, List.of("code", "verifier"));
+        Code body = Bodies.read(request, Code.class);
         User user = new Seals(provider())
-                .open(
-                        Sha256.of(Bodies.text(body, "verifier").orElse("")),
-                        Bodies.text(body, "code").orElse(""),
-                        clock.now())
+                .open(Sha256.of(body.verifier().orElse("")), body.code().orElse(""), clock.now())
                 .map(text -> text.split(" ", 2))
                 .flatMap(parts -> issuer.accounts()
                         .get()
@@ -178,11 +184,8 @@ record SsoLoginApi(SingleSignOn sso, TokenIssuer issuer, Clock clock, boolean se
                                 + CODE_TIME.toMinutes() + " minutes; log in again"));
         return Bodies.json(
                 200,
-                Json.object()
-                        .put("uid", user.uid())
-                        .put(
-                                "token",
-                                issuer.newToken(request, user, Instant.MAX).text()));
+                new LoginApi.Session(
+                        user.uid(), issuer.newToken(request, user, Instant.MAX).text()));
     }
 
     private CompletableFuture<HttpResponse> forBrowser(Supplier<CompletableFuture<HttpResponse>> work) {

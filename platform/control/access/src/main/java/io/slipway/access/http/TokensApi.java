@@ -1,28 +1,34 @@
 package io.slipway.access.http;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.slipway.access.login.Login;
+import io.slipway.access.permissions.Identity;
 import io.slipway.access.tokens.Sessions;
 import io.slipway.access.tokens.Tokens;
 import io.slipway.access.users.ApiToken;
 import io.slipway.access.users.AuthError;
 import io.slipway.access.users.Directory;
 import io.slipway.access.users.SigningKey;
+import io.slipway.access.users.User;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
-import io.slipway.http.Router;
-import io.slipway.json.Json;
+import io.slipway.http.paths.Follower;
+import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Parameter;
+import io.slipway.http.paths.Route;
+import io.slipway.http.paths.Routes;
 import io.slipway.runtime.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** The caller's own login, password and API tokens; for admins also the tokens of other users and the signing keys. */
 final class TokensApi {
@@ -32,6 +38,79 @@ final class TokensApi {
     private static final Duration LIFE_MAX = Duration.ofDays(366);
     private static final Pattern SPAN = Pattern.compile("([1-9]\\d{0,5})([smhd])");
     private static final int NAME_MAX = 100;
+
+    static final Routes<TokensApi> ROUTES = Routes.of(
+            Route.of("getPublicKeys", "GET", AUTH + "/jwks", Need.OPEN, "Returns the public keys of tokens.")
+                    .follower(Follower.HERE)
+                    .returns(200, "keys:[object]")
+                    .by((api, request, path) ->
+                            done(200, api.tokens.jwks(api.directory.accounts().keys()))),
+            Route.of("whoami", "GET", AUTH + "/whoami", Need.LOGIN, "Returns the caller's account.")
+                    .follower(Follower.HERE)
+                    .returns(200, Account.class)
+                    .by((api, request, path) -> api.asUser(request, api::whoami)),
+            Route.of("logOutByLink", "GET", AUTH + "/logout", Need.LOGIN, "Revokes the caller's token.")
+                    .returns(204)
+                    .by((api, request, path) -> api.asUser(request, caller -> api.logout(request, caller))),
+            Route.of("logOut", "POST", AUTH + "/logout", Need.LOGIN, "Revokes the caller's token.")
+                    .returns(204)
+                    .by((api, request, path) -> api.asUser(request, caller -> api.logout(request, caller))),
+            Route.of("changePassword", "POST", AUTH + "/password", Need.LOGIN, "Changes the caller's password.")
+                    .reads(PasswordChange.class)
+                    .returns(204)
+                    .by((api, request, path) -> api.asUser(request, caller -> api.password(request, caller))),
+            Route.of("listKeys", "GET", AUTH + "/keys", Need.ADMINISTER, "Lists the signing keys.")
+                    .returns(200, KeyList.class)
+                    .by((api, request, path) -> done(200, api.keys())),
+            Route.of("rotateKeys", "POST", AUTH + "/keys/rotate", Need.ADMINISTER, "Creates a new signing key.")
+                    .returns(201, KeyRow.class)
+                    .by((api, request, path) ->
+                            Bodies.guarded(() -> api.directory.rotate().thenApply(key -> Bodies.json(201, key(key))))),
+            Route.of("listTokens", "GET", TOKENS, Need.LOGIN, "Lists API tokens; those of others only for admins.")
+                    .query(Parameter.text("uid", "Those of this user."), Parameter.flag("all", "Those of all users."))
+                    .returns(200, TokenList.class)
+                    .by((api, request, path) -> api.asUser(request, caller -> api.list(request, caller))),
+            Route.of("createToken", "POST", TOKENS, Need.LOGIN, "Creates an API token; only admins can for others.")
+                    .reads(NewToken.class)
+                    .returns(201, TokenRow.class)
+                    .by((api, request, path) -> api.asUser(request, caller -> api.create(request, caller))),
+            Route.of(
+                            "revokeToken",
+                            "DELETE",
+                            TOKENS + "/{id}",
+                            Need.LOGIN,
+                            "Revokes a token; only admins can for others.")
+                    .returns(204)
+                    .by((api, request, path) -> api.asUser(request, caller -> api.revoke(caller, path.get("id")))));
+
+    private record Account(
+            String uid,
+            @JsonProperty("is_service") boolean service,
+            @JsonProperty("api_token") boolean apiToken,
+            Instant expires,
+            @JsonUnwrapped UsersApi.@Nullable Origin origin,
+            Optional<List<UsersApi.GrantRow>> grants) {}
+
+    private record PasswordChange(
+            Optional<String> old, @JsonProperty("new") Optional<String> next) {}
+
+    private record KeyList(List<KeyRow> array) {}
+
+    private record KeyRow(String id, Instant created, boolean signs) {}
+
+    private record NewToken(Optional<String> name, Optional<String> expires, Optional<String> uid) {}
+
+    private record TokenList(List<TokenRow> array) {}
+
+    /** @param token its text, only when it is created */
+    private record TokenRow(
+            String id,
+            String uid,
+            String name,
+            Instant created,
+            Instant expires,
+            Optional<Instant> used,
+            @Nullable String token) {}
 
     private final Callers callers;
     private final Directory directory;
@@ -61,30 +140,6 @@ final class TokensApi {
         this.secure = secure;
     }
 
-    void register(Router router) {
-        router.on(
-                        "GET",
-                        AUTH + "/jwks",
-                        (request, path) ->
-                                done(200, tokens.jwks(directory.accounts().keys())))
-                .on("GET", AUTH + "/whoami", (request, path) -> asUser(request, this::whoami))
-                .on("GET", AUTH + "/logout", (request, path) -> asUser(request, caller -> logout(request, caller)))
-                .on("POST", AUTH + "/logout", (request, path) -> asUser(request, caller -> logout(request, caller)))
-                .on("POST", AUTH + "/password", (request, path) -> asUser(request, caller -> password(request, caller)))
-                .on("GET", AUTH + "/keys", (request, path) -> done(200, keys()))
-                .on(
-                        "POST",
-                        AUTH + "/keys/rotate",
-                        (request, path) ->
-                                Bodies.guarded(() -> directory.rotate().thenApply(key -> Bodies.json(201, key(key)))))
-                .on("GET", TOKENS, (request, path) -> asUser(request, caller -> list(request, caller)))
-                .on("POST", TOKENS, (request, path) -> asUser(request, caller -> create(request, caller)))
-                .on(
-                        "DELETE",
-                        TOKENS + "/{id}",
-                        (request, path) -> asUser(request, caller -> revoke(caller, path.get("id"))));
-    }
-
     private CompletableFuture<HttpResponse> asUser(
             HttpRequest request, Function<Caller.Known, CompletableFuture<HttpResponse>> answer) {
         return callers.of(request) instanceof Caller.Known known
@@ -94,17 +149,17 @@ final class TokensApi {
     }
 
     private CompletableFuture<HttpResponse> whoami(Caller.Known caller) {
-        ObjectNode body = Json.object()
-                .put("uid", caller.identity().name())
-                .put("is_service", caller.identity().kind() == io.slipway.access.permissions.Identity.Kind.SERVICE)
-                .put("api_token", caller.api())
-                .put("expires", caller.expires().toString());
-        directory
-                .accounts()
-                .user(caller.identity().name())
-                .ifPresent(user -> users.putGroups(body, user)
-                        .set("grants", UsersApi.grants(caller.identity().grants())));
-        return done(200, body);
+        Identity who = caller.identity();
+        Optional<User> user = directory.accounts().user(who.name());
+        return done(
+                200,
+                new Account(
+                        who.name(),
+                        who.kind() == Identity.Kind.SERVICE,
+                        caller.api(),
+                        caller.expires(),
+                        user.map(users::origin).orElse(null),
+                        user.map(any -> UsersApi.grants(who.grants()))));
     }
 
     /** Revokes the caller's token, and deletes the browser's cookie. */
@@ -119,9 +174,9 @@ final class TokensApi {
     }
 
     private CompletableFuture<HttpResponse> password(HttpRequest request, Caller.Known caller) {
-        JsonNode body = Bodies.read(request, List.of("old", "new"));
-        String old = Bodies.text(body, "old").orElse("");
-        Optional<String> newPassword = Bodies.text(body, "new");
+        PasswordChange body = Bodies.read(request, PasswordChange.class);
+        String old = body.old().orElse("");
+        Optional<String> newPassword = body.next();
         if (newPassword.isEmpty()) {
             throw AuthError.invalid("expected {\"old\":...,\"new\":...}");
         }
@@ -139,19 +194,18 @@ final class TokensApi {
         if ((all || !uid.equals(caller.identity().name())) && !caller.identity().mayAdminister()) {
             throw forbidden("tokens of others are for admins");
         }
-        ObjectNode body = Json.object();
-        ArrayNode array = body.putArray("array");
-        directory.accounts().tokens().stream()
+        List<TokenRow> rows = directory.accounts().tokens().stream()
                 .filter(token -> all || token.uid().equals(uid))
-                .forEach(token -> array.add(token(token)));
-        return done(200, body);
+                .map(token -> token(token, null))
+                .toList();
+        return done(200, new TokenList(rows));
     }
 
     private CompletableFuture<HttpResponse> create(HttpRequest request, Caller.Known caller) {
-        JsonNode body = Bodies.read(request, List.of("name", "expires", "uid"));
-        String uid = Bodies.text(body, "uid").orElse(caller.identity().name());
-        String name = Bodies.text(body, "name").orElse("").strip();
-        Duration life = Bodies.text(body, "expires").map(TokensApi::span).orElse(LIFE);
+        NewToken body = Bodies.read(request, NewToken.class);
+        String uid = body.uid().orElse(caller.identity().name());
+        String name = body.name().orElse("").strip();
+        Duration life = body.expires().map(TokensApi::span).orElse(LIFE);
         if (caller.api()) {
             throw forbidden(
                     "an API token cannot create other tokens, because revoking it would not revoke them; log in first");
@@ -163,10 +217,10 @@ final class TokensApi {
             throw AuthError.invalid(
                     "name: expected 1 to " + NAME_MAX + " characters that say what the token is for, such as ci");
         }
-        return directory.issue(uid, name, life).thenApply(issued -> {
-            ObjectNode answer = token(issued.token());
-            return Bodies.json(201, answer.put("token", sessions.text(issued.token(), issued.key())));
-        });
+        return directory
+                .issue(uid, name, life)
+                .thenApply(issued ->
+                        Bodies.json(201, token(issued.token(), sessions.text(issued.token(), issued.key()))));
     }
 
     private static Duration span(String text) {
@@ -199,36 +253,25 @@ final class TokensApi {
                 .thenApply(done -> HttpResponse.empty(204));
     }
 
-    private ObjectNode keys() {
-        ObjectNode body = Json.object();
-        ArrayNode array = body.putArray("array");
-        directory.accounts().keys().forEach(key -> array.add(key(key)));
-        return body;
+    private KeyList keys() {
+        return new KeyList(
+                directory.accounts().keys().stream().map(TokensApi::key).toList());
     }
 
-    private static ObjectNode key(SigningKey key) {
-        return Json.object()
-                .put("id", key.id())
-                .put("created", key.created().toString())
-                .put("signs", key.signs());
+    private static KeyRow key(SigningKey key) {
+        return new KeyRow(key.id(), key.created(), key.signs());
     }
 
-    private static ObjectNode token(ApiToken token) {
-        ObjectNode json = Json.object()
-                .put("id", token.id())
-                .put("uid", token.uid())
-                .put("name", token.name())
-                .put("created", token.created().toString())
-                .put("expires", token.expires().toString());
-        token.used().ifPresent(time -> json.put("used", time.toString()));
-        return json;
+    private static TokenRow token(ApiToken token, @Nullable String text) {
+        return new TokenRow(
+                token.id(), token.uid(), token.name(), token.created(), token.expires(), token.used(), text);
     }
 
     private static AuthError forbidden(String why) {
         return new AuthError(403, AuthError.Code.ERR_FORBIDDEN, why);
     }
 
-    private static CompletableFuture<HttpResponse> done(int status, JsonNode body) {
+    private static CompletableFuture<HttpResponse> done(int status, Object body) {
         return CompletableFuture.completedFuture(Bodies.json(status, body));
     }
 }

@@ -1,27 +1,30 @@
 package io.slipway.access.http;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.slipway.access.passwords.Passwords;
 import io.slipway.access.permissions.Grant;
 import io.slipway.access.permissions.Role;
 import io.slipway.access.tokens.Sessions;
 import io.slipway.access.tokens.Tokens;
-import io.slipway.access.users.Accounts;
 import io.slipway.access.users.AuthError;
 import io.slipway.access.users.Directory;
 import io.slipway.access.users.User;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
-import io.slipway.http.Router;
-import io.slipway.json.Json;
+import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Parameter;
+import io.slipway.http.paths.Route;
+import io.slipway.http.paths.Routes;
 import io.slipway.marathonapi.PathId;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** {@code /acs/api/v1/users}: users, service accounts and their roles. For admins only. */
 final class UsersApi {
@@ -29,6 +32,81 @@ final class UsersApi {
 
     private static final String ONE = PATH + "/{uid}";
     private static final String GRANTS = ONE + "/grants";
+
+    static final Routes<UsersApi> ROUTES = Routes.of(
+            Route.of("listUsers", "GET", PATH, Need.ADMINISTER, "Lists users and service accounts.")
+                    .query(Parameter.text("type", "With 'service', only service accounts."))
+                    .returns(200, UserList.class)
+                    .by((api, request, path) -> done(200, api.list(request))),
+            Route.of("getUser", "GET", ONE, Need.ADMINISTER, "Returns a user.")
+                    .returns(200, UserRow.class)
+                    .by((api, request, path) -> Bodies.guarded(() -> done(200, api.user(api.find(path.get("uid")))))),
+            Route.of("createUser", "PUT", ONE, Need.ADMINISTER, "Creates a user or a service account.")
+                    .reads(UserChange.class)
+                    .returns(201)
+                    .by((api, request, path) -> Bodies.guarded(() -> api.create(request, path.get("uid")))),
+            Route.of("changeUser", "PATCH", ONE, Need.ADMINISTER, "Changes a user.")
+                    .reads(UserChange.class)
+                    .returns(204)
+                    .by((api, request, path) -> Bodies.guarded(() -> api.change(request, path.get("uid")))),
+            Route.of("deleteUser", "DELETE", ONE, Need.ADMINISTER, "Removes a user.")
+                    .returns(204)
+                    .by((api, request, path) -> noContent(() -> api.directory.remove(path.get("uid")))),
+            Route.of("revokeUserTokens", "DELETE", ONE + "/tokens", Need.ADMINISTER, "Revokes all tokens of a user.")
+                    .returns(204)
+                    .by((api, request, path) -> noContent(() -> api.directory.revokeAll(path.get("uid")))),
+            Route.of("listGrants", "GET", GRANTS, Need.ADMINISTER, "Lists the roles of a user.")
+                    .returns(200, GrantList.class)
+                    .by((api, request, path) -> Bodies.guarded(() -> done(
+                            200, new GrantList(grants(api.find(path.get("uid")).grants()))))),
+            Route.of("grantRole", "PUT", GRANTS, Need.ADMINISTER, "Gives a user a role.")
+                    .reads(GrantRow.class)
+                    .returns(204)
+                    .by((api, request, path) -> noContent(() -> api.directory.grant(
+                            path.get("uid"),
+                            Bodies.read(request, GrantRow.class).parsed()))),
+            Route.of("revokeRole", "DELETE", GRANTS, Need.ADMINISTER, "Takes a role from a user.")
+                    .query(Parameter.text("role", "The role."), Parameter.text("path", "Its path; / without it."))
+                    .returns(204)
+                    .by((api, request, path) -> noContent(() -> api.directory.revoke(
+                            path.get("uid"),
+                            new GrantRow(
+                                            request.query().first("role"),
+                                            request.query().first("path"))
+                                    .parsed()))));
+
+    private record UserChange(
+            Optional<String> description,
+            Optional<String> password,
+            @JsonProperty("public_key") Optional<String> publicKey) {}
+
+    private record UserList(List<UserRow> array) {}
+
+    private record UserRow(
+            String uid,
+            String url,
+            String description,
+            @JsonProperty("is_service") boolean service,
+            @JsonProperty("provider_type") String providerType,
+            @JsonProperty("provider_id") String providerId,
+            @JsonProperty("public_key") @Nullable String publicKey,
+            List<GrantRow> grants,
+            @JsonUnwrapped Origin origin) {}
+
+    /** What the provider has said about a user. */
+    record Origin(
+            @JsonProperty("confirmed_until") Optional<Instant> confirmedUntil,
+            Optional<List<String>> groups,
+            @JsonProperty("group_grants") Optional<List<GrantRow>> groupGrants,
+            @JsonProperty("is_remote") boolean remote) {}
+
+    private record GrantList(List<GrantRow> array) {}
+
+    record GrantRow(Optional<String> role, Optional<String> path) {
+        Grant parsed() {
+            return grant(role.orElse(""), path.orElse("/"));
+        }
+    }
 
     private final Directory directory;
     private final Sessions sessions;
@@ -42,54 +120,13 @@ final class UsersApi {
         this.cryptoExecutor = cryptoExecutor;
     }
 
-    void register(Router router) {
-        router.on("GET", PATH, (request, path) -> done(200, list(request)));
-        router.on("GET", ONE, (request, path) -> Bodies.guarded(() -> done(200, user(find(path.get("uid"))))));
-        router.on("PUT", ONE, (request, path) -> Bodies.guarded(() -> create(request, path.get("uid"))));
-        router.on("PATCH", ONE, (request, path) -> Bodies.guarded(() -> change(request, path.get("uid"))));
-        router.on("DELETE", ONE, (request, path) -> Bodies.guarded(() -> noContent(directory.remove(path.get("uid")))));
-        router.on(
-                "DELETE",
-                ONE + "/tokens",
-                (request, path) -> Bodies.guarded(() -> noContent(directory.revokeAll(path.get("uid")))));
-        router.on(
-                "GET",
-                GRANTS,
-                (request, path) -> Bodies.guarded(() -> {
-                    ObjectNode body = Json.object();
-                    body.set("array", grants(find(path.get("uid")).grants()));
-                    return done(200, body);
-                }));
-        router.on(
-                "PUT",
-                GRANTS,
-                (request, path) -> Bodies.guarded(() -> {
-                    JsonNode body = Bodies.read(request, List.of("role", "path"));
-                    Grant grant = grant(
-                            Bodies.text(body, "role").orElse(""),
-                            Bodies.text(body, "path").orElse("/"));
-                    return noContent(directory.grant(path.get("uid"), grant));
-                }));
-        router.on(
-                "DELETE",
-                GRANTS,
-                (request, path) -> Bodies.guarded(() -> {
-                    Grant grant = grant(
-                            request.query().first("role").orElse(""),
-                            request.query().first("path").orElse("/"));
-                    return noContent(directory.revoke(path.get("uid"), grant));
-                }));
-    }
-
-    private ObjectNode list(HttpRequest request) {
+    private UserList list(HttpRequest request) {
         boolean services =
                 request.query().first("type").filter("service"::equals).isPresent();
-        ObjectNode body = Json.object();
-        ArrayNode array = body.putArray("array");
-        directory.accounts().users().stream()
+        return new UserList(directory.accounts().users().stream()
                 .filter(user -> !services || user.isService())
-                .forEach(user -> array.add(user(user)));
-        return body;
+                .map(this::user)
+                .toList());
     }
 
     private User find(String uid) {
@@ -101,10 +138,10 @@ final class UsersApi {
     }
 
     private CompletableFuture<HttpResponse> create(HttpRequest request, String uid) {
-        JsonNode body = Bodies.read(request, List.of("description", "password", "public_key"));
-        String description = Bodies.text(body, "description").orElse("");
-        Optional<String> password = Bodies.text(body, "password");
-        Optional<String> key = Bodies.text(body, "public_key");
+        UserChange body = Bodies.read(request, UserChange.class);
+        String description = body.description().orElse("");
+        Optional<String> password = body.password();
+        Optional<String> key = body.publicKey();
         if (password.isPresent() == key.isPresent()) {
             throw AuthError.invalid(
                     "expected either a password, for a person, or a public_key (RSA, PEM), for a" + " service account");
@@ -118,13 +155,13 @@ final class UsersApi {
     }
 
     private CompletableFuture<HttpResponse> change(HttpRequest request, String uid) {
-        JsonNode body = Bodies.read(request, List.of("description", "password", "public_key"));
-        Optional<String> password = Bodies.text(body, "password");
-        Optional<String> key = Bodies.text(body, "public_key");
+        UserChange body = Bodies.read(request, UserChange.class);
+        Optional<String> password = body.password();
+        Optional<String> key = body.publicKey();
         key.ifPresent(Tokens::publicKey);
         password.ifPresent(Passwords::check);
         return hashed(password)
-                .thenCompose(hash -> directory.change(uid, Bodies.text(body, "description"), hash, key))
+                .thenCompose(hash -> directory.change(uid, body.description(), hash, key))
                 .thenApply(user -> HttpResponse.empty(204));
     }
 
@@ -145,49 +182,41 @@ final class UsersApi {
         }
     }
 
-    private ObjectNode user(User user) {
-        ObjectNode json = Json.object()
-                .put("uid", user.uid())
-                .put("url", PATH + "/" + user.uid())
-                .put("description", user.description())
-                .put("is_service", user.isService())
-                .put("provider_type", user.remote().isPresent() ? "oidc" : "internal")
-                .put("provider_id", user.remote().isPresent() ? "sso" : "");
-        if (user.isService()) {
-            json.put("public_key", user.publicKey());
-        }
-        json.set("grants", grants(user.grants()));
-        return putGroups(json, user);
+    private UserRow user(User user) {
+        return new UserRow(
+                user.uid(),
+                PATH + "/" + user.uid(),
+                user.description(),
+                user.isService(),
+                user.remote().isPresent() ? "oidc" : "internal",
+                user.remote().isPresent() ? "sso" : "",
+                user.isService() ? user.publicKey() : null,
+                grants(user.grants()),
+                origin(user));
     }
 
-    /** Adds what the provider has said about a user. */
-    ObjectNode putGroups(ObjectNode json, User user) {
-        Accounts accounts = directory.accounts();
-        user.remote().ifPresent(remote -> {
-            json.put(
-                    "confirmed_until",
-                    accounts.confirmedUntil(user)
-                            .truncatedTo(ChronoUnit.SECONDS)
-                            .toString());
-            json.set("groups", Json.texts(remote.groups()));
-            json.set("group_grants", grants(sessions.grantsOfGroups(remote.groups())));
-        });
-        return json.put("is_remote", user.remote().isPresent());
+    Origin origin(User user) {
+        return new Origin(
+                user.remote()
+                        .map(remote -> directory.accounts().confirmedUntil(user).truncatedTo(ChronoUnit.SECONDS)),
+                user.remote().map(remote -> List.copyOf(remote.groups())),
+                user.remote().map(remote -> grants(sessions.grantsOfGroups(remote.groups()))),
+                user.remote().isPresent());
     }
 
-    static ArrayNode grants(List<Grant> grants) {
-        ArrayNode array = Json.object().putArray("array");
-        grants.forEach(grant -> array.addObject()
-                .put("role", grant.role().word())
-                .put("path", grant.path().toString()));
-        return array;
+    static List<GrantRow> grants(List<Grant> grants) {
+        return grants.stream()
+                .map(grant -> new GrantRow(
+                        Optional.of(grant.role().word()),
+                        Optional.of(grant.path().toString())))
+                .toList();
     }
 
-    private static CompletableFuture<HttpResponse> noContent(CompletableFuture<User> change) {
-        return change.thenApply(user -> HttpResponse.empty(204));
+    private static CompletableFuture<HttpResponse> noContent(Supplier<CompletableFuture<User>> change) {
+        return Bodies.guarded(() -> change.get().thenApply(user -> HttpResponse.empty(204)));
     }
 
-    private static CompletableFuture<HttpResponse> done(int status, JsonNode body) {
+    private static CompletableFuture<HttpResponse> done(int status, Object body) {
         return CompletableFuture.completedFuture(Bodies.json(status, body));
     }
 }

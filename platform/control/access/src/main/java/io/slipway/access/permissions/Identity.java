@@ -56,8 +56,7 @@ public record Identity(String name, Kind kind, List<Grant> grants) {
 
     /** Whether the caller is a task of this app, or of an app in this group. */
     boolean isTaskIn(PathId path) {
-        return kind == Kind.TASK
-                && Targets.ofTask(name.substring(TASK.length())).isWithin(path);
+        return kind == Kind.TASK && Owners.ofTask(name.substring(TASK.length())).isWithin(path);
     }
 
     /** The id of the task; empty for other callers. */
@@ -106,7 +105,7 @@ public record Identity(String name, Kind kind, List<Grant> grants) {
         if (kind != Kind.TASK) {
             return mayChange(path);
         }
-        PathId app = Targets.ofTask(name.substring(TASK.length()));
+        PathId app = Owners.ofTask(name.substring(TASK.length()));
         return !app.isRoot() && path.isWithin(app);
     }
 

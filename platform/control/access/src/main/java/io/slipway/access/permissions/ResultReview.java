@@ -53,7 +53,7 @@ public record ResultReview(Supplier<Optional<Identity>> who) implements ChangeRe
     public void checkCommand(Set<String> secrets) {
         Identity present = present();
         for (String source : new TreeSet<>(secrets)) {
-            if (!present.mayUseSecret(Targets.secret(source))) {
+            if (!present.mayUseSecret(Owners.ofSecret(source))) {
                 throw new ApiError(
                         FORBIDDEN,
                         present.name() + " may not use the secret '" + source
@@ -133,7 +133,7 @@ public record ResultReview(Supplier<Optional<Identity>> who) implements ChangeRe
                 return;
             }
             for (String source : is.secrets().values()) {
-                if (!who.mayUseSecret(Targets.secret(source))) {
+                if (!who.mayUseSecret(Owners.ofSecret(source))) {
                     boolean had = was != null && was.secrets().containsValue(source);
                     throw new ApiError(
                             FORBIDDEN,

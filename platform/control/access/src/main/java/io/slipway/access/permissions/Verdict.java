@@ -2,8 +2,8 @@ package io.slipway.access.permissions;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.http.HttpRequest;
+import io.slipway.http.paths.Match;
 import io.slipway.http.paths.Need;
-import io.slipway.http.paths.PathSegments;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.PathId;
 import io.slipway.mesoswire.Format;
@@ -11,6 +11,7 @@ import io.slipway.mesoswire.MessageType;
 import io.slipway.mesoswire.Refusal;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * The result of an authorization check.
@@ -37,7 +38,8 @@ public record Verdict(int status, String why) {
      * Checks a request before it is handled. For a change of apps this is only an early check of the paths that the
      * request names: {@link ResultReview} checks the results when the change is made.
      */
-    public static Verdict of(Identity who, Need need, HttpRequest request) {
+    public static Verdict of(Identity who, Match match) {
+        Need need = match.need();
         return switch (need) {
             case OPEN, SERVICE -> YES;
             case LOGIN -> needs(who.hasAccount(), who, need);
@@ -46,16 +48,27 @@ public record Verdict(int status, String why) {
             case OPERATE -> needs(who.mayOperate(), who, need);
             case ADMINISTER -> needs(who.mayAdminister(), who, need);
             case NODE -> needs(who.kind() == Identity.Kind.NODE || who.mayOperate(), who, need);
-            case BALANCER -> needs(who.mayChange(BALANCERS) || who.isTaskIn(BALANCERS), who, need);
-            case CALL -> needs(who.mayOperate() || (who.mayView() && reads(request)), who, need);
-            case FILES -> files(who, Targets.ofFile(request));
-            case EXEC ->
-                who.mayOperate()
-                        ? YES
-                        : exec(who, Targets.ofTask(request.query().first("task").orElse("")));
-            case CHANGE -> changes(who, request);
-            case SECRET -> secret(who, request);
+            case BALANCER -> needs(isBalancer(who), who, need);
+            case CALL -> needs(who.mayOperate() || (who.mayView() && reads(match.request())), who, need);
+            case FILES -> each(who, match, app -> files(who, PathId.absolute(app)));
+            case EXEC -> who.mayOperate() ? YES : each(who, match, app -> exec(who, PathId.absolute(app)));
+            case CHANGE -> changes(who, match);
+            case SECRET -> each(who, match, path -> use(who, Owners.ofSecret(path)));
         };
+    }
+
+    /** Whether the caller is a load balancer, or defines those. */
+    public static boolean isBalancer(Identity who) {
+        return who.mayChange(BALANCERS) || who.isTaskIn(BALANCERS);
+    }
+
+    /** A request without targets, such as one for the names of secrets, needs any role. */
+    private static Verdict each(Identity who, Match match, Function<String, Verdict> check) {
+        return match.targets().stream()
+                .map(check)
+                .filter(verdict -> !verdict.allows())
+                .findFirst()
+                .orElseGet(() -> needs(who.mayView(), who, Need.VIEW));
     }
 
     private static Verdict needs(boolean has, Identity who, Need need) {
@@ -78,25 +91,18 @@ public record Verdict(int status, String why) {
                         + Need.EXEC.who());
     }
 
-    private static Verdict changes(Identity who, HttpRequest request) {
+    private static Verdict changes(Identity who, Match match) {
         if (who.mayOperate()) {
             return YES;
         }
-        if (!who.mayDevelop() || !Targets.underWay(request).isEmpty()) {
-            return needs(who.mayDevelop(), who, Need.CHANGE);
+        if (!who.mayDevelop()) {
+            return needs(false, who, Need.CHANGE);
         }
         try {
-            return change(who, Targets.of(request));
+            return change(who, match.targets().stream().map(PathId::parse).toList());
         } catch (ApiError unreadable) {
             return new Verdict(unreadable.status(), String.valueOf(unreadable.getMessage()));
         }
-    }
-
-    /** Every user with a role can list the names of secrets. */
-    private static Verdict secret(Identity who, HttpRequest request) {
-        return Targets.asksForNames(request)
-                ? needs(who.mayView(), who, Need.VIEW)
-                : use(who, Targets.ofSecret(request));
     }
 
     private static Verdict use(Identity who, PathId secret) {
@@ -121,7 +127,7 @@ public record Verdict(int status, String why) {
 
     /** Whether a call of Mesos' operator API only reads state. A body that cannot be read counts as a change. */
     private static boolean reads(HttpRequest request) {
-        boolean ofAgent = PathSegments.canonical(request.path()).get(0).equals("agent");
+        boolean ofAgent = request.path().startsWith("/agent/");
         try {
             JsonNode body = request.headers().first("Content-Type").isEmpty()
                     ? Format.object(request.body())

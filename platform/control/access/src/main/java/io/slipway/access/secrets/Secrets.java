@@ -2,7 +2,6 @@ package io.slipway.access.secrets;
 
 import io.slipway.http.HttpHandler;
 import io.slipway.http.paths.Component;
-import io.slipway.http.paths.Need;
 import io.slipway.marathonapi.ChangeReview;
 import io.slipway.replication.Decision;
 import io.slipway.replication.LogException;
@@ -24,13 +23,8 @@ import org.slf4j.LoggerFactory;
 public final class Secrets {
     static final String PREFIX = "/secrets/v1";
 
-    /** The paths of this API. */
-    public static final Component COMPONENT = Component.of("secrets", PREFIX)
-            .serves(
-                    "GET PUT PATCH DELETE",
-                    PREFIX + "/secret/default/**",
-                    Need.SECRET,
-                    "secrets; with list=true their names");
+    /** What it serves. */
+    public static final Component COMPONENT = Component.of("secrets", PREFIX).serves(SecretsApi.ROUTES);
 
     /** Its metrics. */
     public static final List<Meter> METERS = List.of(SecretCertificates.METER);
@@ -78,7 +72,7 @@ public final class Secrets {
 
     /** The API of DC/OS, with absolute paths. */
     public HttpHandler api(SecretUser.Finder users) {
-        return SecretsApi.routes(this, users);
+        return SecretsApi.ROUTES.router(new SecretsApi(this, users));
     }
 
     /** The paths of the secrets at and below a path. */

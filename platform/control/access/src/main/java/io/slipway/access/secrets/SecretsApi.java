@@ -1,13 +1,16 @@
 package io.slipway.access.secrets;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
-import io.slipway.http.Router;
+import io.slipway.http.ParsedBody;
+import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Parameter;
+import io.slipway.http.paths.Route;
+import io.slipway.http.paths.Routes;
 import io.slipway.http.paths.Sight;
+import io.slipway.http.paths.Target;
 import io.slipway.json.Json;
 import io.slipway.json.JsonCodec;
 import io.slipway.json.JsonException;
@@ -28,18 +31,15 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
- * {@code /secrets/v1/secret/default/<path>} as in DC/OS: PUT creates a secret (201), PATCH changes it (204), GET
- * returns it (200), DELETE deletes it (204). The body is {@code {"value":"..."}}, or the value itself as {@code
- * application/octet-stream}. GET with {@code list=true} returns the paths below: {@code {"array":["a","b"]}}.
- *
- * <p>Additions: {@code details=true} with a list, {@code version} with GET, {@code rollback} with PATCH, and {@code
- * force} to say whether a secret in use is deleted.
+ * {@code /secrets/v1/secret/default/<path>} as in DC/OS, with details, versions and rollbacks. A value can also be
+ * sent as {@code application/octet-stream}.
  *
  * @see <a href="https://docs.d2iq.com/mesosphere/dcos/2.2/security/ent/secrets/secrets-api/">DC/OS: secrets API</a>
  */
-final class SecretsApi {
+record SecretsApi(Secrets secrets, SecretUser.Finder users) {
     private static final String STORE = Secrets.PREFIX + "/secret/default";
     private static final String ONE = STORE + "/{path...}";
     private static final String BYTES = "application/octet-stream";
@@ -48,36 +48,55 @@ final class SecretsApi {
     /** What everybody may know of a secret who may see its name. */
     private record Details(String path, List<SecretVersion> versions, List<SecretUser> users) {}
 
-    private SecretsApi() {}
+    private record Value(String value) {}
 
-    static Router routes(Secrets secrets, SecretUser.Finder users) {
-        Router router = new Router();
-        router.on("GET", STORE, (request, path) -> guarded(() -> list(secrets, users, "", request)));
-        router.on(
-                "GET",
-                ONE,
-                (request, path) -> guarded(() -> {
-                    String name = path.get("path");
-                    return flag(request, "list")
-                            ? list(secrets, users, name, request)
-                            : done(read(secrets, name, request));
-                }));
-        router.on(
-                "PUT",
-                ONE,
-                (request, path) -> guarded(() -> secrets.create(path.get("path"), value(request), review(request))
-                        .thenApply(done -> HttpResponse.empty(201))));
-        router.on(
-                "PATCH",
-                ONE,
-                (request, path) -> guarded(
-                        () -> change(secrets, path.get("path"), request).thenApply(done -> HttpResponse.empty(204))));
-        router.on(
-                "DELETE",
-                ONE,
-                (request, path) -> guarded(() -> remove(secrets, users, path.get("path"), request)
-                        .thenApply(warnings -> HttpResponse.empty(204).withWarnings(warnings))));
-        return router;
+    /** The value of a secret, or the names below a path. */
+    private record Content(
+            @Nullable String value,
+            @Nullable List<String> array,
+            @Nullable List<Details> secrets) {}
+
+    private static final Target PATH = Target.parameter("path");
+    private static final Parameter LIST =
+            Parameter.flag("list", "Return the names below the path, which any role may.");
+    private static final Parameter DETAILS = Parameter.flag("details", "Add versions and users to the names.");
+
+    static final Routes<SecretsApi> ROUTES = Routes.of(
+            Route.of("listSecrets", "GET", STORE, Need.SECRET, "Lists the names of all secrets.")
+                    .about(unlessListed(Target.ROOT))
+                    .query(LIST, DETAILS)
+                    .returns(200, Content.class)
+                    .by((api, request, path) -> guarded(() -> list(api.secrets, api.users, "", request))),
+            Route.of("getSecret", "GET", ONE, Need.SECRET, "Returns a secret.")
+                    .about(unlessListed(PATH))
+                    .query(LIST, DETAILS, Parameter.whole("version", "An earlier version."))
+                    .returns(200, Content.class)
+                    .by((api, request, path) -> guarded(() -> flag(request, "list")
+                            ? list(api.secrets, api.users, path.get("path"), request)
+                            : done(read(api.secrets, path.get("path"), request)))),
+            Route.of("createSecret", "PUT", ONE, Need.SECRET, "Creates a secret.")
+                    .about(PATH)
+                    .reads(Value.class)
+                    .returns(201)
+                    .by((api, request, path) -> guarded(() -> api.secrets
+                            .create(path.get("path"), value(request), review(request))
+                            .thenApply(done -> HttpResponse.empty(201)))),
+            Route.of("changeSecret", "PATCH", ONE, Need.SECRET, "Gives a secret a new value.")
+                    .about(PATH)
+                    .query(Parameter.text("rollback", "Instead of a body: a version to restore, or 'previous'."))
+                    .reads(Value.class)
+                    .returns(204)
+                    .by((api, request, path) -> guarded(() ->
+                            change(api.secrets, path.get("path"), request).thenApply(done -> HttpResponse.empty(204)))),
+            Route.of("deleteSecret", "DELETE", ONE, Need.SECRET, "Deletes a secret.")
+                    .about(PATH)
+                    .query(Parameter.flag("force", "Whether a secret in use is deleted."))
+                    .returns(204)
+                    .by((api, request, path) -> guarded(() -> remove(api.secrets, api.users, path.get("path"), request)
+                            .thenApply(warnings -> HttpResponse.empty(204).withWarnings(warnings)))));
+
+    private static Target unlessListed(Target target) {
+        return (request, path) -> flag(request, "list") ? List.of() : target.paths(request, path);
     }
 
     private static boolean flag(HttpRequest request, String name) {
@@ -86,13 +105,11 @@ final class SecretsApi {
 
     private static CompletionStage<HttpResponse> list(
             Secrets secrets, SecretUser.Finder users, String folder, HttpRequest request) {
-        ObjectNode body = Json.object();
-        ArrayNode array = body.putArray("array");
-        secrets.below(folder).stream()
+        List<String> names = secrets.below(folder).stream()
                 .filter(name -> Sight.of(request).sees(folder + "/" + name))
-                .forEach(array::add);
+                .toList();
         if (!flag(request, "details")) {
-            return done(json(200, body));
+            return done(content(new Content(null, names, null)));
         }
         List<String> paths = folder.isEmpty() ? secrets.below("") : secrets.within(folder);
         return details(
@@ -100,7 +117,7 @@ final class SecretsApi {
                         users,
                         paths.stream().filter(Sight.of(request)::sees).toList(),
                         request)
-                .thenApply(all -> json(200, body.set("secrets", Json.array(all, JsonCodec.PLAIN::tree))));
+                .thenApply(all -> content(new Content(null, names, all)));
     }
 
     private static CompletableFuture<List<Details>> details(
@@ -179,7 +196,7 @@ final class SecretsApi {
                 .map(number -> secrets.valueOf(path, version(number)))
                 .or(() -> secrets.find(path))
                 .orElseThrow(() -> SecretError.unknown(path));
-        return json(200, Json.object().put("value", value));
+        return content(new Content(value, null, null));
     }
 
     private static ChangeReview review(HttpRequest request) {
@@ -193,14 +210,14 @@ final class SecretsApi {
         }
         JsonNode body;
         try {
-            body = Json.parse(request.body());
+            body = ParsedBody.take(request, JsonNode.class, Json::parse);
         } catch (JsonException e) {
             throw SecretError.invalid("the body is not JSON; expected {\"value\":\"...\"}");
         }
         if (body == null || !body.path("value").isTextual()) {
             throw SecretError.invalid("the body has no text 'value'; expected {\"value\":\"...\"}");
         }
-        return body.path("value").textValue();
+        return JsonCodec.PLAIN.read(body, Value.class).value();
     }
 
     private static String text(byte[] bytes) {
@@ -253,5 +270,9 @@ final class SecretsApi {
 
     private static CompletionStage<HttpResponse> done(HttpResponse response) {
         return CompletableFuture.completedStage(response);
+    }
+
+    private static HttpResponse content(Content content) {
+        return json(200, JsonCodec.PLAIN.tree(content));
     }
 }

@@ -8,13 +8,17 @@ import io.slipway.access.teams.Team;
 import io.slipway.access.teams.Teams;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
-import io.slipway.http.Router;
+import io.slipway.http.ParsedBody;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Parameter;
+import io.slipway.http.paths.Route;
+import io.slipway.http.paths.Routes;
 import io.slipway.http.paths.Shows;
 import io.slipway.http.paths.Sight;
 import io.slipway.http.paths.Started;
 import io.slipway.json.Json;
+import io.slipway.json.RecordFields;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.runtime.component.ComponentContext;
 import io.slipway.runtime.events.EventLog;
@@ -25,17 +29,43 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** {@code /slipway/v1/teams}: lists, shows, sets up and removes teams. Thread-safe. */
 public final class TeamsApi {
     private static final String PREFIX = "/slipway/v1/teams";
 
-    /** The paths of this API. */
-    public static final Component COMPONENT = Component.of("teams", PREFIX)
-            .serves("GET", PREFIX + "/**", Need.VIEW, "teams; their members only for members and operators")
-            .serves("PUT PATCH DELETE", PREFIX + "/*", Need.ADMINISTER, "setting up, changing and removing teams")
-            .shows(PREFIX + "(/.*)?", Shows.OWN);
+    private static final String ONE = PREFIX + "/{name...}";
+    private static final Parameter FORCE = Parameter.flag("force", "Create the team although that affects workloads.");
+
+    private static final Routes<TeamsApi> ROUTES = Routes.of(
+            Route.of("listTeams", "GET", PREFIX, Need.VIEW, "Lists the teams.")
+                    .shows(Shows.OWN)
+                    .returns(200, Listing.class)
+                    .by((api, request, path) -> guarded(() -> api.list(request))),
+            Route.of("getTeam", "GET", ONE, Need.VIEW, "Returns a team; its members only to members and operators.")
+                    .shows(Shows.OWN)
+                    .returns(200, TeamReport.Details.class)
+                    .by((api, request, path) ->
+                            guarded(() -> api.show(request, path.get("name"), new TeamSetup.Result(false, List.of())))),
+            Route.of("putTeam", "PUT", ONE, Need.ADMINISTER, "Sets up a team, or changes it.")
+                    .query(FORCE)
+                    .reads(TeamChange.class)
+                    .returns(200, TeamReport.Details.class)
+                    .returns(201, TeamReport.Details.class)
+                    .by((api, request, path) -> api.apply(request, path.get("name"), true)),
+            Route.of("patchTeam", "PATCH", ONE, Need.ADMINISTER, "Changes a team.")
+                    .reads(TeamChange.class)
+                    .returns(200, TeamReport.Details.class)
+                    .by((api, request, path) -> api.apply(request, path.get("name"), false)),
+            Route.of("deleteTeam", "DELETE", ONE, Need.ADMINISTER, "Removes a team.")
+                    .query(Parameter.flag("wipe", "Remove what it still has, too."))
+                    .returns(204)
+                    .by((api, request, path) -> guarded(() -> api.setup
+                            .remove(path.get("name"), request.query().flag("wipe", false))
+                            .thenApply(done -> HttpResponse.empty(204)))));
+
+    /** What it serves. */
+    public static final Component COMPONENT = Component.of("teams", PREFIX).serves(ROUTES);
 
     public static final List<Meter> METERS = List.of(Meter.gauge("teams.defined", "Teams of the cluster."));
 
@@ -58,33 +88,13 @@ public final class TeamsApi {
                 .gauge("teams.defined", () -> parts.teams().view().teams().size());
         TeamsApi api = new TeamsApi(parts, context.events());
         EventLoop.Timer timer = context.loop().every(RESTORE_PERIOD, api.setup::restoreGroups);
-        String one = PREFIX + "/{name...}";
-        Router router = new Router();
-        router.on("GET", PREFIX, (request, path) -> guarded(() -> api.list(request)));
-        router.on(
-                "GET",
-                one,
-                (request, path) ->
-                        guarded(() -> api.show(request, path.get("name"), new TeamSetup.Result(false, List.of()))));
-        for (String method : List.of("PUT", "PATCH")) {
-            router.on(
-                    method,
-                    one,
-                    (request, path) -> guarded(() -> api.setup
-                            .apply(
-                                    path.get("name"),
-                                    change(request),
-                                    method.equals("PUT"),
-                                    request.query().flag("force", false))
-                            .thenCompose(result -> api.show(request, path.get("name"), result))));
-        }
-        router.on(
-                "DELETE",
-                one,
-                (request, path) -> guarded(() -> api.setup
-                        .remove(path.get("name"), request.query().flag("wipe", false))
-                        .thenApply(done -> HttpResponse.empty(204))));
-        return Started.serving(router).withClose(timer::cancel);
+        return Started.serving(ROUTES.router(api)).withClose(timer::cancel);
+    }
+
+    private CompletionStage<HttpResponse> apply(HttpRequest request, String name, boolean create) {
+        return guarded(
+                () -> setup.apply(name, change(request), create, request.query().flag("force", false))
+                        .thenCompose(result -> show(request, name, result)));
     }
 
     private CompletableFuture<HttpResponse> list(HttpRequest request) {
@@ -125,7 +135,8 @@ public final class TeamsApi {
     }
 
     private static TeamChange change(HttpRequest request) {
-        JsonNode body = request.body().length == 0 ? Json.object() : Json.parse(request.body());
+        JsonNode body =
+                request.body().length == 0 ? Json.object() : ParsedBody.take(request, JsonNode.class, Json::parse);
         if (!body.isObject()) {
             throw ApiError.badRequest("the body is not a JSON object; expected one such as {\"limits\":{\"cpus\":8}}");
         }
@@ -138,13 +149,10 @@ public final class TeamsApi {
     }
 
     private static void checkFields(JsonNode object, Class<?> type) {
-        List<String> known = Stream.of(type.getRecordComponents())
-                .map(field -> field.getName())
-                .toList();
+        RecordFields.unknownAtTop(object, type).forEach(field -> {
+            throw ApiError.badRequest(field.inWords());
+        });
         object.fieldNames().forEachRemaining(name -> {
-            if (!known.contains(name)) {
-                throw ApiError.badRequest("field '" + name + "' is unknown; expected some of " + known);
-            }
             object.path(name).forEach(item -> {
                 if (item.isNull()) {
                     throw ApiError.badRequest("field '" + name + "' contains null; leave that entry out");

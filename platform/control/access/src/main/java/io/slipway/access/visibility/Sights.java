@@ -1,7 +1,7 @@
 package io.slipway.access.visibility;
 
 import io.slipway.access.permissions.Identity;
-import io.slipway.access.permissions.Targets;
+import io.slipway.access.permissions.Owners;
 import io.slipway.access.policy.PolicyState;
 import io.slipway.access.teams.TeamsView;
 import io.slipway.http.paths.PathSegments;
@@ -29,7 +29,7 @@ public record Sights(Supplier<TeamsView> teams, Supplier<PolicyState> policies) 
 
         @Override
         public boolean seesTask(String id) {
-            return names.contains(TeamsView.topLevel(Targets.ofTask(id)));
+            return names.contains(TeamsView.topLevel(Owners.ofTask(id)));
         }
     }
 
@@ -39,7 +39,7 @@ public record Sights(Supplier<TeamsView> teams, Supplier<PolicyState> policies) 
      */
     public Identity task(String id) {
         PolicyState state = policies.get();
-        PathId path = Targets.ofTask(id);
+        PathId path = Owners.ofTask(id);
         boolean confined =
                 state.enforces() && (path.isRoot() || teams.get().unixUser(path).isPresent());
         return confined || state.hidesDefinitions()
@@ -62,7 +62,7 @@ public record Sights(Supplier<TeamsView> teams, Supplier<PolicyState> policies) 
         PolicyState state = policies.get();
         return who.taskId()
                 .filter(id -> !id.contains("@"))
-                .map(Targets::ofTask)
+                .map(Owners::ofTask)
                 .filter(path -> !path.isRoot() && teams.get().of(path).isEmpty())
                 .filter(path -> PolicyState.upwards(path).stream()
                         .noneMatch(above -> state.at(above).confined()))

@@ -56,7 +56,7 @@ class AuditTest {
     @Test
     void aLineOfAChangeNamesItsAppsAndNotItsBody() {
         HttpRequest request = request("PUT", "/v2/apps?force=true", "[{\"id\":\"/a\",\"cmd\":\"x\"},{\"id\":\"/b\"}]");
-        audit.call(request, "ann", Identity.Kind.SERVICE, "t1", 200);
+        call(request, "ann", Identity.Kind.SERVICE, "t1", 200);
 
         assertThat(lines)
                 .containsExactly("call who ann from " + request.remoteAddress() + " forwarded_for 10.0.0.1"
@@ -66,8 +66,8 @@ class AuditTest {
 
     @Test
     void aLineOfADeploymentNamesIt() {
-        audit.call(request("DELETE", "/v2/deployments/d1", ""), "ann", Identity.Kind.USER, "", 200);
-        audit.call(request("PUT", "/v2/apps", "{"), "ann", Identity.Kind.USER, "", 400);
+        call(request("DELETE", "/v2/deployments/d1", ""), "ann", Identity.Kind.USER, "", 200);
+        call(request("PUT", "/v2/apps", "{"), "ann", Identity.Kind.USER, "", 400);
 
         assertThat(lines.get(0)).contains(" concerns deployment d1 ").doesNotContain("token");
         assertThat(lines.get(1)).as("an unreadable body names nothing").doesNotContain("concerns");
@@ -81,4 +81,7 @@ class AuditTest {
     }
 
     /** The status, and how many lines were read. */
+    private void call(HttpRequest request, String who, Identity.Kind kind, String token, int status) {
+        audit.call(request, audit.targets(request), who, kind, token, status);
+    }
 }

@@ -59,7 +59,8 @@ class ClusterAuditTest {
         }
 
         JsonNode read(String query) {
-            return Json.parse(send("GET", "/" + query, "").body()).path("audit");
+            return Json.parse(send("GET", "/system/v1/audit" + query, "").body())
+                    .path("audit");
         }
 
         void awaitCopied(String who) {
@@ -194,13 +195,14 @@ class ClusterAuditTest {
                     .forEach((query, count) ->
                             assertThat(leader.read(query)).as(query).hasSize(count));
             assertThat(List.of("last=0", "last=-1", "last=x", "since=monday", "outcome=ok"))
-                    .allMatch(query -> leader.send("GET", "/?" + query, "").status() == 400);
-            assertThat(leader.send("POST", "/", "").status()).isEqualTo(405);
+                    .allMatch(query ->
+                            leader.send("GET", "/system/v1/audit?" + query, "").status() == 400);
+            assertThat(leader.send("POST", "/system/v1/audit", "").status()).isEqualTo(405);
             var delivery = new ClusterAudit.Delivery(
                     "", new AuditRecord.Copied("m2", "f", AuditRecord.Mark.START, List.of(line(1, "call", "done"))));
             assertThat(leader.send(
                                     "POST",
-                                    "/lines",
+                                    "/system/v1/audit/lines",
                                     JsonCodec.PLAIN.tree(delivery).toString())
                             .status())
                     .isEqualTo(403);

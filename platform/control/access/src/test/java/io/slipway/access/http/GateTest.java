@@ -247,44 +247,6 @@ class GateTest {
     }
 
     @Test
-    void searchesFollowThePathOfTheirAppOrJob() {
-        String dev = door.userWith("dev", "developer /team");
-        for (String method : List.of("GET", "POST")) {
-            for (String own : List.of("app=/team/a", "job=team.report", "task=team_a.instance-1._app.1&agent=S0")) {
-                assertThat(status(dev, method, "/slipway/v1/logs?" + own, ""))
-                        .as(own)
-                        .isEqualTo(200);
-            }
-            for (String other :
-                    List.of("app=/b", "app=/team/../b", "job=b", "app=b&task=team_a.instance-1", "agent=S0")) {
-                assertThat(status(dev, method, "/slipway/v1/logs?" + other, ""))
-                        .as(other)
-                        .isEqualTo(403);
-            }
-        }
-        assertThat(status(dev, "POST", "/agent/S0/logs/search", "")).isEqualTo(403);
-    }
-
-    @Test
-    void filesFollowThePathOfTheirApp() {
-        String dev = door.userWith("dev", "developer /team");
-        String viewer = door.userWith("ann", "viewer");
-        String own = "/agent/S0/files/read?path=/w/slaves/S0/frameworks/F/executors/team_a.instance-1._app.1/runs/r/o";
-        String other = "/agent/S0/files/read?path=/w/slaves/S0/frameworks/F/executors/b.instance-1._app.1/runs/r/o";
-        String sneaky = "/agent/S0/files/read?path=/w/slaves/S0/frameworks/F/executors/b.instance-1._app.1/runs/r"
-                + "/frameworks/F/executors/team_a.instance-1/o";
-
-        assertThat(status(dev, "GET", own, "")).isEqualTo(200);
-        assertThat(status(dev, "GET", other, "")).isEqualTo(403);
-        assertThat(status(dev, "GET", sneaky, "")).isEqualTo(403);
-        assertThat(status(dev, "GET", own + "/../../../b/o", "")).isEqualTo(403);
-        assertThat(status(dev, "GET", "/agent/S0/files/browse?path=/slave/log", ""))
-                .isEqualTo(403);
-        assertThat(status(dev, "GET", "/agent/S0/state", "")).isEqualTo(200);
-        assertThat(status(viewer, "GET", other, "")).isEqualTo(200);
-    }
-
-    @Test
     void aCookieIsHandedOnAsATokenAndChangesOnlyWhatAPageOfThisSiteAsksFor() {
         String token = door.adminToken();
         Headers cookie = Headers.of("Cookie", "a=b; dcos-acs-auth-cookie=" + token, "Host", "slipway:7070");

@@ -6,7 +6,6 @@ import io.slipway.alerts.state.AlertException;
 import io.slipway.alerts.state.AlertRecord;
 import io.slipway.alerts.state.Outbox;
 import io.slipway.alerts.state.Receiver;
-import io.slipway.alerts.state.Route;
 import io.slipway.alerts.state.Silence;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
@@ -14,6 +13,8 @@ import io.slipway.http.HttpResponse;
 import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Route;
+import io.slipway.http.paths.Routes;
 import io.slipway.http.paths.Shows;
 import io.slipway.http.paths.Sight;
 import io.slipway.json.JsonCodec;
@@ -38,12 +39,39 @@ import java.util.function.Predicate;
 public final class AlertsApi implements HttpHandler {
     private static final String PATH = "/slipway/v1/alerts";
 
-    /** Its paths. */
-    public static final Component COMPONENT = Component.of("alerts", PATH)
-            .serves("GET", PATH, Need.VIEW, "receivers of alerts without their URLs, and silences")
-            .serves("PUT PATCH POST DELETE", PATH + "/receivers/**", Need.OPERATE, "changing and testing receivers")
-            .serves("PUT DELETE", PATH + "/silences/*", Need.DEVELOP, "silences: by their paths")
-            .shows(PATH, Shows.OWN);
+    private static final String RECEIVER = PATH + "/receivers/{name}";
+    private static final String SILENCE = PATH + "/silences/{id}";
+
+    private static final Routes<AlertsApi> ROUTES = Routes.of(
+            Route.of("listAlerts", "GET", PATH, Need.VIEW, "Lists silences, and receivers without their URLs.")
+                    .shows(Shows.OWN)
+                    .returns(200, Listing.class)
+                    .by((api, request, path) ->
+                            api.alerts.state().thenApply(state -> json(api.listing(request, state)))),
+            Route.of("addReceiver", "PUT", RECEIVER, Need.OPERATE, "Adds a receiver of alerts.")
+                    .reads(ReceiverChange.class)
+                    .returns(200, ReceiverRow.class)
+                    .by((api, request, path) -> api.add(request, path.get("name"))),
+            Route.of("changeReceiver", "PATCH", RECEIVER, Need.OPERATE, "Changes a receiver.")
+                    .reads(ReceiverChange.class)
+                    .returns(200, ReceiverRow.class)
+                    .by((api, request, path) -> api.update(request, path.get("name"))),
+            Route.of("deleteReceiver", "DELETE", RECEIVER, Need.OPERATE, "Removes a receiver.")
+                    .returns(204)
+                    .by((api, request, path) -> api.remove(path.get("name"))),
+            Route.of("testReceiver", "POST", RECEIVER + "/test", Need.OPERATE, "Sends a receiver a test.")
+                    .returns(200, "Message")
+                    .by((api, request, path) -> api.test(path.get("name"))),
+            Route.of("putSilence", "PUT", SILENCE, Need.DEVELOP, "Silences the problems of a path.")
+                    .reads(SilenceRequest.class)
+                    .returns(200, SilenceRow.class)
+                    .by((api, request, path) -> api.silence(request, path.get("id"))),
+            Route.of("deleteSilence", "DELETE", SILENCE, Need.DEVELOP, "Ends a silence.")
+                    .returns(204)
+                    .by((api, request, path) -> api.unsilence(request, path.get("id"))));
+
+    /** What it serves. */
+    public static final Component COMPONENT = Component.of("alerts", PATH).serves(ROUTES);
 
     /** Not 502, which clients take for a lost leader. */
     private static final int NOT_ACCEPTED = 424;
@@ -51,7 +79,7 @@ public final class AlertsApi implements HttpHandler {
     private final Alerts alerts;
     private final Function<HttpRequest, User> users;
     private final Predicate<String> teams;
-    private final Router router = new Router();
+    private final Router router = ROUTES.router(this);
 
     /** The sender of a request, with the paths of workloads that it may change. */
     public record User(String name, boolean operates, Predicate<String> changes) {
@@ -81,14 +109,6 @@ public final class AlertsApi implements HttpHandler {
         this.alerts = alerts;
         this.users = users;
         this.teams = teams;
-        router.on("GET", PATH, (request, at) -> alerts.state().thenApply(state -> json(listing(request, state))));
-        String receiver = PATH + "/receivers/{name}";
-        router.on("PUT", receiver, (request, at) -> add(request, at.get("name")));
-        router.on("PATCH", receiver, (request, at) -> update(request, at.get("name")));
-        router.on("DELETE", receiver, (request, at) -> remove(at.get("name")));
-        router.on("POST", receiver + "/test", (request, at) -> test(at.get("name")));
-        router.on("PUT", PATH + "/silences/{id}", (request, at) -> silence(request, at.get("id")));
-        router.on("DELETE", PATH + "/silences/{id}", (request, at) -> unsilence(request, at.get("id")));
     }
 
     @Override
@@ -221,14 +241,13 @@ public final class AlertsApi implements HttpHandler {
     /** Some services have the secret in the host name, so only operators see that. */
     private static ReceiverRow row(Outbox outbox, boolean withServer) {
         Receiver receiver = outbox.receiver();
-        Route route = receiver.route();
         return new ReceiverRow(
                 receiver.name(),
                 receiver.type().text(),
                 withServer ? Optional.of(receiver.address().toString()) : Optional.empty(),
-                route.teams(),
-                route.fallback(),
-                route.severity().text(),
+                receiver.route().teams(),
+                receiver.route().fallback(),
+                receiver.route().severity().text(),
                 receiver.every().toSeconds(),
                 receiver.gets(),
                 outbox.failure().isPresent() ? "failing" : "active",

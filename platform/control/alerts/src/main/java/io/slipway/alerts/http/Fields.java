@@ -3,11 +3,11 @@ package io.slipway.alerts.http;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.alerts.state.AlertException;
 import io.slipway.http.HttpRequest;
+import io.slipway.http.ParsedBody;
 import io.slipway.json.Json;
 import io.slipway.json.JsonCodec;
 import io.slipway.json.JsonException;
-import java.util.List;
-import java.util.stream.Stream;
+import io.slipway.json.RecordFields;
 
 /** Checks the bodies of requests. */
 final class Fields {
@@ -17,18 +17,16 @@ final class Fields {
     static <T extends Record> T read(HttpRequest request, Class<T> type) {
         JsonNode body;
         try {
-            body = Json.parse(request.body());
+            body = ParsedBody.take(request, JsonNode.class, Json::parse);
         } catch (JsonException e) {
             throw new AlertException(400, "the body is not JSON"); // the cause could quote a secret
         }
-        List<String> known = Stream.of(type.getRecordComponents())
-                .map(field -> field.getName())
-                .toList();
-        check(body.isObject(), "the body is not a JSON object; expected one with some of " + known);
+        check(
+                body.isObject(),
+                "the body is not a JSON object; expected one with some of "
+                        + RecordFields.of(type).keySet());
+        RecordFields.unknownAtTop(body, type).forEach(field -> check(false, field.inWords()));
         body.properties().forEach(field -> {
-            check(
-                    known.contains(field.getKey()),
-                    "field '" + field.getKey() + "' is unknown; expected some of " + known);
             field.getValue().forEach(item -> check(item.isTextual(), "'" + field.getKey() + "' may only contain text"));
         });
         return JsonCodec.PLAIN.read(body, type);

@@ -3,6 +3,7 @@ package io.slipway.jobs.http;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.http.HttpRequest;
+import io.slipway.http.ParsedBody;
 import io.slipway.jobs.definition.JobJson;
 import io.slipway.jobs.schedule.CronExpression;
 import io.slipway.jobs.schedule.CronExpression.DayFields;
@@ -34,7 +35,7 @@ final class JobRequest {
     private final List<String> remarks = new ArrayList<>();
 
     JobRequest(HttpRequest request) {
-        this.body = AppRequests.parse(request.body());
+        this.body = ParsedBody.take(request, JsonNode.class, AppRequests::parse);
         this.forMetronome = request.attached(ForMetronome.class).isPresent();
         // The command and the Java client of 0.1.0 can only be told by their HTTP library and their path.
         this.aware = Additions.Client.of(request.headers()::first) == Additions.Client.AWARE

@@ -7,14 +7,18 @@ import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.MetricsPage;
 import io.slipway.http.Overload;
+import io.slipway.http.ParsedBody;
 import io.slipway.http.PathParameters;
 import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
-import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Parameter;
 import io.slipway.http.paths.PathSegments;
+import io.slipway.http.paths.Route;
+import io.slipway.http.paths.Routes;
 import io.slipway.http.paths.Shows;
 import io.slipway.http.paths.Sight;
+import io.slipway.http.paths.Target;
 import io.slipway.jobs.Jobs;
 import io.slipway.jobs.decision.Operations;
 import io.slipway.jobs.definition.Job;
@@ -27,6 +31,8 @@ import io.slipway.jobs.state.Timetable;
 import io.slipway.json.Json;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.AppRequests;
+import io.slipway.marathonapi.PathId;
+import io.slipway.mesosapi.TaskOwner;
 import io.slipway.replication.NotLeadingException;
 import io.slipway.runtime.metrics.Metrics;
 import java.nio.charset.StandardCharsets;
@@ -55,27 +61,122 @@ public final class JobsApi implements HttpHandler {
     /** Where DC/OS serves Metronome. */
     private static final String PREFIX = "/service/metronome";
 
-    /** What this API serves at the front door, and who may use it. */
-    public static final Component COMPONENT = Component.of("jobs", JOBS, SCHEDULED)
-            .serves("GET", JOBS + "/**", Need.VIEW, "jobs, their schedules and runs")
-            .serves("POST PUT DELETE", JOBS + "/**", Need.CHANGE, "changing, starting and stopping jobs: by their ids")
-            .serves("POST PUT", SCHEDULED + "/**", Need.CHANGE, "changing jobs with their schedules: by their ids")
-            .shows(JOBS + "(/.*)?", Shows.OWN);
+    private static final String JOB = JOBS + "/{id}";
+    private static final String SCHEDULE = JOB + "/schedules/{schedule}";
+    private static final String RUN = JOB + "/runs/{run}";
+    private static final Set<String> SCHEDULES = Set.of("schedules");
+    private static final Target IN_PATH = (request, path) -> pathOf(path.get("id"));
+    private static final Target IN_BODY =
+            (request, path) -> pathOf(ParsedBody.peek(request, JsonNode.class, AppRequests::parse)
+                    .path("id")
+                    .asText());
+    private static final Parameter EMBED =
+            new Parameter("embed", "[text]", "What to add: activeRuns, schedules, history or historySummary.");
+
+    private static final Routes<JobsApi> ROUTES = Routes.of(
+            Route.of("listJobs", "GET", JOBS, Need.VIEW, "Lists the jobs.")
+                    .shows(Shows.OWN)
+                    .query(
+                            EMBED,
+                            Parameter.whole("offset", "Leave out so many."),
+                            Parameter.whole("limit", "At most so many."))
+                    .returns(200, "[Job]")
+                    .by((api, request, path) -> api.list(request)),
+            Route.of("createJob", "POST", JOBS, Need.CHANGE, "Creates a job.")
+                    .about(IN_BODY)
+                    .reads("Job")
+                    .returns(201, "Job")
+                    .by((api, request, path) -> api.create(request, false)),
+            Route.of("getJob", "GET", JOB, Need.VIEW, "Returns a job.")
+                    .shows(Shows.OWN)
+                    .query(EMBED)
+                    .returns(200, "Job")
+                    .by(JobsApi::show),
+            Route.of("putJob", "PUT", JOB, Need.CHANGE, "Replaces a job.")
+                    .about(IN_PATH)
+                    .reads("Job")
+                    .returns(200, "Job")
+                    .by((api, request, path) -> api.update(request, path.get("id"), false)),
+            Route.of("deleteJob", "DELETE", JOB, Need.CHANGE, "Deletes a job.")
+                    .about(IN_PATH)
+                    .query(Parameter.flag("stopCurrentJobRuns", "Stop its runs."))
+                    .returns(200, "Job")
+                    .by(JobsApi::remove),
+            Route.of("createScheduledJob", "POST", SCHEDULED, Need.CHANGE, "Creates a job with its schedules.")
+                    .about(IN_BODY)
+                    .reads("Job")
+                    .returns(201, "Job")
+                    .by((api, request, path) -> api.create(request, true)),
+            Route.of("putScheduledJob", "PUT", SCHEDULED + "/{id}", Need.CHANGE, "Replaces a job and its schedules.")
+                    .about(IN_PATH)
+                    .reads("Job")
+                    .returns(200, "Job")
+                    .by((api, request, path) -> api.update(request, path.get("id"), true)),
+            Route.of("listSchedules", "GET", JOB + "/schedules", Need.VIEW, "Lists the schedules of a job.")
+                    .shows(Shows.OWN)
+                    .returns(200, "[Schedule]")
+                    .by((api, request, path) -> api.read(
+                            path, entry -> api.views.job(entry, SCHEDULES).get("schedules"))),
+            Route.of("addSchedule", "POST", JOB + "/schedules", Need.CHANGE, "Adds a schedule to a job.")
+                    .about(IN_PATH)
+                    .reads("Schedule")
+                    .returns(201, "Schedule")
+                    .by(JobsApi::addSchedule),
+            Route.of("getSchedule", "GET", SCHEDULE, Need.VIEW, "Returns a schedule.")
+                    .shows(Shows.OWN)
+                    .returns(200, "Schedule")
+                    .by((api, request, path) -> api.showSchedule(path.get("id"), path.get("schedule"))),
+            Route.of("putSchedule", "PUT", SCHEDULE, Need.CHANGE, "Replaces a schedule.")
+                    .about(IN_PATH)
+                    .reads("Schedule")
+                    .returns(200, "Schedule")
+                    .by(JobsApi::updateSchedule),
+            Route.of("deleteSchedule", "DELETE", SCHEDULE, Need.CHANGE, "Removes a schedule.")
+                    .about(IN_PATH)
+                    .returns(200, "Schedule")
+                    .by(JobsApi::removeSchedule),
+            Route.of("listRuns", "GET", JOB + "/runs", Need.VIEW, "Lists the active runs of a job.")
+                    .shows(Shows.OWN)
+                    .returns(200, "[JobRun]")
+                    .by((api, request, path) ->
+                            api.read(path, entry -> Json.array(entry.runs().values(), api.views::run))),
+            Route.of("startRun", "POST", JOB + "/runs", Need.CHANGE, "Starts a run.")
+                    .about(IN_PATH)
+                    .reads(RunRequest.class)
+                    .returns(201, "JobRun")
+                    .by(JobsApi::start),
+            Route.of("backfill", "POST", JOB + "/backfill", Need.CHANGE, "Starts the runs of a past period.")
+                    .about(IN_PATH)
+                    .reads(RunRequest.class)
+                    .returns(201, "[JobRun]")
+                    .by(JobsApi::backfill),
+            Route.of("getRun", "GET", RUN, Need.VIEW, "Returns a run.")
+                    .shows(Shows.OWN)
+                    .returns(200, "JobRun")
+                    .by((api, request, path) -> api.showRun(path, path.get("run"))),
+            Route.of("stopRun", "POST", RUN + "/actions/stop", Need.CHANGE, "Stops a run.")
+                    .about(IN_PATH)
+                    .returns(200, "JobRun")
+                    .by(JobsApi::stop));
+
+    /** What it serves. */
+    public static final Component COMPONENT =
+            Component.of("jobs", JOBS, SCHEDULED).serves(ROUTES);
 
     /** The same API as a service, as in DC/OS. */
-    public static final Component SERVICE = Component.of("jobs, as a service", PREFIX)
-            .serves("GET", PREFIX + "/**", Need.VIEW, "the same as without this prefix")
-            .serves("", PREFIX + "/**", Need.CHANGE, "the same as without this prefix")
-            .followers("", "(?s)" + PREFIX + "(/.*)?", Follower.ASK)
-            .measured(PREFIX, PREFIX + JOBS, PREFIX + SCHEDULED)
-            .shows(PREFIX + "/v1/(queue|jobs(/.*)?)", Shows.OWN)
-            .shows(PREFIX + "/(ping|info|leader|v1/metrics)", Shows.NO_DEFINITIONS);
-
-    private static final Set<String> SCHEDULES = Set.of("schedules");
+    public static final Component SERVICE = COMPONENT
+            .alias("jobs, as a service", PREFIX)
+            .passes(Route.passed("GET", "/v1/queue", Need.VIEW, "the runs that wait")
+                    .shows(Shows.OWN))
+            .passes(Route.passed("GET", "/v1/metrics", Need.VIEW, "the metrics of the leader")
+                    .shows(Shows.NO_DEFINITIONS))
+            .passes(Route.passed("GET", "/ping|info|leader", Need.VIEW, "what Metronome says about itself")
+                    .shows(Shows.NO_DEFINITIONS))
+            .measured(PREFIX, PREFIX + JOBS, PREFIX + SCHEDULED);
 
     private final Jobs jobs;
     private final Views views;
-    private final Router router = new Router();
+    private final Router router = ROUTES.router(this);
 
     /**
      * Creates the API.
@@ -86,9 +187,6 @@ public final class JobsApi implements HttpHandler {
     public JobsApi(Jobs jobs, Metrics metrics, String version, String leader) {
         this.jobs = jobs;
         this.views = new Views(jobs);
-        jobRoutes();
-        scheduleRoutes();
-        runRoutes();
         MetricsPage metricsPage = new MetricsPage(metrics);
         router.on("GET", "/ping", (request, path) -> done(HttpResponse.text(200, "pong")))
                 .on(
@@ -102,36 +200,35 @@ public final class JobsApi implements HttpHandler {
                         (request, path) -> done(json(200, Json.object().put("leader", leader))))
                 .on("GET", "/v1/metrics", (request, path) -> done(metricsPage.answer(request)))
                 .on("GET", "/v1/queue", (request, path) -> queue(request));
+        SERVICE.requirePermissions(PREFIX, router);
     }
 
-    private void jobRoutes() {
-        router.on("GET", JOBS, (request, path) -> {
-            Set<String> embeds = embeds(request);
-            Page page = Page.of(request, "offset", "limit");
-            Page runs = Page.ofHistory(request);
-            return jobs.read()
-                    .thenApply(state ->
-                            HttpResponse.json(200, views.list(state, seen(state, request), page, embeds, runs)));
-        });
-        router.on("POST", JOBS, (request, path) -> create(request, false));
-        router.on("GET", JOBS + "/{id}", (request, path) -> {
-            Set<String> embeds = embeds(request);
-            Page runs = Page.ofHistory(request);
-            return change(
-                    200, operations -> views.job(operations.state(), operations.job(path.get("id")), embeds, runs));
-        });
-        router.on("PUT", JOBS + "/{id}", (request, path) -> update(request, path.get("id"), false));
-        router.on("DELETE", JOBS + "/{id}", (request, path) -> {
-            boolean stop = request.query().flag("stopCurrentJobRuns", false);
-            return change(
-                    200,
-                    operations -> views.job(
-                            usable(request, operations, path)
-                                    .remove(path.get("id"), stop, JobReview.of(request)::mayUse),
-                            Set.of()));
-        });
-        router.on("POST", SCHEDULED, (request, path) -> create(request, true));
-        router.on("PUT", SCHEDULED + "/{id}", (request, path) -> update(request, path.get("id"), true));
+    private static List<String> pathOf(String id) {
+        return List.of(PathId.absolute(TaskOwner.ofJob(id).path()).toString());
+    }
+
+    private CompletionStage<HttpResponse> list(HttpRequest request) {
+        Set<String> embeds = embeds(request);
+        Page page = Page.of(request, "offset", "limit");
+        Page runs = Page.ofHistory(request);
+        return jobs.read()
+                .thenApply(
+                        state -> HttpResponse.json(200, views.list(state, seen(state, request), page, embeds, runs)));
+    }
+
+    private CompletionStage<HttpResponse> show(HttpRequest request, PathParameters path) {
+        Set<String> embeds = embeds(request);
+        Page runs = Page.ofHistory(request);
+        return change(200, operations -> views.job(operations.state(), operations.job(path.get("id")), embeds, runs));
+    }
+
+    private CompletionStage<HttpResponse> remove(HttpRequest request, PathParameters path) {
+        boolean stop = request.query().flag("stopCurrentJobRuns", false);
+        return change(
+                200,
+                operations -> views.job(
+                        usable(request, operations, path).remove(path.get("id"), stop, JobReview.of(request)::mayUse),
+                        Set.of()));
     }
 
     private CompletionStage<HttpResponse> create(HttpRequest request, boolean withSchedules) {
@@ -159,82 +256,51 @@ public final class JobsApi implements HttpHandler {
         return operations;
     }
 
-    private void scheduleRoutes() {
-        String schedules = JOBS + "/{id}/schedules";
-        String schedule = schedules + "/{schedule}";
-        router.on(
-                "GET",
-                schedules,
-                (request, path) ->
-                        read(path, entry -> views.job(entry, SCHEDULES).get("schedules")));
-        router.on(
-                "POST",
-                schedules,
-                (request, path) -> write(
-                        201,
-                        request,
-                        (operations, sent) -> views.schedule(
-                                path.get("id"),
-                                usable(request, operations, path).addSchedule(path.get("id"), sent.schedule(null)))));
-        router.on(
-                "GET",
-                schedule,
-                (request, path) -> change(
-                        200,
-                        operations -> views.schedule(
-                                path.get("id"), operations.schedule(path.get("id"), path.get("schedule")))));
-        router.on(
-                "PUT",
-                schedule,
-                (request, path) -> write(200, request, (operations, sent) -> {
-                    String job = path.get("id");
-                    Timetable before = usable(request, operations, path).schedule(job, path.get("schedule"));
-                    return views.schedule(job, operations.updateSchedule(job, sent.schedule(before)));
-                }));
-        router.on(
-                "DELETE",
-                schedule,
-                (request, path) -> change(
-                        200,
-                        operations -> views.schedule(
-                                path.get("id"),
-                                usable(request, operations, path)
-                                        .removeSchedule(path.get("id"), path.get("schedule")))));
+    private CompletionStage<HttpResponse> addSchedule(HttpRequest request, PathParameters path) {
+        String job = path.get("id");
+        return write(
+                201,
+                request,
+                (operations, sent) ->
+                        views.schedule(job, usable(request, operations, path).addSchedule(job, sent.schedule(null))));
     }
 
-    private void runRoutes() {
-        String runs = JOBS + "/{id}/runs";
-        router.on(
-                "GET",
-                runs,
-                (request, path) -> read(path, entry -> Json.array(entry.runs().values(), views::run)));
-        router.on("POST", runs, this::start);
-        router.on("POST", JOBS + "/{id}/backfill", this::backfill);
-        router.on(
-                "GET",
-                runs + "/{run}",
-                (request, path) -> read(
-                        path,
-                        entry -> entry.run(path.get("run"))
-                                .map(views::run)
-                                .orElseThrow(() -> new ApiError(
-                                        404,
-                                        "Job Run not found: job '" + path.get("id") + "' has no run '" + path.get("run")
-                                                + "'"))));
-        router.on(
-                "POST",
-                runs + "/{run}/actions/stop",
-                (request, path) -> change(
-                        200,
-                        operations ->
-                                views.run(usable(request, operations, path).stop(path.get("id"), path.get("run")))));
+    private CompletionStage<HttpResponse> showSchedule(String job, String id) {
+        return change(200, operations -> views.schedule(job, operations.schedule(job, id)));
+    }
+
+    private CompletionStage<HttpResponse> updateSchedule(HttpRequest request, PathParameters path) {
+        return write(200, request, (operations, sent) -> {
+            String job = path.get("id");
+            Timetable before = usable(request, operations, path).schedule(job, path.get("schedule"));
+            return views.schedule(job, operations.updateSchedule(job, sent.schedule(before)));
+        });
+    }
+
+    private CompletionStage<HttpResponse> removeSchedule(HttpRequest request, PathParameters path) {
+        String job = path.get("id");
+        return change(
+                200,
+                operations -> views.schedule(
+                        job, usable(request, operations, path).removeSchedule(job, path.get("schedule"))));
+    }
+
+    private CompletionStage<HttpResponse> showRun(PathParameters path, String id) {
+        String unknown = "Job Run not found: job '" + path.get("id") + "' has no run '" + id + "'";
+        return read(path, entry -> entry.run(id).map(views::run).orElseThrow(() -> new ApiError(404, unknown)));
+    }
+
+    private CompletionStage<HttpResponse> stop(HttpRequest request, PathParameters path) {
+        return change(
+                200, operations -> views.run(usable(request, operations, path).stop(path.get("id"), path.get("run"))));
     }
 
     private CompletionStage<HttpResponse> start(HttpRequest request, PathParameters path) {
         // Metronome ignores the body, so its clients send anything.
         boolean object =
                 new String(request.body(), StandardCharsets.UTF_8).strip().startsWith("{");
-        RunRequest wanted = RunRequest.read(object ? AppRequests.parse(request.body()) : Json.object(), false);
+        RunRequest wanted = RunRequest.read(
+                object ? ParsedBody.take(request, JsonNode.class, AppRequests::parse) : Json.object(), false);
         Run.Interval interval =
                 wanted.from() == null || wanted.to() == null ? null : new Run.Interval(wanted.from(), wanted.to());
         return change(201, limited(request, operations -> {
@@ -247,7 +313,7 @@ public final class JobsApi implements HttpHandler {
     }
 
     private CompletionStage<HttpResponse> backfill(HttpRequest request, PathParameters path) {
-        RunRequest wanted = RunRequest.read(AppRequests.parse(request.body()), true);
+        RunRequest wanted = RunRequest.read(ParsedBody.take(request, JsonNode.class, AppRequests::parse), true);
         Instant from = Objects.requireNonNull(wanted.from());
         return change(
                 201,

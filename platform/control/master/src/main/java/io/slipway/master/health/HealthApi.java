@@ -11,6 +11,7 @@ import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Route;
 import io.slipway.http.paths.Shows;
 import io.slipway.http.paths.Sight;
 import io.slipway.json.Json;
@@ -35,10 +36,12 @@ import java.util.stream.Stream;
 public final class HealthApi implements HttpHandler {
     /** What it serves. */
     public static final Component COMPONENT = Component.of("health", "/system/health/v1")
-            .serves("GET", "/system/health/v1/**", Need.VIEW, "the health of the cluster")
-            .followers("", "/system/health/v1", Follower.HERE)
-            .followers("GET HEAD", "/system/health(/.*)?", Follower.READ)
-            .shows("/system/health/v1(/.*)?", Shows.NO_DEFINITIONS);
+            .passes(Route.passed("GET", "/system/health/v1", Need.VIEW, "the health of this master")
+                    .follower(Follower.HERE)
+                    .shows(Shows.NO_DEFINITIONS))
+            .passes(Route.passed("GET", "/system/health/v1/**", Need.VIEW, "the health of the cluster")
+                    .follower(Follower.READ)
+                    .shows(Shows.NO_DEFINITIONS));
 
     private static final String HELP = "'slipway diagnose' bundles logs, state and health of the cluster";
 
@@ -76,11 +79,7 @@ public final class HealthApi implements HttpHandler {
                         "/nodes/{node}/units/{unit}",
                         (request, path) -> answer(report -> nodeUnit(report, path.get("node"), path.get("unit"))))
                 .on("GET", "/report", (request, path) -> answer(report -> json(ReportJson.of(report))));
-    }
-
-    /** What is served, as {@link Router#routes}. */
-    public List<String> routes() {
-        return router.routes();
+        COMPONENT.requirePermissions("/system/health/v1", router);
     }
 
     @Override

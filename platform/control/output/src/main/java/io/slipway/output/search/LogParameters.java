@@ -3,6 +3,7 @@ package io.slipway.output.search;
 import io.slipway.agent.logs.search.LineFilter;
 import io.slipway.agent.logs.search.LogQuery;
 import io.slipway.http.Query;
+import io.slipway.http.paths.Parameter;
 import io.slipway.mesosapi.TaskOwner;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,6 +19,32 @@ final class LogParameters {
     private static final Pattern AGO = Pattern.compile("(\\d{1,9})([smhd])");
 
     private LogParameters() {}
+
+    static Parameter[] all() {
+        return new Parameter[] {
+            Parameter.text("app", "The id of an app or pod."),
+            Parameter.text("job", "The id of a job."),
+            Parameter.text("task", "The id of a task."),
+            Parameter.text("agent", "Only this agent; alone, its own log."),
+            Parameter.text("container", "A container of the pod."),
+            Parameter.text("stream", "Only stdout or stderr."),
+            Parameter.text("since", "How long ago the search begins, such as 15m, or a time."),
+            Parameter.text("until", "The same for its end."),
+            Parameter.text("grep", "A regular expression."),
+            Parameter.flag("fixed", "Take grep as plain text."),
+            Parameter.flag("ignoreCase", "Ignore the case of letters."),
+            Parameter.whole("limit", "At most so many lines.")
+        };
+    }
+
+    /** The path whose output is read; the root for the log of an agent. */
+    static String owner(Query query) {
+        return query.first("app")
+                .map(TaskOwner::ofApp)
+                .or(() -> query.first("job").map(TaskOwner::ofJob))
+                .map(TaskOwner::path)
+                .orElseGet(() -> TaskOwner.pathOf(query.first("task").orElse("")));
+    }
 
     /** @throws IllegalArgumentException with a message for users */
     static LogQuery read(Query query, Instant now) {

@@ -1,5 +1,6 @@
 package io.slipway.output.search;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.agent.logs.search.LogQuery;
 import io.slipway.agent.logs.search.LogResult;
 import io.slipway.agent.logs.search.SearchApi;
@@ -7,8 +8,11 @@ import io.slipway.http.Headers;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
+import io.slipway.http.ParsedBody;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Route;
+import io.slipway.http.paths.Routes;
 import io.slipway.json.Json;
 import io.slipway.json.JsonCodec;
 import io.slipway.json.JsonException;
@@ -55,9 +59,14 @@ public record LogSearchApi(
         implements HttpHandler {
     private static final String PATH = "/slipway/v1/logs";
 
+    private static final Routes<LogSearchApi> ROUTES = Routes.of(
+            route("searchLogs", "GET", "Searches the output of tasks.").by((api, request, path) -> api.search(request)),
+            route("followLogs", "POST", "Returns the lines after the cursor of the last answer.")
+                    .reads(LogPage.Cursor.class)
+                    .by((api, request, path) -> api.search(request)));
+
     /** What it serves. */
-    public static final Component COMPONENT = Component.of("log search", PATH)
-            .serves("GET POST", PATH, Need.FILES, "searching and following the output of tasks");
+    public static final Component COMPONENT = Component.of("log search", PATH).serves(ROUTES);
 
     private static final int AGENTS_AT_ONCE = 16;
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(12);
@@ -67,10 +76,17 @@ public record LogSearchApi(
 
     @Override
     public CompletionStage<HttpResponse> handle(HttpRequest request) {
-        if (!request.path().equals(PATH) || !request.method().matches("GET|POST")) {
-            return CompletableFuture.completedStage(
-                    HttpResponse.message(request.path().equals(PATH) ? 405 : 404, "expected GET or POST of " + PATH));
-        }
+        return ROUTES.router(this).handle(request).thenApply(response -> response);
+    }
+
+    private static Route.Builder route(String name, String method, String what) {
+        return Route.of(name, method, PATH, Need.FILES, what)
+                .about((request, path) -> List.of(LogParameters.owner(request.query())))
+                .query(LogParameters.all())
+                .returns(200, LogPage.class);
+    }
+
+    private CompletionStage<HttpResponse> search(HttpRequest request) {
         Search search;
         Optional<AgentId> only;
         try {
@@ -97,7 +113,8 @@ public record LogSearchApi(
             throw new IllegalArgumentException("a search with until cannot be followed");
         }
         try {
-            return Optional.of(JsonCodec.PLAIN.read(request.body(), LogPage.Cursor.class));
+            return Optional.of(
+                    JsonCodec.PLAIN.read(ParsedBody.take(request, JsonNode.class, Json::parse), LogPage.Cursor.class));
         } catch (JsonException e) {
             throw new IllegalArgumentException(
                     "expected the cursor of the last answer as the body: " + e.getMessage(), e);

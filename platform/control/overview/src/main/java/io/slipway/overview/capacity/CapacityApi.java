@@ -6,6 +6,9 @@ import io.slipway.http.HttpResponse;
 import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Parameter;
+import io.slipway.http.paths.Route;
+import io.slipway.http.paths.Routes;
 import io.slipway.http.paths.Shows;
 import io.slipway.http.paths.Sight;
 import io.slipway.jobs.state.JobsState;
@@ -21,10 +24,10 @@ import io.slipway.mesosapi.Fleet;
 import io.slipway.overview.OverviewApi;
 import io.slipway.scheduler.Scheduler;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -32,18 +35,31 @@ import java.util.function.UnaryOperator;
 public final class CapacityApi implements HttpHandler {
     private static final String PATH = "/slipway/v1/capacity";
 
-    /** What it serves. */
-    public static final Component COMPONENT = Component.of("capacity", PATH)
-            .serves("GET", PATH, Need.VIEW, "what is booked and used")
-            .serves("POST", PATH + "/fit", Need.VIEW, "whether a definition fits; changes nothing")
-            .shows(PATH + "(/fit)?", Shows.OWN);
+    private static final Routes<CapacityApi> ROUTES = Routes.of(
+            Route.of("getCapacity", "GET", PATH, Need.VIEW, "Returns what is booked and used.")
+                    .shows(Shows.OWN)
+                    .query(
+                            Parameter.whole("observed", "For how many seconds a task must have been measured."),
+                            Parameter.text("without", "The node whose loss is worked out."))
+                    .returns(200, CapacityReport.class)
+                    .by((api, request, path) -> api.report(request).thenApply(CapacityApi::json)),
+            Route.of("checkFit", "POST", PATH + "/fit", Need.VIEW, "Says whether a definition fits; changes nothing.")
+                    .shows(Shows.OWN)
+                    .query(Parameter.flag("staged", "Count old and new instances, as in a blue-green release."))
+                    .reads("App|Pod|Group|Job")
+                    .returns(200, Verdict.class)
+                    .by((api, request, path) -> api.fit(request)));
 
+    /** What it serves. */
+    public static final Component COMPONENT = Component.of("capacity", PATH).serves(ROUTES);
+
+    private static final int WARNINGS_MAX = 20;
     private static final String OBSERVED_SECONDS = "600";
 
     private final Scheduler scheduler;
     private final Master master;
     private final Supplier<CompletableFuture<JobsState>> jobs;
-    private final Router router = new Router();
+    private final Router router = ROUTES.router(this);
 
     private record Verdict(boolean fits, List<Fit> workloads) {}
 
@@ -51,23 +67,18 @@ public final class CapacityApi implements HttpHandler {
         this.scheduler = scheduler;
         this.master = master;
         this.jobs = jobs;
-        on("GET", PATH, this::report);
-        on("POST", PATH + "/fit", this::fit);
     }
 
-    private void on(String method, String path, Function<HttpRequest, CompletionStage<Object>> answer) {
-        router.on(
-                method,
-                path,
-                (request, parameters) -> CompletableFuture.completedStage(request)
-                        .thenCompose(answer)
-                        .<HttpResponse>thenApply(result -> HttpResponse.json(200, JsonCodec.PLAIN.bytes(result)))
-                        .exceptionally(OverviewApi::failed));
+    private static HttpResponse.Full json(Object body) {
+        return HttpResponse.json(200, JsonCodec.PLAIN.bytes(body));
     }
 
     @Override
     public CompletionStage<? extends HttpResponse> handle(HttpRequest request) {
-        return router.handle(request);
+        return CompletableFuture.completedStage(request)
+                .thenCompose(router::handle)
+                .<HttpResponse>thenApply(response -> response)
+                .exceptionally(OverviewApi::failed);
     }
 
     private CompletionStage<Object> report(HttpRequest request) {
@@ -83,8 +94,9 @@ public final class CapacityApi implements HttpHandler {
                         Sight.of(request)));
     }
 
-    private CompletionStage<Object> fit(HttpRequest request) {
-        Draft draft = Draft.read(AppRequests.parse(request.body()));
+    private CompletionStage<HttpResponse> fit(HttpRequest request) {
+        List<String> warnings = new ArrayList<>();
+        Draft draft = Draft.read(AppRequests.parse(request.body()), warnings::add);
         for (PathId id : draft.ids()) {
             if (!Sight.of(request).sees(id.toString())) { // the answer tells whether a guess equals the definition
                 throw new ApiError(403, Sight.hidden(id.toString()));
@@ -94,7 +106,8 @@ public final class CapacityApi implements HttpHandler {
             Forecast forecast = new Forecast(state, request.query().flag("staged", false));
             List<Fit> all =
                     draft.job().map(job -> List.of(forecast.run(job))).orElseGet(() -> forecast.deploy(draft.ids()));
-            return new Verdict(all.stream().allMatch(Fit::fits), all);
+            return json(new Verdict(all.stream().allMatch(Fit::fits), all))
+                    .withWarnings(warnings.stream().limit(WARNINGS_MAX).toList());
         });
     }
 

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -38,21 +39,23 @@ record Draft(List<PathId> ids, UnaryOperator<Group> change, Optional<Job> job) {
      *
      * @throws io.slipway.marathonapi.ApiError if it is not valid
      */
-    static Draft read(JsonNode json) {
+    static Draft read(JsonNode json, Consumer<String> warnings) {
         if (json.has("run")) {
-            return new Draft(
-                    List.of(),
-                    UnaryOperator.identity(),
-                    Optional.of(JobJson.job(json, null).job()));
+            JobJson.Read read = JobJson.job(json, null);
+            read.remarks().forEach(warnings);
+            return new Draft(List.of(), UnaryOperator.identity(), Optional.of(read.job()));
         }
+        AppRequests requests = new AppRequests();
         JsonNode rest = json.deepCopy();
         List<JsonNode> pods = json.has("containers") ? List.of(json) : takePods(rest, PathId.ROOT);
         Draft draft = json.has("containers")
                 ? new Draft(List.of(), UnaryOperator.identity(), Optional.empty())
-                : ofApps(rest);
+                : ofApps(rest, requests);
+        requests.unknown().forEach(field -> warnings.accept(field.inWords()));
         for (JsonNode pod : pods) {
-            draft = draft.plus(
-                    PodSpecs.read(pod, null).pod(), pod.path("scaling").has("instances"));
+            PodSpecs.Parsed parsed = PodSpecs.read(pod, null);
+            parsed.unknown().forEach(field -> warnings.accept(field.inWords()));
+            draft = draft.plus(parsed.pod(), pod.path("scaling").has("instances"));
         }
         if (draft.ids.isEmpty() || draft.ids.contains(PathId.ROOT)) {
             throw ValidationFailure.notValid("/", "expected at least one app, each with an id such as /shop/cart");
@@ -87,8 +90,7 @@ record Draft(List<PathId> ids, UnaryOperator<Group> change, Optional<Job> job) {
         return new Draft(Stream.concat(ids.stream(), Stream.of(pod.id())).toList(), both, job);
     }
 
-    private static Draft ofApps(JsonNode json) {
-        AppRequests requests = new AppRequests();
+    private static Draft ofApps(JsonNode json, AppRequests requests) {
         if (json.has("apps") || json.has("pods") || json.has("groups")) {
             GroupUpdate group = requests.group(json, null);
             return of(apps(group), root -> {

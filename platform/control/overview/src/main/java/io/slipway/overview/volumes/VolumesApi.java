@@ -1,13 +1,20 @@
 package io.slipway.overview.volumes;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
+import io.slipway.http.ParsedBody;
 import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Parameter;
+import io.slipway.http.paths.Route;
+import io.slipway.http.paths.Routes;
 import io.slipway.http.paths.Shows;
 import io.slipway.http.paths.Sight;
+import io.slipway.http.paths.Target;
+import io.slipway.json.Json;
 import io.slipway.json.JsonCodec;
 import io.slipway.json.JsonException;
 import io.slipway.marathonapi.ApiError;
@@ -37,11 +44,55 @@ import java.util.function.Predicate;
 public final class VolumesApi implements HttpHandler, AutoCloseable {
     private static final String PATH = "/slipway/v1/volumes";
 
+    private static final String TRANSFER = PATH + "/transfers/{id}";
+    private static final Parameter APP =
+            Parameter.text("app", "The app or pod that has the volume; in a list also a group.");
+    private static final Parameter AGENT = Parameter.text("agentId", "Only the volumes on this agent.");
+    private static final Target OWNER = (request, path) -> List.of(app(request).toString());
+
+    private static final Routes<VolumesApi> ROUTES = Routes.of(
+            Route.of("listVolumes", "GET", PATH, Need.VIEW, "Lists persistent volumes and their usage.")
+                    .shows(Shows.OWN)
+                    .query(APP, AGENT, Parameter.flag("usage", "With false, their use is not measured."))
+                    .returns(200, Listing.class)
+                    .by((api, request, path) -> api.list(request)),
+            Route.of("deleteVolume", "DELETE", PATH, Need.CHANGE, "Deletes an unused volume with its data.")
+                    .about(OWNER)
+                    .query(APP, AGENT, Parameter.text("id", "The id of the volume."))
+                    .returns(200, VolumeCatalog.Row.class)
+                    .by((api, request, path) -> api.remove(request)),
+            Route.of("startTransfer", "PUT", TRANSFER, Need.CHANGE, "Starts to back up, restore or move a volume.")
+                    .about(OWNER)
+                    .query(APP)
+                    .reads(Transfer.Order.class)
+                    .returns(200, Transfer.Status.class)
+                    .by((api, request, path) -> api.start(request, path.get("id"))),
+            Route.of("getTransfer", "GET", TRANSFER, Need.CHANGE, "Returns the state of a transfer.")
+                    .about(OWNER)
+                    .query(APP)
+                    .returns(200, Transfer.Status.class)
+                    .by((api, request, path) -> status(api.transfer(request, path.get("id")))),
+            Route.of("cancelTransfer", "DELETE", TRANSFER, Need.CHANGE, "Cancels a transfer.")
+                    .about(OWNER)
+                    .query(APP)
+                    .returns(200, Transfer.Status.class)
+                    .by((api, request, path) -> cancel(api.transfer(request, path.get("id")))),
+            Route.of("readTransfer", "GET", TRANSFER + "/data", Need.CHANGE, "Returns the next part of a backup.")
+                    .about(OWNER)
+                    .query(APP, Parameter.whole("from", "Where to go on; at first 0."))
+                    .returns(200, "object")
+                    .by((api, request, path) ->
+                            api.transfer(request, path.get("id")).download(number(request, "from"))),
+            Route.of("writeTransfer", "POST", TRANSFER + "/data", Need.CHANGE, "Sends the next part of a restore.")
+                    .about(OWNER)
+                    .query(APP, Parameter.whole("at", "Where to go on; at first 0."))
+                    .reads("object")
+                    .returns(200, "object")
+                    .by((api, request, path) ->
+                            api.transfer(request, path.get("id")).upload(number(request, "at"), request.body())));
+
     /** What it serves. */
-    public static final Component COMPONENT = Component.of("volumes", PATH)
-            .serves("GET", PATH, Need.VIEW, "persistent volumes and their usage")
-            .serves("", PATH + "/**", Need.CHANGE, "copying and removing the data of volumes")
-            .shows(PATH, Shows.OWN);
+    public static final Component COMPONENT = Component.of("volumes", PATH).serves(ROUTES);
 
     public static final List<Meter> METERS = List.of(Meter.counter(
             "volumes.transfers", "Backups, restores and moves of volumes that have ended.", "kind", "outcome"));
@@ -51,7 +102,7 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
 
     private final ComponentContext context;
     private final VolumeCatalog catalog;
-    private final Router router = new Router();
+    private final Router router = ROUTES.router(this);
     private final Map<String, Transfer> transfers = new LinkedHashMap<>();
 
     private record Listing(List<VolumeCatalog.Row> volumes, List<Transfer.Status> transfers, List<String> warnings) {}
@@ -65,21 +116,6 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
         this.context = context;
         this.catalog = new VolumeCatalog(scheduler, master, agents);
         context.metrics().declare(METERS);
-        String one = PATH + "/transfers/{id}";
-        router.on("GET", PATH, (request, path) -> list(request))
-                .on("DELETE", PATH, (request, path) -> remove(request))
-                .on("PUT", one, (request, path) -> start(request, path.get("id")))
-                .on("GET", one, (request, path) -> status(transfer(request, path.get("id"))))
-                .on("DELETE", one, (request, path) -> cancel(transfer(request, path.get("id"))))
-                .on(
-                        "GET",
-                        one + "/data",
-                        (request, path) -> transfer(request, path.get("id")).download(number(request, "from")))
-                .on(
-                        "POST",
-                        one + "/data",
-                        (request, path) ->
-                                transfer(request, path.get("id")).upload(number(request, "at"), request.body()));
     }
 
     @Override
@@ -188,7 +224,8 @@ public final class VolumesApi implements HttpHandler, AutoCloseable {
 
     private static Transfer.Order order(HttpRequest request) {
         try {
-            Transfer.Order order = JsonCodec.PLAIN.read(request.body(), Transfer.Order.class);
+            Transfer.Order order =
+                    JsonCodec.PLAIN.read(ParsedBody.take(request, JsonNode.class, Json::parse), Transfer.Order.class);
             if (!order.kind().matches("backup|restore|move")) {
                 throw ApiError.badRequest("kind '" + order.kind() + "': expected backup, restore or move");
             }

@@ -15,6 +15,7 @@ import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Route;
 import io.slipway.http.paths.Shows;
 import io.slipway.packages.bundle.BundleApi;
 import io.slipway.packages.bundle.BundleCopies;
@@ -45,32 +46,37 @@ import org.slf4j.LoggerFactory;
 public final class CosmosHandler implements HttpHandler {
     /** The paths at the front door. {@code /service/...} is only for calls within this process. */
     public static final Component COMPONENT = Component.of("packages", "/package", "/capabilities", "/cosmos")
-            .serves("GET", "/package/locks/*", Need.OPEN, "lock files, by their hash")
-            .serves("GET", "/package/files/*", Need.OPEN, "files of imported bundles, by their hash")
-            .serves("GET", "/package/runtimes", Need.OPEN, "the list of Java runtimes in imported bundles")
-            .serves("PUT", "/package/files/*", Need.OPERATE, "importing a bundle: its files")
-            .serves("POST", "/package/bundles/copies", Need.NODE, "copies of bundles on other masters")
-            .serves("PUT", "/package/bundles/copies/*", Need.NODE, "files of bundles that the leader lacks")
-            .serves("POST", "/package/bundles", Need.OPERATE, "importing a bundle: its manifest")
-            .serves("GET", "/package/bundles", Need.VIEW, "imported bundles")
-            .serves("GET", "/capabilities", Need.VIEW, "what the package manager can do")
-            .serves("GET", "/package/resource", Need.VIEW, "files of packages")
-            .serves("POST", "/package/search", Need.VIEW, "reading about packages")
-            .serves("POST", "/package/list-versions", Need.VIEW, "reading about packages")
-            .serves("POST", "/package/describe", Need.VIEW, "reading about packages")
-            .serves("POST", "/package/render", Need.VIEW, "reading about packages")
-            .serves("POST", "/package/list", Need.VIEW, "reading about packages")
-            .serves("POST", "/package/repository/list", Need.VIEW, "reading about packages")
-            .serves("POST", "/package/install", Need.DEVELOP, "installing: by the id of the app")
-            .serves("POST", "/package/uninstall", Need.DEVELOP, "uninstalling: by the id of the app")
-            .serves("POST", "/package/repository/*", Need.OPERATE, "changing the list of repositories")
-            .serves("POST", "/cosmos/service/describe", Need.VIEW, "reading about a service")
-            .serves("POST", "/cosmos/service/update", Need.DEVELOP, "changing a service: by its id")
-            .followers("", "/capabilities", Follower.HERE)
-            .shows("/package/list|/cosmos/service/describe", Shows.OWN)
-            .shows(
-                    "/capabilities|/package/(bundles|resource|search|list-versions|describe|render|repository/list)",
-                    Shows.NO_DEFINITIONS);
+            .passes(Route.passed(
+                    "GET", "/package/locks|files/{sha256}", Need.OPEN, "lock files, and files of imported bundles"))
+            .passes(Route.passed(
+                    "GET", "/package/runtimes", Need.OPEN, "the list of Java runtimes in imported bundles"))
+            .passes(Route.passed("PUT", "/package/files/{sha256}", Need.OPERATE, "importing a bundle: its files"))
+            .passes(Route.passed("POST", "/package/bundles/copies", Need.NODE, "copies of bundles on other masters"))
+            .passes(Route.passed(
+                    "PUT", "/package/bundles/copies/{sha256}", Need.NODE, "files of bundles that the leader lacks"))
+            .passes(Route.passed("POST", "/package/bundles", Need.OPERATE, "importing a bundle: its manifest"))
+            .passes(Route.passed(
+                            "GET", "/package/bundles|resource", Need.VIEW, "imported bundles, and files of packages")
+                    .shows(Shows.NO_DEFINITIONS))
+            .passes(Route.passed("GET", "/capabilities", Need.VIEW, "what the package manager can do")
+                    .follower(Follower.HERE)
+                    .shows(Shows.NO_DEFINITIONS))
+            .passes(Route.passed(
+                            "POST",
+                            "/package/search|list-versions|describe|render",
+                            Need.VIEW,
+                            "reading about packages")
+                    .shows(Shows.NO_DEFINITIONS))
+            .passes(Route.passed("POST", "/package/list", Need.VIEW, "installed packages")
+                    .shows(Shows.OWN))
+            .passes(Route.passed("POST", "/package/repository/list", Need.VIEW, "the list of repositories")
+                    .shows(Shows.NO_DEFINITIONS))
+            .passes(Route.passed("POST", "/package/install|uninstall", Need.DEVELOP, "packages: by the id of the app"))
+            .passes(Route.passed(
+                    "POST", "/package/repository/add|delete", Need.OPERATE, "changing the list of repositories"))
+            .passes(Route.passed("POST", "/cosmos/service/describe", Need.VIEW, "reading about a service")
+                    .shows(Shows.OWN))
+            .passes(Route.passed("POST", "/cosmos/service/update", Need.DEVELOP, "changing a service: by its id"));
 
     public static final List<Meter> METERS =
             List.of(Meter.counter("packages.requests", "Calls of the package API.", "path", "status"));
@@ -146,6 +152,7 @@ public final class CosmosHandler implements HttpHandler {
                 (http, parameters) -> guarded("/package/resource", () -> proxy.get(url(http))));
         addBundles(repositories, bundles);
         router.on("GET", "/capabilities", (http, parameters) -> guarded("/capabilities", () -> capabilities(http)));
+        COMPONENT.requirePermissions("", router);
     }
 
     private void addBundles(Repositories repositories, Bundles bundles) {
@@ -169,11 +176,6 @@ public final class CosmosHandler implements HttpHandler {
                         () -> CompletableFuture.supplyAsync(
                                 () -> call.apply(http, path.contains("{sha256}") ? parameters.get("sha256") : ""),
                                 bundles.threads)));
-    }
-
-    /** The paths served, as in {@link Router#routes}. */
-    public List<String> routes() {
-        return router.routes();
     }
 
     @Override

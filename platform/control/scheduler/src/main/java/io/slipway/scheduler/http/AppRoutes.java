@@ -3,6 +3,10 @@ package io.slipway.scheduler.http;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.http.HttpResponse;
+import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Parameter;
+import io.slipway.http.paths.Route;
+import io.slipway.http.paths.Routes;
 import io.slipway.http.paths.Sight;
 import io.slipway.json.Json;
 import io.slipway.marathonapi.ApiError;
@@ -20,7 +24,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
@@ -30,97 +33,115 @@ import java.util.function.Predicate;
  * @see <a href="https://mesosphere.github.io/marathon/api-console/index.html">Marathon v2 apps</a>
  */
 final class AppRoutes {
+    private static final String APPS = "/v2/apps";
+    static final String APP = APPS + "/{id...}";
+    static final String BELOW = APPS + "/{id...?}/*";
+    private static final Parameter PARTIAL =
+            Parameter.flag("partialUpdate", "Keep the fields that the body does not have.");
+    private static final Parameter INDEX = Parameter.whole("index", "The number of the instance, from 0.");
+
+    static final Routes<AppRoutes> ROUTES = Routes.of(
+            Call.reading("listApps", APPS, "Lists the apps.")
+                    .query(
+                            Call.EMBED,
+                            Parameter.text("label", "A selector of labels, such as tier==web."),
+                            Parameter.text("cmd", "A part of the command."),
+                            Parameter.text("id", "A part of the id."))
+                    .returns(200, "apps:[App]")
+                    .by(Call.to(AppRoutes::list)),
+            Call.deploying("createApp", "POST", APPS, "Creates an app.")
+                    .about(BodyTargets::definitions)
+                    .reads("App")
+                    .returns(201, "App")
+                    .by(Call.to(AppRoutes::create)),
+            Call.deploying("putApps", "PUT", APPS, "Creates or changes several apps in one deployment.")
+                    .about(BodyTargets::definitions)
+                    .query(PARTIAL)
+                    .reads("[App]")
+                    .by(Call.to((api, call) -> api.updateMany(call, mode(call)))),
+            Call.deploying("patchApps", "PATCH", APPS, "Changes fields of several apps.")
+                    .about(BodyTargets::definitions)
+                    .reads("[App]")
+                    .by(Call.to((api, call) -> api.updateMany(call, AppMode.PATCH))),
+            Call.reading("getApp", APP, "Returns an app with its tasks.")
+                    .query(Call.EMBED)
+                    .returns(200, "app:App")
+                    .by(Call.to((api, call) -> api.show(call, call.id()))),
+            Call.deploying("putApp", "PUT", APP, "Creates or changes an app; a body with only a version rolls it back.")
+                    .about(Call.ID)
+                    .query(PARTIAL)
+                    .reads("App")
+                    .returns(201, "Started")
+                    .by(Call.to((api, call) -> api.update(call, call.id(), mode(call)))),
+            Call.deploying("patchApp", "PATCH", APP, "Changes fields of an app.")
+                    .about(Call.ID)
+                    .reads("App")
+                    .by(Call.to((api, call) -> api.update(call, call.id(), AppMode.PATCH))),
+            Call.deploying("deleteApp", "DELETE", APP, "Stops and deletes an app.")
+                    .about(Call.ID)
+                    .query(Call.WIPE)
+                    .by(Call.to((api, call) -> api.delete(call, call.id()))),
+            Call.reading("listAppsBelow", BELOW, "Lists the apps in a group and below it.")
+                    .query(Call.EMBED)
+                    .returns(200, "{[App]}")
+                    .by(Call.to(AppRoutes::below)),
+            Call.deploying("restartApp", "POST", APP + "/restart", "Replaces all tasks of an app.")
+                    .about(Call.ID)
+                    .by(Call.to(AppRoutes::restart)),
+            Route.of("pauseInstance", "POST", APP + "/pause", Need.CHANGE, "Pauses an instance of an app.")
+                    .sharesPath()
+                    .about(Call.ID)
+                    .query(INDEX)
+                    .returns(200, "paused:flag changed:flag")
+                    .by(Call.to((api, call) -> api.pause(call, call.id(), true))),
+            Route.of("resumeInstance", "POST", APP + "/resume", Need.CHANGE, "Resumes a paused instance.")
+                    .sharesPath()
+                    .about(Call.ID)
+                    .query(INDEX)
+                    .returns(200, "paused:flag changed:flag")
+                    .by(Call.to((api, call) -> api.pause(call, call.id(), false))),
+            Call.reading("listAppVersions", APP + "/versions", "Lists the versions of an app.")
+                    .returns(200, "versions:[text]")
+                    .by(Call.to((api, call) -> api.versions(call, call.id()))),
+            Call.reading("getAppVersion", APP + "/versions/{time}", "Returns a version of an app.")
+                    .returns(200, "App")
+                    .by(Call.to((api, call) -> api.version(call, call.id(), call.time()))));
+
     private final SchedulerApi scheduler;
-    private final TaskRoutes tasks;
     private final Announcements announcements;
 
-    AppRoutes(SchedulerApi scheduler, TaskRoutes tasks, Announcements announcements) {
+    AppRoutes(SchedulerApi scheduler, Announcements announcements) {
         this.scheduler = scheduler;
-        this.tasks = tasks;
         this.announcements = announcements;
     }
 
-    CompletableFuture<HttpResponse> handle(Route route) {
-        if (route.isEmpty()) {
-            return all(route);
-        }
-        if (route.part(0).equals("*")) {
-            return route.only("GET", () -> below(route));
-        }
-        if (route.part(0).equals("restart") && route.parts().size() > 1) {
-            return route.only("POST", () -> restart(route));
-        }
-        if (route.part(0).equals("tasks") && route.parts().size() > 1) {
-            return tasks.ofApps(
-                    route,
-                    route.part(1).equals("*") ? route.id(2) : route.id(1),
-                    route.part(1).equals("*"));
-        }
-        if (route.part(1).equals("tasks") && route.parts().size() > 2) {
-            return route.only("DELETE", () -> tasks.deleteOne(route, route.id(2), route.part(0)));
-        }
-        if (route.part(0).equals("versions") && route.parts().size() > 1) {
-            return route.only("GET", () -> versions(route, route.id(1)));
-        }
-        if (route.part(1).equals("versions") && route.parts().size() > 2) {
-            return route.only("GET", () -> version(route, route.id(2), route.time(0)));
-        }
-        boolean pauses = route.part(0).equals("pause") || route.part(0).equals("resume");
-        if (pauses && route.method().equals("POST") && route.parts().size() > 1) {
-            return pause(route, route.id(1), route.part(0).equals("pause"));
-        }
-        return one(route, route.id(0));
+    private static AppMode mode(Call call) {
+        return call.flag("partialUpdate", true) ? AppMode.PUT_PARTIAL : AppMode.PUT_WHOLE;
     }
 
-    private CompletableFuture<HttpResponse> all(Route route) {
-        route.allow(Set.of("GET", "POST", "PUT", "PATCH"));
-        return switch (route.method()) {
-            case "GET" -> list(route);
-            case "POST" -> create(route);
-            case "PUT" -> {
-                boolean partial = route.flag("partialUpdate", true);
-                yield updateMany(route, partial ? AppMode.PUT_PARTIAL : AppMode.PUT_WHOLE);
-            }
-            default -> updateMany(route, AppMode.PATCH);
-        };
-    }
-
-    private CompletableFuture<HttpResponse> one(Route route, PathId app) {
-        route.allow(Set.of("GET", "PUT", "PATCH", "DELETE"));
-        return switch (route.method()) {
-            case "GET" -> show(route, app);
-            case "PUT" -> {
-                boolean partial = route.flag("partialUpdate", true);
-                yield update(route, app, partial ? AppMode.PUT_PARTIAL : AppMode.PUT_WHOLE);
-            }
-            case "PATCH" -> update(route, app, AppMode.PATCH);
-            default -> delete(route, app);
-        };
-    }
-
-    private CompletableFuture<HttpResponse> list(Route route) {
-        Snapshot snapshot = route.seen(scheduler);
-        Predicate<AppDefinition> wanted = filter(route);
-        Embeds embeds = Embeds.of(route.request()).inList();
+    private CompletableFuture<HttpResponse> list(Call call) {
+        Snapshot snapshot = call.seen(scheduler);
+        Predicate<AppDefinition> wanted = filter(call);
+        Embeds embeds = Embeds.of(call.request()).inList();
         AppInfoJson info = new AppInfoJson(snapshot);
         ObjectNode body = Json.object();
         ArrayNode apps = body.putArray("apps");
         snapshot.root().allApps().values().stream().filter(wanted).forEach(app -> apps.add(info.write(app, embeds)));
-        return done(route.json(200, MarathonFields.ENVELOPE, body));
+        return done(call.json(200, MarathonFields.ENVELOPE, body));
     }
 
-    private static Predicate<AppDefinition> filter(Route route) {
+    private static Predicate<AppDefinition> filter(Call call) {
         Predicate<AppDefinition> wanted = app -> true;
-        String cmd = route.request().query().first("cmd").orElse("").toLowerCase(Locale.ROOT);
+        String cmd = call.request().query().first("cmd").orElse("").toLowerCase(Locale.ROOT);
         if (!cmd.isEmpty()) {
             wanted = wanted.and(app ->
                     app.cmd() != null && app.cmd().toLowerCase(Locale.ROOT).contains(cmd));
         }
-        String id = route.request().query().first("id").orElse("").toLowerCase(Locale.ROOT);
+        String id = call.request().query().first("id").orElse("").toLowerCase(Locale.ROOT);
         if (!id.isEmpty()) {
             wanted = wanted.and(app -> app.id().toString().contains(id));
         }
-        String label = route.request().query().first("label").orElse("");
+        String label = call.request().query().first("label").orElse("");
         if (!label.isEmpty()) {
             Predicate<Map<String, String>> selector = LabelSelector.parse(label);
             wanted = wanted.and(app -> selector.test(app.labels()));
@@ -128,20 +149,20 @@ final class AppRoutes {
         return wanted;
     }
 
-    private CompletableFuture<HttpResponse> show(Route route, PathId id) {
+    private CompletableFuture<HttpResponse> show(Call call, PathId id) {
         Snapshot snapshot = scheduler.snapshot();
         AppDefinition app = snapshot.root().app(id).orElseThrow(() -> ApiError.unknownApp(id));
         ObjectNode body = Json.object();
         ObjectNode json =
-                new AppInfoJson(snapshot).write(app, Embeds.of(route.request()).single());
-        body.set("app", Sight.of(route.request()).sees(id.toString()) ? json : AppOutline.of(json));
-        return done(route.json(200, MarathonFields.ENVELOPE, body));
+                new AppInfoJson(snapshot).write(app, Embeds.of(call.request()).single());
+        body.set("app", Sight.of(call.request()).sees(id.toString()) ? json : AppOutline.of(json));
+        return done(call.json(200, MarathonFields.ENVELOPE, body));
     }
 
-    private CompletableFuture<HttpResponse> below(Route route) {
-        Snapshot snapshot = route.seen(scheduler);
-        PathId id = route.id(1);
-        Embeds embeds = Embeds.of(route.request()).inList();
+    private CompletableFuture<HttpResponse> below(Call call) {
+        Snapshot snapshot = call.seen(scheduler);
+        PathId id = call.id();
+        Embeds embeds = Embeds.of(call.request()).inList();
         AppInfoJson info = new AppInfoJson(snapshot);
         ObjectNode body = Json.object();
         ArrayNode apps = body.putArray("*");
@@ -151,29 +172,29 @@ final class AppRoutes {
                 .allApps()
                 .values()
                 .forEach(app -> apps.add(info.write(app, embeds)));
-        return done(route.json(200, MarathonFields.ENVELOPE, body));
+        return done(call.json(200, MarathonFields.ENVELOPE, body));
     }
 
-    private CompletableFuture<HttpResponse> create(Route route) {
-        AppRequests requests = new AppRequests(route.additions(scheduler));
-        AppUpdate update = requests.app(requests.read(route.request().body()), null, Kind.WHOLE);
+    private CompletableFuture<HttpResponse> create(Call call) {
+        AppRequests requests = new AppRequests(call.additions(scheduler));
+        AppUpdate update = requests.app(call.body(requests), null, Kind.WHOLE);
         Warnings warnings =
                 Warnings.of(requests, List.of(update), scheduler.snapshot().root());
         return scheduler
-                .updateApps(List.of(update), AppMode.CREATE, route.options())
+                .updateApps(List.of(update), AppMode.CREATE, call.options())
                 .thenApply(deployment -> {
                     if (deployment.id() == null) {
                         return warnings.on(Answers.deployment(200, deployment), deployment);
                     }
                     Snapshot snapshot = scheduler.snapshot();
-                    HttpResponse.Full response = created(route, snapshot, update.id(), deployment);
-                    announcements.posted(route.request(), snapshot, List.of(update.id()));
+                    HttpResponse.Full response = created(call, snapshot, update.id(), deployment);
+                    announcements.posted(call.request(), snapshot, List.of(update.id()));
                     return warnings.on(response, deployment);
                 });
     }
 
     /** The app as it was when it was created: without tasks, whatever has happened since. */
-    private static HttpResponse.Full created(Route route, Snapshot snapshot, PathId id, Deployment deployment) {
+    private static HttpResponse.Full created(Call call, Snapshot snapshot, PathId id, Deployment deployment) {
         AppDefinition app = snapshot.appAt(id, deployment.version())
                 .or(() -> snapshot.root().app(id))
                 .orElseThrow(() -> ApiError.unknownApp(id));
@@ -183,33 +204,32 @@ final class AppRoutes {
                 .put("tasksHealthy", 0)
                 .put("tasksUnhealthy", 0);
         body.putArray("deployments").addObject().put("id", deployment.id());
-        HttpResponse.Full response = Answers.with(route.json(201, MarathonFields.APP, body), "Location", id.toString());
+        HttpResponse.Full response = Answers.with(call.json(201, MarathonFields.APP, body), "Location", id.toString());
         return Answers.with(response, "Marathon-Deployment-Id", String.valueOf(deployment.id()));
     }
 
-    private CompletableFuture<HttpResponse> updateMany(Route route, AppMode mode) {
-        AppRequests requests = new AppRequests(route.additions(scheduler));
+    private CompletableFuture<HttpResponse> updateMany(Call call, AppMode mode) {
+        AppRequests requests = new AppRequests(call.additions(scheduler));
         Kind kind = mode == AppMode.PUT_WHOLE ? Kind.WHOLE : Kind.PARTIAL;
-        List<AppUpdate> updates = requests.apps(requests.read(route.request().body()), kind);
+        List<AppUpdate> updates = requests.apps(call.body(requests), kind);
         Warnings warnings = Warnings.of(requests, updates, scheduler.snapshot().root(), kind);
-        return scheduler.updateApps(updates, mode, route.options()).thenApply(deployment -> {
+        return scheduler.updateApps(updates, mode, call.options()).thenApply(deployment -> {
             List<PathId> ids = updates.stream().map(AppUpdate::id).toList();
-            return changed(route, warnings, ids, deployment, 200);
+            return changed(call, warnings, ids, deployment, 200);
         });
     }
 
-    private CompletableFuture<HttpResponse> update(Route route, PathId app, AppMode mode) {
-        AppRequests requests = new AppRequests(route.additions(scheduler));
+    private CompletableFuture<HttpResponse> update(Call call, PathId app, AppMode mode) {
+        AppRequests requests = new AppRequests(call.additions(scheduler));
         Kind kind = mode == AppMode.PUT_WHOLE ? Kind.WHOLE : Kind.PARTIAL;
-        AppUpdate update = requests.app(requests.read(route.request().body()), app, kind);
+        AppUpdate update = requests.app(call.body(requests), app, kind);
         Warnings warnings =
                 Warnings.of(requests, List.of(update), scheduler.snapshot().root(), kind);
         return scheduler
-                .updateApps(List.of(update), mode, ExpectedVersion.options(route, app))
+                .updateApps(List.of(update), mode, ExpectedVersion.options(call, app))
                 .thenApply(deployment -> {
                     boolean created = deployment.created().contains(app);
-                    HttpResponse.Full response =
-                            changed(route, warnings, List.of(app), deployment, created ? 201 : 200);
+                    HttpResponse.Full response = changed(call, warnings, List.of(app), deployment, created ? 201 : 200);
                     return created && deployment.id() != null
                             ? Answers.with(response, "Location", app.toString())
                             : response;
@@ -217,42 +237,42 @@ final class AppRoutes {
     }
 
     private HttpResponse.Full changed(
-            Route route, Warnings warnings, List<PathId> apps, Deployment deployment, int status) {
+            Call call, Warnings warnings, List<PathId> apps, Deployment deployment, int status) {
         HttpResponse.Full response = Answers.deployment(status, deployment);
         if (deployment.id() == null) {
             return warnings.on(response, deployment);
         }
-        announcements.posted(route.request(), scheduler.snapshot(), apps);
+        announcements.posted(call.request(), scheduler.snapshot(), apps);
         return warnings.on(response, deployment);
     }
 
-    private CompletableFuture<HttpResponse> delete(Route route, PathId app) {
+    private CompletableFuture<HttpResponse> delete(Call call, PathId app) {
         return scheduler
-                .deleteApp(app, route.flag("wipe", false), route.options(true))
+                .deleteApp(app, call.flag("wipe", false), call.options(true))
                 .thenApply(deployment -> Answers.deployment(200, deployment));
     }
 
-    private CompletableFuture<HttpResponse> restart(Route route) {
+    private CompletableFuture<HttpResponse> restart(Call call) {
         return scheduler
-                .restartApp(route.id(1), route.options())
+                .restartApp(call.id(), call.options())
                 .thenApply(deployment -> Answers.deployment(200, deployment));
     }
 
     /** {@code POST /v2/apps/{id}/pause?index=1} and {@code resume}; an extension of Slipway. */
-    private CompletableFuture<HttpResponse> pause(Route route, PathId app, boolean pause) {
-        String index = route.request().query().first("index").orElse("");
+    private CompletableFuture<HttpResponse> pause(Call call, PathId app, boolean pause) {
+        String index = call.request().query().first("index").orElse("");
         if (!index.matches("\\d{1,6}")) {
             throw ApiError.badRequest(
                     "The index of the instance is '" + index + "', expected a number, such as ?index=0");
         }
         return scheduler
-                .pause(app, Integer.parseInt(index), pause, route.options())
+                .pause(app, Integer.parseInt(index), pause, call.options())
                 .thenApply(changed ->
                         Answers.json(200, Json.object().put("paused", pause).put("changed", changed)));
     }
 
-    private CompletableFuture<HttpResponse> versions(Route route, PathId app) {
-        List<Instant> versions = route.seen(scheduler).appVersions(app);
+    private CompletableFuture<HttpResponse> versions(Call call, PathId app) {
+        List<Instant> versions = call.seen(scheduler).appVersions(app);
         if (versions.isEmpty()) {
             throw ApiError.unknownApp(app);
         }
@@ -262,10 +282,10 @@ final class AppRoutes {
         return done(Answers.json(200, body));
     }
 
-    private CompletableFuture<HttpResponse> version(Route route, PathId app, Instant version) {
+    private CompletableFuture<HttpResponse> version(Call call, PathId app, Instant version) {
         AppDefinition found =
-                route.seen(scheduler).appAt(app, version).orElseThrow(() -> ApiError.unknownVersion(app, version));
-        return done(route.json(200, MarathonFields.APP, AppJson.write(found)));
+                call.seen(scheduler).appAt(app, version).orElseThrow(() -> ApiError.unknownVersion(app, version));
+        return done(call.json(200, MarathonFields.APP, AppJson.write(found)));
     }
 
     static CompletableFuture<HttpResponse> done(HttpResponse response) {

@@ -19,9 +19,9 @@ import java.util.stream.Stream;
  */
 record ExpectedVersion(PathId id, List<String> versions, ChangeReview next) implements ChangeReview {
     /** The options of a change of {@code id}, with the check if the request has the header. */
-    static SchedulerApi.Options options(Route route, PathId id) {
-        SchedulerApi.Options options = route.options();
-        List<String> versions = route.request().headers().all("If-Match").stream()
+    static SchedulerApi.Options options(Call call, PathId id) {
+        SchedulerApi.Options options = call.options();
+        List<String> versions = call.request().headers().all("If-Match").stream()
                 .flatMap(field -> Stream.of(field.split(",")))
                 .map(tag -> tag.strip().replace("\"", ""))
                 .toList();

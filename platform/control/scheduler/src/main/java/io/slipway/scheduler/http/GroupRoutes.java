@@ -5,6 +5,9 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.http.HttpResponse;
+import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Route;
+import io.slipway.http.paths.Routes;
 import io.slipway.json.Json;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.AppRequests;
@@ -18,7 +21,6 @@ import io.slipway.marathonapi.Timestamps;
 import io.slipway.marathonapi.ValidationFailure;
 import java.time.Instant;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -27,47 +29,61 @@ import java.util.concurrent.CompletableFuture;
  * @see <a href="https://mesosphere.github.io/marathon/api-console/index.html">Marathon v2 groups</a>
  */
 final class GroupRoutes {
+    private static final String GROUP = "/v2/groups/{id...?}";
+
+    static final Routes<GroupRoutes> ROUTES = Routes.of(
+            Call.reading("getGroup", GROUP, "Returns a group; an empty id is the root.")
+                    .query(Call.EMBED)
+                    .returns(200, "Group")
+                    .by(Call.to((api, call) ->
+                            show(call, api.scheduler.snapshot(), find(call.seen(api.scheduler), call.id())))),
+            Call.deploying("createGroup", "POST", GROUP, "Creates a group.")
+                    .about(BodyTargets::group)
+                    .reads("Group")
+                    .returns(201, "Started")
+                    .by(Call.to((api, call) -> api.update(call, call.id(), true))),
+            Call.deploying("putGroup", "PUT", GROUP, "Replaces, scales or rolls back a group.")
+                    .about(BodyTargets::group)
+                    .reads("Group")
+                    .by(Call.to((api, call) -> api.update(call, call.id(), false))),
+            Route.of("patchGroup", "PATCH", GROUP, Need.OPERATE, "Sets whether a top-level group enforces its role.")
+                    .reads("enforceRole:flag")
+                    .returns(200, "object")
+                    .by(Call.to((api, call) -> api.enforceRole(call, call.id()))),
+            Call.deploying("deleteGroup", "DELETE", GROUP, "Stops and deletes a group.")
+                    .about(Call.ID)
+                    .query(Call.WIPE)
+                    .by(Call.to((api, call) -> api.scheduler
+                            .deleteGroup(call.id(), call.flag("wipe", false), call.options())
+                            .thenApply(deployment -> Answers.deployment(200, deployment)))),
+            Call.reading("listGroupApps", GROUP + "/apps", "Lists the apps in a group and below it.")
+                    .query(Call.EMBED)
+                    .returns(200, "[App]")
+                    .by(Call.to((api, call) -> api.apps(call, call.id()))),
+            Call.reading("listGroupVersions", GROUP + "/versions", "Lists the versions of a group.")
+                    .returns(200, "[text]")
+                    .by(Call.to((api, call) -> api.versions(call, call.id()))),
+            Call.reading("getGroupVersion", GROUP + "/versions/{time}", "Returns a version of a group.")
+                    .returns(200, "Group")
+                    .by(Call.to((api, call) -> api.version(call, call.id(), call.time()))));
+
     private final SchedulerApi scheduler;
 
     GroupRoutes(SchedulerApi scheduler) {
         this.scheduler = scheduler;
     }
 
-    CompletableFuture<HttpResponse> handle(Route route) {
-        if (route.part(0).equals("apps")) {
-            return route.only("GET", () -> apps(route, route.id(1)));
-        }
-        if (route.part(0).equals("versions")) {
-            return route.only("GET", () -> versions(route, route.id(1)));
-        }
-        if (route.part(1).equals("versions")) {
-            return route.only("GET", () -> version(route, route.id(2), route.time(0)));
-        }
-        route.allow(Set.of("GET", "POST", "PUT", "PATCH", "DELETE"));
-        PathId group = route.id(0);
-        return switch (route.method()) {
-            case "GET" -> show(route, scheduler.snapshot(), find(route.seen(scheduler), group));
-            case "POST" -> update(route, group, true);
-            case "PUT" -> update(route, group, false);
-            case "PATCH" -> enforceRole(route, group);
-            default ->
-                scheduler
-                        .deleteGroup(group, route.flag("wipe", false), route.options())
-                        .thenApply(deployment -> Answers.deployment(200, deployment));
-        };
-    }
-
     private static Group find(Snapshot snapshot, PathId id) {
         return snapshot.root().group(id).orElseThrow(() -> ApiError.unknownGroup(id));
     }
 
-    private static CompletableFuture<HttpResponse> show(Route route, Snapshot snapshot, Group group) {
-        List<String> embed = route.request().query().all("embed");
+    private static CompletableFuture<HttpResponse> show(Call call, Snapshot snapshot, Group group) {
+        List<String> embed = call.request().query().all("embed");
         boolean groups = embed.isEmpty() || embed.contains("group.groups");
         boolean apps = embed.isEmpty() || embed.stream().anyMatch(name -> name.startsWith("group.apps"));
-        Embeds embeds = Embeds.of(route.request());
+        Embeds embeds = Embeds.of(call.request());
         return AppRoutes.done(
-                route.json(200, MarathonFields.GROUP, write(group, new AppInfoJson(snapshot), embeds, groups, apps)));
+                call.json(200, MarathonFields.GROUP, write(group, new AppInfoJson(snapshot), embeds, groups, apps)));
     }
 
     private static ObjectNode write(Group group, AppInfoJson info, Embeds embeds, boolean groups, boolean apps) {
@@ -86,17 +102,17 @@ final class GroupRoutes {
         return json;
     }
 
-    private CompletableFuture<HttpResponse> apps(Route route, PathId id) {
-        Snapshot snapshot = route.seen(scheduler);
+    private CompletableFuture<HttpResponse> apps(Call call, PathId id) {
+        Snapshot snapshot = call.seen(scheduler);
         AppInfoJson info = new AppInfoJson(snapshot);
-        Embeds embeds = Embeds.of(route.request()).inList();
+        Embeds embeds = Embeds.of(call.request()).inList();
         ArrayNode apps = JsonNodeFactory.instance.arrayNode();
         find(snapshot, id).allApps().values().forEach(app -> apps.add(info.write(app, embeds)));
-        return AppRoutes.done(route.json(200, MarathonFields.APP, apps));
+        return AppRoutes.done(call.json(200, MarathonFields.APP, apps));
     }
 
-    private CompletableFuture<HttpResponse> versions(Route route, PathId group) {
-        Snapshot snapshot = route.seen(scheduler);
+    private CompletableFuture<HttpResponse> versions(Call call, PathId group) {
+        Snapshot snapshot = call.seen(scheduler);
         List<Instant> versions = snapshot.groupVersions(group);
         if (versions.isEmpty()) {
             find(snapshot, group);
@@ -106,19 +122,19 @@ final class GroupRoutes {
         return AppRoutes.done(Answers.json(200, list));
     }
 
-    private CompletableFuture<HttpResponse> version(Route route, PathId group, Instant version) {
-        Snapshot snapshot = route.seen(scheduler);
+    private CompletableFuture<HttpResponse> version(Call call, PathId group, Instant version) {
+        Snapshot snapshot = call.seen(scheduler);
         Group found = snapshot.groupAt(group, version).orElseThrow(() -> ApiError.unknownGroupVersion(group, version));
-        return show(route, snapshot, found);
+        return show(call, snapshot, found);
     }
 
-    private CompletableFuture<HttpResponse> update(Route route, PathId path, boolean create) {
-        AppRequests requests = new AppRequests(route.additions(scheduler));
-        JsonNode body = requests.read(route.request().body());
+    private CompletableFuture<HttpResponse> update(Call call, PathId path, boolean create) {
+        AppRequests requests = new AppRequests(call.additions(scheduler));
+        JsonNode body = call.body(requests);
         PathId id = target(path, body, create);
         GroupUpdate update = requests.group(body, id);
         Warnings warnings = Warnings.of(requests, update, scheduler.snapshot().root());
-        return scheduler.updateGroup(update, create, route.options()).thenApply(deployment -> {
+        return scheduler.updateGroup(update, create, call.options()).thenApply(deployment -> {
             HttpResponse.Full response = Answers.deployment(create ? 201 : 200, deployment);
             if (create && deployment.id() != null) {
                 response = Answers.with(response, "Location", id.toString());
@@ -146,8 +162,8 @@ final class GroupRoutes {
         return path;
     }
 
-    private CompletableFuture<HttpResponse> enforceRole(Route route, PathId group) {
-        JsonNode value = AppRequests.parse(route.request().body()).path("enforceRole");
+    private CompletableFuture<HttpResponse> enforceRole(Call call, PathId group) {
+        JsonNode value = call.body().path("enforceRole");
         if (!value.isBoolean()) {
             throw ValidationFailure.wrongShape(List.of(new ValidationFailure.Violation(
                     "/enforceRole", value.isMissingNode() ? "error.path.missing" : "error.expected.jsboolean")));

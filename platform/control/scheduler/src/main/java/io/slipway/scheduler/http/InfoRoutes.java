@@ -2,9 +2,13 @@ package io.slipway.scheduler.http;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.http.HttpResponse;
+import io.slipway.http.paths.Follower;
+import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Route;
+import io.slipway.http.paths.Routes;
+import io.slipway.http.paths.Shows;
 import io.slipway.json.Json;
 import io.slipway.marathonapi.ApiError;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -13,6 +17,35 @@ import java.util.concurrent.CompletableFuture;
  * @see <a href="https://mesosphere.github.io/marathon/api-console/index.html">Marathon v2 info and leader</a>
  */
 final class InfoRoutes {
+
+    static final Routes<InfoRoutes> ROUTES = Routes.of(
+            Route.of("getInfo", "GET", "/v2/info", Need.VIEW, "Returns the version and the settings.")
+                    .follower(Follower.READ)
+                    .shows(Shows.NO_DEFINITIONS)
+                    .returns(200, "object")
+                    .by(Call.to((api, call) -> api.info())),
+            Route.of("getLeader", "GET", "/v2/leader", Need.VIEW, "Returns the address of the leader.")
+                    .follower(Follower.READ)
+                    .shows(Shows.NO_DEFINITIONS)
+                    .returns(200, "leader:text")
+                    .by(Call.to(InfoRoutes::leader)),
+            Route.of(
+                            "abdicate",
+                            "DELETE",
+                            "/v2/leader",
+                            Need.OPERATE,
+                            "Hands leadership over; an only master starts anew.")
+                    .returns(200, "Message")
+                    .by(Call.to(InfoRoutes::leader)),
+            Route.of("listPlugins", "GET", "/v2/plugins", Need.VIEW, "Returns an empty list.")
+                    .shows(Shows.NO_DEFINITIONS)
+                    .returns(200, "plugins:[object]")
+                    .by(Call.to((api, call) -> api.plugins())),
+            Route.of("ping", "GET", "/ping", Need.OPEN, "Answers pong.")
+                    .follower(Follower.HERE)
+                    .returns(200, "text/plain")
+                    .by(Call.to(InfoRoutes::ping)));
+
     private final SchedulerApi scheduler;
     private final ServerInfo info;
 
@@ -51,12 +84,11 @@ final class InfoRoutes {
         return AppRoutes.done(Answers.json(200, body));
     }
 
-    CompletableFuture<HttpResponse> leader(Route route) {
-        route.allow(Set.of("GET", "DELETE"));
+    CompletableFuture<HttpResponse> leader(Call call) {
         if (!scheduler.isLeading()) {
             throw new ApiError(404, "There is no leader");
         }
-        if (route.method().equals("DELETE")) {
+        if (call.request().method().equals("DELETE")) {
             scheduler.abdicate();
             return AppRoutes.done(Answers.message(200, "Leadership abdicated"));
         }
@@ -69,8 +101,8 @@ final class InfoRoutes {
         return AppRoutes.done(Answers.json(200, body));
     }
 
-    CompletableFuture<HttpResponse> ping(Route route) {
-        String accept = route.request().headers().first("Accept").orElse("");
+    CompletableFuture<HttpResponse> ping(Call call) {
+        String accept = call.request().headers().first("Accept").orElse("");
         return AppRoutes.done(
                 accept.contains("application/json")
                         ? HttpResponse.json(200, "\"pong\"")

@@ -6,10 +6,11 @@ import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.MetricsPage;
 import io.slipway.http.Overload;
+import io.slipway.http.PathIndex;
+import io.slipway.http.RoutedHandler;
+import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
-import io.slipway.http.paths.Follower;
-import io.slipway.http.paths.Need;
-import io.slipway.http.paths.Shows;
+import io.slipway.http.paths.PathSegments;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.replication.NotLeadingException;
 import io.slipway.runtime.metrics.Metrics;
@@ -27,32 +28,20 @@ import java.util.concurrent.RejectedExecutionException;
  * @see <a href="https://mesosphere.github.io/marathon/api-console/index.html">Marathon REST API</a>
  */
 public final class MarathonApi implements HttpHandler {
-    /** The paths of this API, with their permissions. */
+    /** What it serves. */
     public static final Component COMPONENT = Component.of(
                     "scheduler", "/v2", ReleaseRoutes.RESOURCE, "/ping", "/metrics", "/help")
-            .serves("GET", "/ping", Need.OPEN, "whether the cluster answers")
-            .serves("GET", "/help/**", Need.VIEW, "the description of the Marathon API")
-            .serves("DELETE", "/v2/leader", Need.OPERATE, "handing leadership over")
-            .serves("GET", "/v2/**", Need.VIEW, "apps, groups, deployments, tasks, queue, events")
-            .serves("POST PUT PATCH DELETE", "/v2/apps/**", Need.CHANGE, "apps: by path, by ids in the body")
-            .serves("POST PUT DELETE", "/v2/pods/**", Need.CHANGE, "pods: by path, by the id in the body")
-            .serves("PATCH", "/v2/groups/**", Need.OPERATE, "the role that a group enforces")
-            .serves("POST PUT DELETE", "/v2/groups/**", Need.CHANGE, "groups and everything in them")
-            .serves("POST", "/v2/tasks/delete", Need.CHANGE, "ending tasks: by the apps in their ids")
-            .serves("DELETE", "/v2/deployments/*", Need.CHANGE, "ending deployments: by the apps they touch")
-            .serves("DELETE", "/v2/queue/**", Need.CHANGE, "ending the delay of an app")
-            .serves("GET", ReleaseRoutes.RESOURCE + "/**", Need.VIEW, "releases")
-            .serves("POST", ReleaseRoutes.RESOURCE, Need.CHANGE, "releasing apps: by ids in the body")
-            .serves("POST", ReleaseRoutes.RESOURCE + "/*/abort", Need.CHANGE, "ending releases: by their apps")
-            .serves("POST", ReleaseRoutes.RESOURCE + "/*/promote", Need.CHANGE, "promoting releases: by their apps")
-            .serves("POST", ReleaseRoutes.RESOURCE + "/*/hold", Need.CHANGE, "holding releases: by their apps")
-            .serves("POST", ReleaseRoutes.RESOURCE + "/*/retry", Need.CHANGE, "repeating releases: by their apps")
-            .serves("GET", "/metrics/**", Need.VIEW, "metrics of this process")
-            .followers("", "/ping|/(metrics|help)(/.*)?", Follower.HERE)
-            .followers("", "/v2/events", Follower.FOUND)
-            .followers(
-                    "GET HEAD", "/v2/(apps|pods(::status)?|groups|deployments|tasks|info|leader)(/.*)?", Follower.READ)
-            .followers("GET HEAD", ReleaseRoutes.RESOURCE + "(/.*)?", Follower.READ)
+            .spelled(MarathonApi::spelled)
+            .serves(AppRoutes.ROUTES)
+            .serves(TaskRoutes.ROUTES)
+            .serves(PodRoutes.ROUTES)
+            .serves(GroupRoutes.ROUTES)
+            .serves(DeploymentRoutes.ROUTES)
+            .serves(QueueRoutes.ROUTES)
+            .serves(ReleaseRoutes.ROUTES)
+            .serves(EventRoutes.ROUTES)
+            .serves(InfoRoutes.ROUTES)
+            .serves(HelpRoutes.ROUTES)
             .measured(
                     "/ping",
                     "/metrics",
@@ -66,13 +55,11 @@ public final class MarathonApi implements HttpHandler {
                     "/v2/leader",
                     "/v2/plugins",
                     "/v2/pods",
-                    ReleaseRoutes.RESOURCE)
-            .shows("/v2/(apps|pods(::status)?|groups|tasks|deployments|queue|events)(/.*)?", Shows.OWN)
-            .shows(ReleaseRoutes.RESOURCE + "(/.*)?", Shows.OWN)
-            .shows("/v2/(info|leader|plugins)|/(help|metrics)(/.*)?", Shows.NO_DEFINITIONS);
+                    ReleaseRoutes.RESOURCE);
 
     /** The same API below its path in DC/OS. Permissions and followers treat both paths alike; only metrics differ. */
-    public static final Component SERVICE = Component.of("scheduler, as a service", "/service/marathon")
+    public static final Component SERVICE = COMPONENT
+            .alias("scheduler, as a service", "/service/marathon")
             .measured(
                     "/service/marathon",
                     "/service/marathon/v2/apps",
@@ -83,16 +70,7 @@ public final class MarathonApi implements HttpHandler {
                     "/service/marathon/v2/events",
                     "/service/marathon/v2/info");
 
-    private final AppRoutes apps;
-    private final PodRoutes pods;
-    private final GroupRoutes groups;
-    private final TaskRoutes tasks;
-    private final DeploymentRoutes deployments;
-    private final QueueRoutes queue;
-    private final ReleaseRoutes releases;
-    private final EventRoutes events;
-    private final InfoRoutes info;
-    private final MetricsPage metrics;
+    private final Router router = new Router();
     private final SchedulerApi scheduler;
     private final ServerInfo server;
 
@@ -104,23 +82,23 @@ public final class MarathonApi implements HttpHandler {
     public MarathonApi(SchedulerApi scheduler, EventHub events, ServerInfo server, Metrics metrics, Clock clock) {
         this.scheduler = scheduler;
         this.server = server;
-        this.tasks = new TaskRoutes(scheduler);
-        this.apps = new AppRoutes(scheduler, tasks, new Announcements(events::publish, clock));
-        this.pods = new PodRoutes(scheduler);
-        this.groups = new GroupRoutes(scheduler);
-        this.deployments = new DeploymentRoutes(scheduler);
-        this.queue = new QueueRoutes(scheduler);
-        this.releases = new ReleaseRoutes(scheduler);
-        this.events = new EventRoutes(events);
-        this.info = new InfoRoutes(scheduler, server);
-        this.metrics = new MetricsPage(metrics);
+        AppRoutes.ROUTES.addTo(router, new AppRoutes(scheduler, new Announcements(events::publish, clock)));
+        TaskRoutes.ROUTES.addTo(router, new TaskRoutes(scheduler));
+        PodRoutes.ROUTES.addTo(router, new PodRoutes(scheduler));
+        GroupRoutes.ROUTES.addTo(router, new GroupRoutes(scheduler));
+        DeploymentRoutes.ROUTES.addTo(router, new DeploymentRoutes(scheduler));
+        QueueRoutes.ROUTES.addTo(router, new QueueRoutes(scheduler));
+        ReleaseRoutes.ROUTES.addTo(router, new ReleaseRoutes(scheduler));
+        EventRoutes.ROUTES.addTo(router, new EventRoutes(events));
+        InfoRoutes.ROUTES.addTo(router, new InfoRoutes(scheduler, server));
+        HelpRoutes.ROUTES.addTo(router, new MetricsPage(metrics));
     }
 
     @Override
     public CompletionStage<HttpResponse> handle(HttpRequest request) {
         boolean head = request.method().equals("HEAD");
         HttpRequest effective = head ? request.withMethod("GET") : request;
-        CompletableFuture<HttpResponse> answer;
+        CompletionStage<HttpResponse> answer;
         try {
             answer = dispatch(effective);
         } catch (RuntimeException e) {
@@ -139,50 +117,28 @@ public final class MarathonApi implements HttpHandler {
                 : CompletableFuture.completedStage(Answers.message(503, "This scheduler does not lead now."));
     }
 
-    private CompletableFuture<HttpResponse> dispatch(HttpRequest request) {
-        String path = request.path();
-        String resource = resource(path);
-        Route route = Route.of(request, resource);
-        return switch (resource) {
-            case "/v2/apps" -> apps.handle(route);
-            case "/v2/groups" -> groups.handle(route);
-            case "/v2/tasks" -> tasks.handle(route);
-            case "/v2/deployments" -> deployments.handle(route);
-            case "/v2/queue" -> queue.handle(route);
-            case "/v2/events" -> events.handle(route);
-            case "/v2/info" -> route.only("GET", info::info);
-            case "/v2/leader" -> info.leader(route);
-            case "/v2/plugins" -> route.only("GET", info::plugins);
-            case "/v2/pods" -> pods.handle(route);
-            case ReleaseRoutes.RESOURCE -> releases.handle(route);
-            case "/help" -> route.only("GET", () -> AppRoutes.done(HelpRoutes.answer(route)));
-            case "/ping" -> route.only("GET", () -> info.ping(route));
-            case "/metrics" -> route.only("GET", () -> AppRoutes.done(metrics.answer(request)));
-            default -> throw new ApiError(404, "URI not found: " + path);
-        };
+    private CompletionStage<HttpResponse> dispatch(HttpRequest request) {
+        PathIndex.Found<RoutedHandler> found = router.routes().find(request.method(), spelled(request.path()));
+        if (found.value() != null) {
+            return found.value().handle(request, found.parameters()).thenApply(response -> response);
+        }
+        String allowed = String.join(", ", found.methods());
+        return AppRoutes.done(
+                allowed.isEmpty()
+                        ? Answers.message(404, "URI not found: " + request.path())
+                        : Answers.with(
+                                Answers.message(405, "Method Not Allowed: expected " + allowed), "Allow", allowed));
     }
 
-    /**
-     * The prefix of a path that selects its handler: the first segment, or two below {@code /v2}. Omits the suffix of
-     * {@code /v2/pods::status}. The path for releases is longer.
-     */
-    private static String resource(String path) {
-        if ((path + "/").startsWith(ReleaseRoutes.RESOURCE + "/")) {
-            return ReleaseRoutes.RESOURCE;
-        }
-        int from = path.startsWith("/v2/") ? "/v2/".length() : 1;
-        int end = path.indexOf('/', from);
-        String resource = end < 0 ? path : path.substring(0, end);
-        return resource.startsWith("/v2/pods::") ? "/v2/pods" : resource;
+    /** Marathon ignores repeated slashes. What follows the id of a pod after two colons becomes a segment. */
+    private static String spelled(String path) {
+        return "/" + String.join("/", PathSegments.of(path.startsWith("/v2/pods") ? path.replace("::", "/::") : path));
     }
 
     private static HttpResponse failed(Throwable failure) {
         Throwable cause = failure;
         while (cause instanceof CompletionException && cause.getCause() != null) {
             cause = cause.getCause();
-        }
-        if (cause instanceof MethodNotAllowed refused) {
-            return Answers.with(Answers.error(refused), "Allow", refused.allowed());
         }
         if (cause instanceof ApiError error) {
             return Answers.error(error);

@@ -5,9 +5,12 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.http.HttpResponse;
+import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Route;
+import io.slipway.http.paths.Routes;
 import io.slipway.http.paths.Sight;
+import io.slipway.http.paths.Target;
 import io.slipway.marathonapi.ApiError;
-import io.slipway.marathonapi.AppRequests;
 import io.slipway.marathonapi.NodeCoverage;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.PodDefinition;
@@ -18,7 +21,6 @@ import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.RunSpecJson;
 import io.slipway.marathonapi.Timestamps;
 import io.slipway.scheduler.http.SchedulerApi.Deployment;
-import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -31,71 +33,84 @@ import org.jspecify.annotations.Nullable;
  * @see <a href="https://mesosphere.github.io/marathon/api-console/index.html">Marathon v2 pods</a>
  */
 final class PodRoutes {
+    private static final String PODS = "/v2/pods";
+    private static final String POD = PODS + "/{id...}";
+    private static final Target IN_PATH =
+            (request, path) -> List.of(PathId.absolute(path.get("id")).toString());
+
+    static final Routes<PodRoutes> ROUTES = Routes.of(
+            Call.reading("listPods", PODS, "Lists the pods.")
+                    .returns(200, "[Pod]")
+                    .by(Call.to(PodRoutes::all)),
+            Call.deploying("createPod", "POST", PODS, "Creates a pod.")
+                    .about(BodyTargets::definitions)
+                    .reads("Pod")
+                    .returns(201, "Pod")
+                    .by(Call.to(PodRoutes::create)),
+            Call.reading("getPod", POD, "Returns a pod.")
+                    .returns(200, "Pod")
+                    .by(Call.to((api, call) -> AppRoutes.done(Answers.json(200, PodJson.write(api.pod(seen(call))))))),
+            Call.deploying("putPod", "PUT", POD, "Replaces a pod.")
+                    .about(IN_PATH)
+                    .reads("Pod")
+                    .returns(200, "Pod")
+                    .by(Call.to((api, call) -> api.update(call, seen(call)))),
+            Call.deploying("deletePod", "DELETE", POD, "Stops and deletes a pod.")
+                    .about(IN_PATH)
+                    .query(Call.WIPE)
+                    .returns(202, "Started")
+                    .by(Call.to(PodRoutes::delete)),
+            Call.reading("listPodStatus", PODS + "/::status", "Lists the pods with their instances.")
+                    .returns(200, "[PodStatus]")
+                    .by(Call.to(PodRoutes::allStatus)),
+            Call.reading("getPodStatus", POD + "/::status", "Returns a pod with its instances.")
+                    .returns(200, "PodStatus")
+                    .by(Call.to((api, call) -> api.status(call, seen(call)))),
+            Call.reading("listPodVersions", POD + "/::versions", "Lists the versions of a pod.")
+                    .returns(200, "[text]")
+                    .by(Call.to((api, call) -> api.versions(seen(call)))),
+            Call.reading("getPodVersion", POD + "/::versions/{time}", "Returns a version of a pod.")
+                    .returns(200, "Pod")
+                    .by(Call.to(PodRoutes::version)),
+            Route.of("killPodInstances", "DELETE", POD + "/::instances", Need.CHANGE, "Kills instances of a pod.")
+                    .about(IN_PATH)
+                    .reads("[text]")
+                    .returns(200, "[object]")
+                    .by(Call.to((api, call) -> api.kill(call, ""))),
+            Route.of("killPodInstance", "DELETE", POD + "/::instances/{task}", Need.CHANGE, "Kills an instance.")
+                    .about(IN_PATH)
+                    .returns(200, "object")
+                    .by(Call.to((api, call) -> api.kill(call, call.path().get("task")))));
+
     private final SchedulerApi scheduler;
 
     PodRoutes(SchedulerApi scheduler) {
         this.scheduler = scheduler;
     }
 
-    /**
-     * The parsed path of a request.
-     *
-     * @param id the pod; the root for all pods
-     * @param aspect the sub-resource, without colons; empty for the pod itself
-     * @param detail the rest of the path after the sub-resource
-     */
-    private record Target(PathId id, String aspect, String detail) {
-        static Target of(Route route) {
-            String path = String.join("/", route.parts());
-            int colons = path.indexOf("::");
-            String id = colons < 0 ? path : path.substring(0, colons);
-            String rest = colons < 0 ? "" : path.substring(colons + 2);
-            int slash = rest.indexOf('/');
-            return new Target(
-                    PathId.absolute("/" + id),
-                    slash < 0 ? rest : rest.substring(0, slash),
-                    slash < 0 ? "" : rest.substring(slash + 1));
+    /** The pod in the path. One that is hidden from the caller does not exist. */
+    private static PathId seen(Call call) {
+        PathId id = PathId.absolute(call.path().get("id"));
+        if (id.isRoot() || id.toString().contains("::")) {
+            throw new ApiError(404, "URI not found: " + call.request().path());
         }
+        if (!Sight.of(call.request()).sees(id.toString())) {
+            throw unknown(id);
+        }
+        return id;
     }
 
-    CompletableFuture<HttpResponse> handle(Route route) {
-        Target target = Target.of(route);
-        if (!target.id.isRoot() && !Sight.of(route.request()).sees(target.id.toString())) {
-            throw unknown(target.id);
-        }
-        return switch (target.aspect) {
-            case "" -> target.id.isRoot() ? all(route) : one(route, target.id);
-            case "status" -> route.only("GET", () -> target.id.isRoot() ? allStatus(route) : status(route, target.id));
-            case "versions" ->
-                route.only(
-                        "GET", () -> target.detail.isEmpty() ? versions(target.id) : version(target.id, target.detail));
-            case "instances" -> route.only("DELETE", () -> kill(route, target));
-            default ->
-                throw new ApiError(404, "URI not found: " + route.request().path());
-        };
-    }
-
-    private CompletableFuture<HttpResponse> all(Route route) {
-        route.allow(Set.of("GET", "POST"));
-        if (route.method().equals("POST")) {
-            return create(route);
-        }
+    private CompletableFuture<HttpResponse> all(Call call) {
         ArrayNode pods = JsonNodeFactory.instance.arrayNode();
-        route.seen(scheduler).root().allPods().values().forEach(pod -> pods.add(PodJson.write(pod)));
+        call.seen(scheduler).root().allPods().values().forEach(pod -> pods.add(PodJson.write(pod)));
         return AppRoutes.done(Answers.json(200, pods));
     }
 
-    private CompletableFuture<HttpResponse> one(Route route, PathId id) {
-        route.allow(Set.of("GET", "PUT", "DELETE"));
-        return switch (route.method()) {
-            case "GET" -> AppRoutes.done(Answers.json(200, PodJson.write(pod(id))));
-            case "PUT" -> update(route, id);
-            default ->
-                scheduler
-                        .deletePod(id, route.flag("wipe", false), route.options())
-                        .thenApply(deployment -> Answers.with(
-                                Answers.deployment(202, deployment), "Location", String.valueOf(deployment.id())));
-        };
+    private CompletableFuture<HttpResponse> delete(Call call) {
+        return scheduler
+                .deletePod(seen(call), call.flag("wipe", false), call.options())
+                .thenApply(deployment ->
+                        Answers.with(Answers.deployment(202, deployment), "Location", String.valueOf(deployment.id())));
     }
 
     private PodDefinition pod(PathId id) {
@@ -106,24 +121,24 @@ final class PodRoutes {
         return new ApiError(404, "pod with " + id + " does not exist");
     }
 
-    private CompletableFuture<HttpResponse> create(Route route) {
-        PodSpecs.Parsed parsed = parse(AppRequests.parse(route.request().body()), null);
+    private CompletableFuture<HttpResponse> create(Call call) {
+        PodSpecs.Parsed parsed = parse(call.body(), null);
         List<String> warnings = Warnings.of(parsed.pod(), scheduler.snapshot().root());
         return scheduler
-                .updatePod(parsed.pod(), true, route.options())
+                .updatePod(parsed.pod(), true, call.options())
                 .thenApply(deployment -> Answers.with(
                         changed(parsed, deployment, 201).withWarnings(warnings),
                         "Location",
                         parsed.pod().id().toString()));
     }
 
-    private CompletableFuture<HttpResponse> update(Route route, PathId id) {
-        JsonNode body = AppRequests.parse(route.request().body());
-        List<String> kept = route.additions(scheduler).keepInPod(id, body);
+    private CompletableFuture<HttpResponse> update(Call call, PathId id) {
+        JsonNode body = call.body();
+        List<String> kept = call.additions(scheduler).keepInPod(id, body);
         PodSpecs.Parsed parsed = parse(body, id);
         List<String> warnings = Warnings.of(parsed.pod(), scheduler.snapshot().root());
         return scheduler
-                .updatePod(parsed.pod(), false, ExpectedVersion.options(route, id))
+                .updatePod(parsed.pod(), false, ExpectedVersion.options(call, id))
                 .thenApply(deployment ->
                         changed(parsed, deployment, 200).withWarnings(kept).withWarnings(warnings));
     }
@@ -149,18 +164,18 @@ final class PodRoutes {
                         .toList());
     }
 
-    private CompletableFuture<HttpResponse> allStatus(Route route) {
+    private CompletableFuture<HttpResponse> allStatus(Call call) {
         ArrayNode all = JsonNodeFactory.instance.arrayNode();
-        Snapshot snapshot = route.seen(scheduler);
+        Snapshot snapshot = call.seen(scheduler);
         snapshot.root().allPods().values().forEach(pod -> all.add(status(snapshot, pod)));
         return AppRoutes.done(Answers.json(200, all));
     }
 
-    private CompletableFuture<HttpResponse> status(Route route, PathId id) {
+    private CompletableFuture<HttpResponse> status(Call call, PathId id) {
         Snapshot snapshot = scheduler.snapshot();
         PodDefinition pod = snapshot.root().pod(id).orElseThrow(() -> unknown(id));
         ObjectNode json = status(snapshot, pod);
-        Embeds embeds = Embeds.of(route.request());
+        Embeds embeds = Embeds.of(call.request());
         if (embeds.tasks()) {
             ObjectNode progress = json.putObject("progress");
             progress.set("versionInfo", RunSpecJson.stored(pod).get("versionInfo"));
@@ -186,29 +201,27 @@ final class PodRoutes {
         return AppRoutes.done(Answers.json(200, versions));
     }
 
-    private CompletableFuture<HttpResponse> version(PathId id, String text) {
-        Instant version;
-        try {
-            version = Timestamps.parse(text);
-        } catch (IllegalArgumentException e) {
-            throw ApiError.unprocessable(String.valueOf(e.getMessage()));
-        }
+    private CompletableFuture<HttpResponse> version(Call call) {
+        PathId id = seen(call);
         RunSpec found = scheduler
                 .snapshot()
-                .specAt(id, version)
+                .specAt(id, call.time())
                 .filter(PodDefinition.class::isInstance)
-                .orElseThrow(() -> new ApiError(404, "pod with " + id + " does not exist in version " + text));
+                .orElseThrow(() -> new ApiError(
+                        404,
+                        "pod with " + id + " does not exist in version "
+                                + call.path().get("time")));
         return AppRoutes.done(Answers.json(200, PodJson.write((PodDefinition) found)));
     }
 
     /** Kills instances; new ones replace them. */
-    private CompletableFuture<HttpResponse> kill(Route route, Target target) {
-        PodDefinition pod = pod(target.id);
+    private CompletableFuture<HttpResponse> kill(Call call, String inPath) {
+        PodDefinition pod = pod(seen(call));
         Set<String> ids = new TreeSet<>();
-        if (target.detail.isEmpty()) {
-            AppRequests.parse(route.request().body()).forEach(id -> ids.add(id.asText()));
+        if (inPath.isEmpty()) {
+            call.body().forEach(id -> ids.add(id.asText()));
         } else {
-            ids.add(target.detail);
+            ids.add(inPath);
         }
         Snapshot before = scheduler.snapshot();
         List<JsonNode> killed = before.podInstances(pod.id()).stream()
@@ -219,11 +232,9 @@ final class PodRoutes {
             throw new ApiError(404, "the pod " + pod.id() + " has no instance " + String.join(", ", ids));
         }
         return scheduler
-                .killPodInstances(pod.id(), ids, route.options())
+                .killPodInstances(pod.id(), ids, call.options())
                 .thenApply(done -> Answers.json(
                         200,
-                        target.detail.isEmpty()
-                                ? JsonNodeFactory.instance.arrayNode().addAll(killed)
-                                : killed.get(0)));
+                        inPath.isEmpty() ? JsonNodeFactory.instance.arrayNode().addAll(killed) : killed.get(0)));
     }
 }

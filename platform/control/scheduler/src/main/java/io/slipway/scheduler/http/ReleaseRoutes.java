@@ -1,30 +1,76 @@
 package io.slipway.scheduler.http;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.http.HttpResponse;
-import io.slipway.json.Json;
+import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Parameter;
+import io.slipway.http.paths.Route;
+import io.slipway.http.paths.Routes;
+import io.slipway.http.paths.Target;
+import io.slipway.http.paths.Tree;
+import io.slipway.json.JsonCodec;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.AppRequests;
 import io.slipway.marathonapi.DeploymentJson;
 import io.slipway.marathonapi.ReleaseJob;
 import io.slipway.marathonapi.ReleaseRequest;
-import io.slipway.marathonapi.Timestamps;
 import io.slipway.scheduler.http.SchedulerApi.Steering;
-import io.slipway.scheduler.release.JobStatus;
-import io.slipway.scheduler.release.Release;
-import io.slipway.scheduler.release.ReleaseStatus;
-import io.slipway.scheduler.release.Stage;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 
 /** {@code /slipway/v1/releases}: an API of Slipway's own, with the errors of Marathon's. */
 final class ReleaseRoutes {
     static final String RESOURCE = "/slipway/v1/releases";
-    private static final Set<String> ACTIONS = Set.of("abort", "promote", "hold", "retry");
+    private static final String ONE = RESOURCE + "/{id}";
+    private static final Target RELEASE = Target.underWay("release");
+    private static final Parameter STEP = Parameter.whole("step", "The answer is 409 at another step than this.");
+
+    static final Routes<ReleaseRoutes> ROUTES = Routes.of(
+            Call.reading("listReleases", RESOURCE, "Lists the releases under way and the last ones, newest first.")
+                    .returns(200, Listing.class)
+                    .by(Call.to(ReleaseRoutes::list)),
+            Call.deploying("createRelease", "POST", RESOURCE, "Starts a release of apps and pods.")
+                    .about(BodyTargets::release)
+                    .reads("NewRelease")
+                    .returns(201, ReleaseView.class)
+                    .returns(200, Plan.class)
+                    .by(Call.to(ReleaseRoutes::create)),
+            Call.reading("getRelease", ONE, "Returns a release.")
+                    .returns(200, ReleaseView.class)
+                    .by(Call.to((api, call) -> AppRoutes.done(answer(call.seen(api.scheduler), 200, id(call))))),
+            Route.of("abortRelease", "POST", ONE + "/abort", Need.CHANGE, "Stops a release and rolls it back.")
+                    .about(RELEASE)
+                    .query(Parameter.flag("rollback", "With false, all instances stay as they are."))
+                    .returns(200, ReleaseView.class)
+                    .by(Call.to((api, call) -> api.scheduler
+                            .abortRelease(id(call), call.flag("rollback", true), call.options())
+                            .thenApply(done -> api.answer(200, id(call))))),
+            Route.of("promoteRelease", "POST", ONE + "/promote", Need.CHANGE, "Ends the present step of a release.")
+                    .about(RELEASE)
+                    .query(STEP, Parameter.flag("full", "End all steps."))
+                    .returns(200, ReleaseView.class)
+                    .by(Call.to((api, call) ->
+                            api.steer(call, call.flag("full", false) ? Steering.PROMOTE_FULLY : Steering.PROMOTE))),
+            Route.of("holdRelease", "POST", ONE + "/hold", Need.CHANGE, "Keeps a release at its present weight.")
+                    .about(RELEASE)
+                    .query(STEP)
+                    .returns(200, ReleaseView.class)
+                    .by(Call.to((api, call) -> api.steer(call, Steering.HOLD))),
+            Call.deploying("retryRelease", "POST", ONE + "/retry", "Releases the versions of a failed release again.")
+                    .about(RELEASE)
+                    .returns(201, ReleaseView.class)
+                    .returns(200, Plan.class)
+                    .by(Call.to((api, call) ->
+                            api.scheduler.retryRelease(id(call), call.options()).thenApply(api::answer))));
+
+    private record Listing(List<ReleaseView> releases) {}
+
+    /** The answer to a dry run. */
+    private record Plan(boolean runsJobs, @Tree("[object]") JsonNode steps) {}
 
     private final SchedulerApi scheduler;
 
@@ -32,65 +78,46 @@ final class ReleaseRoutes {
         this.scheduler = scheduler;
     }
 
-    CompletableFuture<HttpResponse> handle(Route route) {
-        if (route.isEmpty()) {
-            route.allow(Set.of("GET", "POST"));
-            return route.method().equals("GET") ? list(route) : create(route);
-        }
-        if (route.parts().size() == 2 && ACTIONS.contains(route.part(0))) {
-            return route.only("POST", () -> act(route, route.part(0), route.part(1)));
-        }
-        return route.only(
-                "GET", () -> AppRoutes.done(answer(route.seen(scheduler), 200, String.join("/", route.parts()))));
+    private CompletableFuture<HttpResponse> list(Call call) {
+        List<ReleaseView> all = new ArrayList<>();
+        call.seen(scheduler).releases().forEach(release -> all.add(ReleaseView.of(release)));
+        Collections.reverse(all);
+        return AppRoutes.done(json(200, new Listing(all)));
     }
 
-    private CompletableFuture<HttpResponse> list(Route route) {
-        ObjectNode body = Json.object();
-        ArrayNode list = body.putArray("releases");
-        route.seen(scheduler).releases().forEach(release -> list.insert(0, write(release)));
-        return AppRoutes.done(Answers.json(200, body));
-    }
-
-    private CompletableFuture<HttpResponse> create(Route route) {
-        AppRequests requests = new AppRequests(route.additions(scheduler));
-        ReleaseRequest wanted = requests.release(requests.read(route.request().body()), UnsupportedPods::check);
+    private CompletableFuture<HttpResponse> create(Call call) {
+        AppRequests requests = new AppRequests(call.additions(scheduler));
+        ReleaseRequest wanted = requests.release(call.body(requests), UnsupportedPods::check);
         Unsupported.check(wanted.jobs().stream().map(ReleaseJob::given).toList());
         Warnings warnings = Warnings.of(
                         requests, wanted.apps(), scheduler.snapshot().root())
                 .and(wanted.pods(), scheduler.snapshot().root());
         return scheduler
-                .release(wanted, route.options())
+                .release(wanted, call.options())
                 .thenApply(started -> warnings.on(answer(started), started.deployment()));
     }
 
     private HttpResponse.Full answer(SchedulerApi.StartedRelease started) {
         String id = started.release();
         return id == null
-                ? Answers.json(
+                ? json(
                         200,
-                        Json.object()
-                                .put("runsJobs", true)
-                                .set(
-                                        "steps",
-                                        DeploymentJson.steps(
-                                                started.deployment().steps())))
+                        new Plan(true, DeploymentJson.steps(started.deployment().steps())))
                 : Answers.with(answer(201, id), "Location", RESOURCE + "/" + id);
     }
 
-    private CompletableFuture<HttpResponse> act(Route route, String action, String id) {
-        if (action.equals("retry")) {
-            return scheduler.retryRelease(id, route.options()).thenApply(this::answer);
-        }
-        Steering promote = route.flag("full", false) ? Steering.PROMOTE_FULLY : Steering.PROMOTE;
-        CompletableFuture<Void> decided = action.equals("abort")
-                ? scheduler.abortRelease(id, route.flag("rollback", true), route.options())
-                : scheduler.steerRelease(
-                        id, action.equals("hold") ? Steering.HOLD : promote, step(route), route.options());
-        return decided.thenApply(done -> answer(200, id));
+    private static String id(Call call) {
+        return call.path().get("id");
     }
 
-    private static OptionalInt step(Route route) {
-        Optional<String> step = route.request().query().first("step");
+    private CompletableFuture<HttpResponse> steer(Call call, Steering steering) {
+        return scheduler
+                .steerRelease(id(call), steering, step(call), call.options())
+                .thenApply(done -> answer(200, id(call)));
+    }
+
+    private static OptionalInt step(Call call) {
+        Optional<String> step = call.request().query().first("step");
         if (step.filter(text -> !text.matches("\\d{1,4}")).isPresent()) {
             throw new ApiError(400, "The parameter step is '" + step.get() + "'; expected the number of a step.");
         }
@@ -105,66 +132,11 @@ final class ReleaseRoutes {
         return snapshot.releases().stream()
                 .filter(release -> release.id().equals(id))
                 .findFirst()
-                .map(release -> Answers.json(status, write(release)))
+                .map(release -> json(status, ReleaseView.of(release)))
                 .orElseThrow(() -> ApiError.unknownRelease(id));
     }
 
-    private static ObjectNode write(Release release) {
-        ReleaseStatus status = release.status();
-        ObjectNode json = Json.object()
-                .put("id", release.id())
-                .put("state", status.state().text())
-                .put("startedAt", Timestamps.format(release.plan().startedAt()))
-                .put("since", Timestamps.format(status.since()))
-                .put("ended", status.state().isEnd())
-                .put("failedTasks", status.failures());
-        put(json, "problem", status.problem());
-        put(json, "rollbackProblem", status.rollbackProblem());
-        if (status.stage() != null) {
-            json.set("stage", write(status.stage()));
-        }
-        for (JobStatus job : status.jobs()) {
-            json.withArrayProperty("jobs")
-                    .addObject()
-                    .put("id", ReleaseJob.jobId(job.id()))
-                    .put("run", release.runId())
-                    .put("state", job.phase().text())
-                    .put("since", Timestamps.format(job.since()))
-                    .put("note", job.note());
-        }
-        ArrayNode deployments = json.putArray("deployments");
-        status.deployments().forEach(deployments::add);
-        ArrayNode apps = json.putArray("apps");
-        release.plan().apps().forEach((id, change) -> {
-            ObjectNode app =
-                    apps.addObject().put("id", id.toString()).put("version", Timestamps.format(change.version()));
-            if (change.versionBefore() != null) {
-                app.put("versionBefore", Timestamps.format(change.versionBefore()));
-            }
-        });
-        return json.setAll(release.plan().policy().write());
-    }
-
-    private static ObjectNode write(Stage stage) {
-        return Json.object()
-                .put("phase", stage.phase().text())
-                .put("step", stage.step() + 1)
-                .put("weight", stage.weight())
-                .put("since", Timestamps.format(stage.since()))
-                .put("note", stage.note())
-                .set(
-                        "results",
-                        Json.array(
-                                stage.results(),
-                                result -> Json.object()
-                                        .put("check", result.check())
-                                        .put("verdict", result.verdict().text())
-                                        .put("message", result.message())));
-    }
-
-    private static void put(ObjectNode json, String field, ReleaseStatus.@Nullable Problem problem) {
-        if (problem != null) {
-            json.putObject(field).put("kind", problem.kind().text()).put("message", problem.message());
-        }
+    private static HttpResponse.Full json(int status, Object body) {
+        return HttpResponse.json(status, JsonCodec.PLAIN.bytes(body));
     }
 }

@@ -4,10 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.http.HttpResponse;
+import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Parameter;
+import io.slipway.http.paths.Route;
+import io.slipway.http.paths.Routes;
 import io.slipway.json.Json;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.AppDefinition;
-import io.slipway.marathonapi.AppRequests;
 import io.slipway.marathonapi.MarathonFields;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.Task;
@@ -35,26 +38,56 @@ final class TaskRoutes {
     private static final Pattern TASK_ID =
             Pattern.compile("^.+\\.((instance-|marathon-)[^.]+(\\.[^.]+(\\.\\d+)?)?|[^.]+)$");
 
+    private static final String OF_APP = AppRoutes.APP + "/tasks";
+    private static final String OF_GROUP = AppRoutes.BELOW + "/tasks";
+    private static final Parameter HOST = Parameter.text("host", "Only tasks on this agent.");
+    private static final Parameter SCALE =
+            Parameter.flag("scale", "Lower the number of instances instead of replacing the tasks.");
+
+    static final Routes<TaskRoutes> ROUTES = Routes.of(
+            Call.reading("listTasks", "/v2/tasks", "Lists all tasks.")
+                    .query(Parameter.text("status", "Only tasks that are running, or staging."))
+                    .returns(200, "tasks:[Task]")
+                    .by(Call.to(TaskRoutes::list)),
+            Route.of("killTasks", "POST", "/v2/tasks/delete", Need.CHANGE, "Kills tasks by their ids.")
+                    .about(BodyTargets::tasks)
+                    .reads("ids:[text]")
+                    .query(Call.FORCE, SCALE, Call.WIPE)
+                    .returns(200, "Killed")
+                    .by(Call.to(TaskRoutes::delete)),
+            Call.reading("listAppTasks", OF_APP, "Lists the tasks of an app.")
+                    .returns(200, "tasks:[Task]")
+                    .by(Call.to((api, call) -> api.ofApps(call, call.id(), false))),
+            Route.of("killAppTasks", "DELETE", OF_APP, Need.CHANGE, "Kills the tasks of an app.")
+                    .about(Call.ID)
+                    .query(Call.FORCE, HOST, SCALE, Call.WIPE)
+                    .returns(200, "Killed")
+                    .by(Call.to((api, call) -> api.ofApps(call, call.id(), false))),
+            Call.reading("listGroupTasks", OF_GROUP, "Lists the tasks of the apps in a group.")
+                    .returns(200, "tasks:[Task]")
+                    .by(Call.to((api, call) -> api.ofApps(call, call.id(), true))),
+            Route.of("killGroupTasks", "DELETE", OF_GROUP, Need.CHANGE, "Kills the tasks of the apps in a group.")
+                    .about(Call.ID)
+                    .query(Call.FORCE, HOST, SCALE, Call.WIPE)
+                    .returns(200, "Killed")
+                    .by(Call.to((api, call) -> api.ofApps(call, call.id(), true))),
+            Route.of("killTask", "DELETE", OF_APP + "/{task}", Need.CHANGE, "Kills a task.")
+                    .about(Call.ID)
+                    .query(Call.FORCE, SCALE, Call.WIPE)
+                    .returns(200, "Killed")
+                    .by(Call.to((api, call) ->
+                            api.deleteOne(call, call.id(), call.path().get("task")))));
+
     private final SchedulerApi scheduler;
 
     TaskRoutes(SchedulerApi scheduler) {
         this.scheduler = scheduler;
     }
 
-    CompletableFuture<HttpResponse> handle(Route route) {
-        if (route.isEmpty()) {
-            return route.only("GET", () -> list(route));
-        }
-        if (route.parts().equals(List.of("delete"))) {
-            return route.only("POST", () -> delete(route));
-        }
-        throw ApiError.unknownTask(String.join("/", route.parts()));
-    }
-
-    private CompletableFuture<HttpResponse> list(Route route) {
-        Snapshot snapshot = route.seen(scheduler);
-        Set<String> statuses = new LinkedHashSet<>(route.request().query().all("status"));
-        statuses.addAll(route.request().query().all("status[]"));
+    private CompletableFuture<HttpResponse> list(Call call) {
+        Snapshot snapshot = call.seen(scheduler);
+        Set<String> statuses = new LinkedHashSet<>(call.request().query().all("status"));
+        statuses.addAll(call.request().query().all("status[]"));
         statuses.retainAll(Set.of("running", "staging"));
         List<Task> tasks = snapshot.root().allApps().keySet().stream()
                 .flatMap(app -> snapshot.tasks(app).stream())
@@ -62,11 +95,11 @@ final class TaskRoutes {
                         || (statuses.contains("running") && task.isRunning())
                         || (statuses.contains("staging") && task.isStaged()))
                 .toList();
-        String accept = route.request().headers().first("Accept").orElse("");
+        String accept = call.request().headers().first("Accept").orElse("");
         if (accept.startsWith("text/plain")) {
             return AppRoutes.done(HttpResponse.text(200, plain(snapshot)));
         }
-        return AppRoutes.done(route.json(200, MarathonFields.ENVELOPE, tasks(tasks)));
+        return AppRoutes.done(call.json(200, MarathonFields.ENVELOPE, tasks(tasks)));
     }
 
     /** One line per service port: the app, the port, and where it is served. HAProxy bridges parse this format. */
@@ -98,9 +131,8 @@ final class TaskRoutes {
     }
 
     /** {@code /v2/apps/{id}/tasks}. */
-    CompletableFuture<HttpResponse> ofApps(Route route, PathId id, boolean group) {
-        route.allow(Set.of("GET", "DELETE"));
-        Snapshot snapshot = route.seen(scheduler);
+    CompletableFuture<HttpResponse> ofApps(Call call, PathId id, boolean group) {
+        Snapshot snapshot = call.seen(scheduler);
         Collection<PathId> apps = List.of(id);
         if (group) {
             apps = snapshot.root()
@@ -113,19 +145,19 @@ final class TaskRoutes {
         }
         List<Task> tasks =
                 apps.stream().flatMap(app -> snapshot.tasks(app).stream()).toList();
-        if (route.method().equals("GET")) {
-            return AppRoutes.done(route.json(200, MarathonFields.ENVELOPE, tasks(tasks)));
+        if (call.request().method().equals("GET")) {
+            return AppRoutes.done(call.json(200, MarathonFields.ENVELOPE, tasks(tasks)));
         }
-        String host = route.request().query().first("host").orElse("*");
+        String host = call.request().query().first("host").orElse("*");
         Set<String> ids = tasks.stream()
                 .filter(task -> host.equals("*") || task.host().equals(host))
                 .map(Task::id)
                 .collect(Collectors.toCollection(LinkedHashSet::new));
-        return kill(route, ids);
+        return kill(call, ids);
     }
 
     /** {@code DELETE /v2/apps/{id}/tasks/{task}}. */
-    CompletableFuture<HttpResponse> deleteOne(Route route, PathId app, String id) {
+    CompletableFuture<HttpResponse> deleteOne(Call call, PathId app, String id) {
         Snapshot snapshot = scheduler.snapshot();
         if (snapshot.root().app(app).isEmpty()) {
             throw ApiError.unknownApp(app);
@@ -134,7 +166,7 @@ final class TaskRoutes {
         if (snapshot.task(id).filter(task -> task.appId().equals(app)).isEmpty()) {
             throw ApiError.unknownTask(id);
         }
-        return scheduler.killTasks(Set.of(id), mode(route), route.options()).thenApply(killed -> {
+        return scheduler.killTasks(Set.of(id), mode(call), call.options()).thenApply(killed -> {
             Deployment deployment = killed.deployment();
             if (deployment != null) {
                 return Answers.deployment(200, deployment);
@@ -144,12 +176,12 @@ final class TaskRoutes {
             }
             ObjectNode body = Json.object();
             body.set("task", TaskJson.write(killed.tasks().get(0)));
-            return route.json(200, MarathonFields.ENVELOPE, body);
+            return call.json(200, MarathonFields.ENVELOPE, body);
         });
     }
 
-    private CompletableFuture<HttpResponse> delete(Route route) {
-        JsonNode body = AppRequests.parse(route.request().body());
+    private CompletableFuture<HttpResponse> delete(Call call) {
+        JsonNode body = call.body();
         JsonNode ids = body.path("ids");
         if (!ids.isArray()) {
             throw ValidationFailure.wrongShape(List.of(new ValidationFailure.Violation(
@@ -164,27 +196,27 @@ final class TaskRoutes {
             wellFormed(id.textValue());
             tasks.add(id.textValue());
         }
-        return kill(route, tasks);
+        return kill(call, tasks);
     }
 
-    private CompletableFuture<HttpResponse> kill(Route route, Set<String> tasks) {
-        KillMode mode = mode(route);
+    private CompletableFuture<HttpResponse> kill(Call call, Set<String> tasks) {
+        KillMode mode = mode(call);
         if (tasks.isEmpty() && mode != KillMode.SCALE) {
             return AppRoutes.done(Answers.json(200, tasks(List.of())));
         }
-        return scheduler.killTasks(tasks, mode, route.options()).thenApply(killed -> killed(route, killed));
+        return scheduler.killTasks(tasks, mode, call.options()).thenApply(killed -> killed(call, killed));
     }
 
-    private static HttpResponse killed(Route route, Killed killed) {
+    private static HttpResponse killed(Call call, Killed killed) {
         Deployment deployment = killed.deployment();
         return deployment != null
                 ? Answers.deployment(200, deployment)
-                : route.json(200, MarathonFields.ENVELOPE, tasks(killed.tasks()));
+                : call.json(200, MarathonFields.ENVELOPE, tasks(killed.tasks()));
     }
 
-    private static KillMode mode(Route route) {
-        boolean scale = route.flag("scale", false);
-        boolean wipe = route.flag("wipe", false);
+    private static KillMode mode(Call call) {
+        boolean scale = call.flag("scale", false);
+        boolean wipe = call.flag("wipe", false);
         if (scale && wipe) {
             throw ApiError.badRequest("You cannot use scale and wipe at the same time.");
         }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
+import io.slipway.http.PathParameters;
 import io.slipway.marathonapi.ApiError;
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.ChangeReview;
@@ -25,7 +26,8 @@ class ExpectedVersionTest {
             EMPTY.withApp(AppDefinition.of(ID).cmd("true").build().withVersion(AT, VersionInfo.at(AT)), AT);
 
     private static ChangeReview review(HttpRequest request) {
-        return ExpectedVersion.options(Route.of(request, "/v2/apps"), ID).review();
+        return ExpectedVersion.options(new Call(request, PathParameters.NONE), ID)
+                .review();
     }
 
     private static HttpRequest request(String ifMatch) {

@@ -2,18 +2,14 @@ package io.slipway.scheduler.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
-import io.slipway.json.Json;
 import io.slipway.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionException;
@@ -82,33 +78,6 @@ class MarathonPageTest extends MarathonApiCalls {
         String names = String.join(" ", all(Pattern.compile("(?m)^\\| ([^|]+)\\|"), tables));
 
         assertThat(all(Pattern.compile("`(\\w+)`"), names)).containsExactlyElementsOf(read);
-    }
-
-    @Test
-    void theOpenApiDescriptionHasTheListedEndpointsAndFields() throws IOException {
-        JsonNode api = Json.parse(((HttpResponse.Full) respond(HttpRequest.get("/help/openapi.json"))).body());
-        String page = Files.readString(PAGE);
-        List<String> described = new ArrayList<>();
-        api.path("paths")
-                .properties()
-                .forEach(path -> described.add(path.getValue()
-                                .propertyStream()
-                                .map(method -> method.getKey().toUpperCase(Locale.ROOT))
-                                .collect(Collectors.joining(" "))
-                        + " " + path.getKey()));
-        assertThat(described)
-                .containsExactlyInAnyOrderElementsOf(ENDPOINT.matcher(page)
-                        .results()
-                        .filter(row -> !row.group(1).equals("none"))
-                        .map(row -> row.group(1) + " " + row.group(2))
-                        .toList());
-
-        String names =
-                String.join(" ", all(Pattern.compile("(?m)^\\| ([^|]+)\\|"), page.split("## Fields of apps", 2)[1]));
-        assertThat(all(
-                        Pattern.compile("\"(\\w+)\":"),
-                        api.at("/components/schemas").toString()))
-                .containsAll(all(Pattern.compile("`(\\w+)`"), names));
     }
 
     @Test

@@ -11,8 +11,10 @@ import io.slipway.http.PathParameters;
 import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Route;
 import io.slipway.http.paths.Shows;
 import io.slipway.http.paths.Sight;
+import io.slipway.http.paths.Target;
 import io.slipway.json.Json;
 import io.slipway.json.JsonException;
 import io.slipway.marathonapi.ApiError;
@@ -51,11 +53,16 @@ public final class ServicesApi implements HttpHandler {
     /** The prefix of all paths. */
     public static final String PREFIX = "/services";
 
-    /** Its paths. The app that a change is about is in the path. */
+    /** What it serves. */
     public static final Component COMPONENT = Component.of("service-plans", PREFIX)
-            .serves("GET", PREFIX + "/**", Need.VIEW, "plans and nodes of stateful services")
-            .serves("POST", PREFIX + "/**", Need.CHANGE, "starting and changing plans, restarting and replacing nodes")
-            .shows(PREFIX + "/.*", Shows.OWN);
+            .passes(Route.passed("GET", PREFIX + "/**", Need.VIEW, "plans and nodes of stateful services")
+                    .shows(Shows.OWN))
+            .passes(Route.passed(
+                            "POST",
+                            PREFIX + "/{app...}/v1/plans|pod/{name}/{action}",
+                            Need.CHANGE,
+                            "starting and changing plans, restarting and replacing nodes")
+                    .about(Target.parameter("app")));
 
     private static final String APP = PREFIX + "/{app...}/v1";
     private static final String ELEMENT_NOT_FOUND = "Element not found";
@@ -125,6 +132,7 @@ public final class ServicesApi implements HttpHandler {
         for (PlanChange change : PlanChange.values()) {
             router.on("POST", APP + "/plans/{plan}/" + change.command(), (request, at) -> change(change, request, at));
         }
+        COMPONENT.requirePermissions("", router);
     }
 
     private interface Reader {

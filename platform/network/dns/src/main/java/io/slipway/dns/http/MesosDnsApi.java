@@ -19,6 +19,7 @@ import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Route;
 import io.slipway.http.paths.Shows;
 import io.slipway.json.Json;
 import java.util.List;
@@ -41,13 +42,20 @@ import java.util.function.Supplier;
 public final class MesosDnsApi implements HttpHandler {
     /** What it serves. */
     public static final Component COMPONENT = Component.of("names", "/mesos_dns")
-            .serves("GET", MasterNames.PATH, Need.NODE, "names for the DNS servers of agents")
-            .serves("GET", ZoneFeed.PATH, Need.NODE, "all names, for agents")
-            .serves("GET", ZoneChanges.PATH, Need.NODE, "names for the other masters")
-            .serves("GET", "/mesos_dns/v1/**", Need.VIEW, "names of tasks and nodes")
-            .followers("", "/mesos_dns/v1/(records|zone|config|version|resolve)", Follower.HERE)
-            .followers("GET HEAD", "/mesos_dns/v1/(hosts|services)/.*", Follower.READ)
-            .shows("/mesos_dns/v1/.*", Shows.NO_DEFINITIONS);
+            .passes(Route.passed("GET", MasterNames.PATH, Need.NODE, "names for the DNS servers of agents")
+                    .follower(Follower.HERE))
+            .passes(Route.passed("GET", ZoneFeed.PATH, Need.NODE, "all names, for agents")
+                    .follower(Follower.HERE))
+            .passes(Route.passed("GET", ZoneChanges.PATH, Need.NODE, "names for the other masters"))
+            .passes(Route.passed(
+                            "GET", "/mesos_dns/v1/config|version|resolve", Need.VIEW, "the DNS server of this master")
+                    .follower(Follower.HERE)
+                    .shows(Shows.NO_DEFINITIONS))
+            .passes(Route.passed("GET", "/mesos_dns/v1/hosts|services/**", Need.VIEW, "the records of a name")
+                    .follower(Follower.READ)
+                    .shows(Shows.NO_DEFINITIONS))
+            .passes(Route.passed("GET", "/mesos_dns/v1/**", Need.VIEW, "all names of tasks and nodes")
+                    .shows(Shows.NO_DEFINITIONS));
 
     /** Of the pages with all records, of which a task has about twenty. */
     static final int TASKS_MAX = 20_000;
@@ -96,6 +104,7 @@ public final class MesosDnsApi implements HttpHandler {
                 .on("GET", ResolveApi.PATH, (request, path) -> new ResolveApi(server.get()).handle(request))
                 .on("GET", "/v1/enumerate", (request, path) -> whole(zone.get(), MesosDnsApi::enumerate, blocking))
                 .on("GET", "/v1/axfr", (request, path) -> whole(zone.get(), MesosDnsApi::transfer, blocking));
+        COMPONENT.requirePermissions("/mesos_dns", router);
     }
 
     @Override

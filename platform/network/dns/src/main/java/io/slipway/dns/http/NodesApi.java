@@ -8,6 +8,7 @@ import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Route;
 import io.slipway.http.paths.Shows;
 import io.slipway.json.Json;
 import java.util.List;
@@ -23,11 +24,16 @@ public record NodesApi(Supplier<Zone> zone) implements HttpHandler {
     /** What it serves. */
     public static final Component COMPONENT = Component.of(
                     "nodes", "/net/v1/nodes", "/net/v1/hosts", "/net/v1/services", "/exhibitor")
-            .serves("GET", "/net/v1/nodes", Need.VIEW, "addresses of nodes")
-            .serves("GET", "/net/v1/hosts/**", Need.VIEW, "addresses of a name")
-            .serves("GET", "/net/v1/services/**", Need.VIEW, "SRV records of a name")
-            .serves("GET", "/exhibitor/exhibitor/v1/cluster/status", Need.VIEW, "the masters, as Exhibitor lists them")
-            .shows("/net/v1/(nodes|hosts/.*|services/.*)|/exhibitor/.*", Shows.NO_DEFINITIONS);
+            .passes(Route.passed("GET", "/net/v1/nodes", Need.VIEW, "addresses of nodes")
+                    .shows(Shows.NO_DEFINITIONS))
+            .passes(Route.passed("GET", "/net/v1/hosts|services/**", Need.VIEW, "addresses and SRV records of a name")
+                    .shows(Shows.NO_DEFINITIONS))
+            .passes(Route.passed(
+                            "GET",
+                            "/exhibitor/exhibitor/v1/cluster/status",
+                            Need.VIEW,
+                            "the masters, as Exhibitor lists them")
+                    .shows(Shows.NO_DEFINITIONS));
 
     private static final Pattern NAME = Pattern.compile("/net/v1/(hosts|services)/([^/]+)");
     private static final int SERVING = 3;

@@ -8,7 +8,10 @@ import io.slipway.http.Router;
 import io.slipway.http.paths.Component;
 import io.slipway.http.paths.Follower;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Parameter;
 import io.slipway.http.paths.PathSegments;
+import io.slipway.http.paths.Route;
+import io.slipway.http.paths.Routes;
 import io.slipway.http.paths.Shows;
 import io.slipway.http.paths.Sight;
 import io.slipway.json.JsonCodec;
@@ -42,18 +45,35 @@ public final class DiscoveryApi implements HttpHandler {
 
     static final String MASTERS = PATH + "/masters/";
 
+    private static final Routes<DiscoveryApi> ROUTES = Routes.of(
+            Route.of("discoverNodes", "GET", PATH + "/nodes", Need.VIEW, "Lists the nodes as targets for Prometheus.")
+                    .shows(Shows.NO_DEFINITIONS)
+                    .returns(200, ScrapeTargets.Group[].class)
+                    .by((api, request, path) -> api.withView(api::nodes)),
+            Route.of("discoverTasks", "GET", PATH + "/tasks", Need.VIEW, "Lists the tasks as targets for Prometheus.")
+                    .shows(Shows.OWN)
+                    .query(Parameter.text("path", "Only those below this path."))
+                    .returns(200, ScrapeTargets.Group[].class)
+                    .by((api, request, path) -> api.withView(view -> api.tasks(view, request))),
+            Route.of(
+                            "getMasterMetrics",
+                            "GET",
+                            PATH + "/masters/{id}/metrics",
+                            Need.VIEW,
+                            "Returns the metrics of any master.")
+                    .follower(Follower.HERE)
+                    .shows(Shows.NO_DEFINITIONS)
+                    .returns(200, "text/plain")
+                    .by((api, request, path) -> api.metrics(path.get("id"))));
+
     /** Its paths. The metrics of masters matter most while none of them leads. */
-    public static final Component COMPONENT = Component.of("discovery", PATH)
-            .serves("GET", PATH + "/**", Need.VIEW, "targets for Prometheus, and the metrics of each master")
-            .followers("", MASTERS + ".*", Follower.HERE)
-            .shows(PATH + "/tasks", Shows.OWN)
-            .shows(PATH + "/.*", Shows.NO_DEFINITIONS);
+    public static final Component COMPONENT = Component.of("discovery", PATH).serves(ROUTES);
 
     /** How long a new leader waits for agents. Meanwhile Prometheus keeps the tasks that it has. */
     private static final Duration SETTLING = Duration.ofMinutes(1);
 
     private final Cluster cluster;
-    private final Router router = new Router();
+    private final Router router = ROUTES.router(this);
 
     /**
      * Where the targets come from.
@@ -74,9 +94,6 @@ public final class DiscoveryApi implements HttpHandler {
 
     public DiscoveryApi(Cluster cluster) {
         this.cluster = cluster;
-        router.on("GET", PATH + "/nodes", (request, at) -> withView(this::nodes));
-        router.on("GET", PATH + "/tasks", (request, at) -> withView(view -> tasks(view, request)));
-        router.on("GET", MASTERS + "{id}/metrics", (request, at) -> metrics(at.get("id")));
     }
 
     @Override

@@ -1,9 +1,16 @@
-package io.slipway.access.permissions;
+package io.slipway.node.master;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.access.permissions.Grant;
+import io.slipway.access.permissions.Identity;
+import io.slipway.access.permissions.Role;
+import io.slipway.access.permissions.Verdict;
 import io.slipway.http.HttpRequest;
+import io.slipway.http.PathParameters;
+import io.slipway.http.paths.Match;
 import io.slipway.http.paths.Need;
+import io.slipway.http.paths.Route;
 import io.slipway.marathonapi.PathId;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -28,7 +35,7 @@ class VerdictTest {
     }
 
     private static boolean allows(Identity who, Need need, HttpRequest request) {
-        Verdict verdict = Verdict.of(who, need, request);
+        Verdict verdict = verdict(who, need, request);
         assertThat(verdict.allows()).isEqualTo(verdict.equals(Verdict.YES));
         return verdict.allows();
     }
@@ -91,14 +98,27 @@ class VerdictTest {
                 "FILES | GET /agent/a/files/read?path=/framework/f/executor/bank_a.instance-1/latest "
                         + "| viewer operator admin",
                 "FILES | GET /agent/a/files/read?path=/var/log/x     | viewer operator admin",
+                "FILES | GET /slipway/v1/logs?app=/shop/a | viewer developer operator admin",
+                "FILES | POST /slipway/v1/logs?job=shop.report | viewer developer operator admin",
+                "FILES | GET /slipway/v1/logs?task=shop_a.instance-1._app.1&agent=S0 | viewer developer operator admin",
+                "FILES | POST /slipway/v1/logs?app=/b | viewer operator admin",
+                "FILES | GET /slipway/v1/logs?app=/shop/../b | viewer operator admin",
+                "FILES | GET /slipway/v1/logs?job=b | viewer operator admin",
+                "FILES | GET /slipway/v1/logs?app=b&task=shop_a.instance-1 | viewer operator admin",
+                "FILES | GET /slipway/v1/logs?agent=S0 | viewer operator admin",
+                "FILES | GET /agent/a/files/read?path=/w/frameworks/F/executors/shop_a.instance-1/runs/r/o | viewer developer operator admin",
+                "FILES | GET /agent/a/files/read?path=/w/frameworks/F/executors/shop_a.instance-1/runs/r/o/../../../b/o | viewer operator admin",
+                "FILES | GET /agent/a/files/read?path=/w/frameworks/F/executors/b.instance-1/runs/r/frameworks/F/executors/shop_a.instance-1/o | viewer operator admin",
+                "ADMINISTER | POST /agent/a/logs/search | admin",
                 "SECRET | GET /secrets/v1/secret/default/shop/db     | developer operator admin",
                 "SECRET | GET /secrets/v1/secret/default/bank/db     | operator admin",
                 "SECRET | GET /secrets/v1/secret/default?list=true   | viewer developer operator admin",
-                "SECRET | PUT /secrets/v1/secret/default?list=true   | operator admin"
+                "SECRET | PUT /secrets/v1/secret/default/a?list=true | operator admin"
             })
     void whatARequestIsAboutDecides(Need need, String line, String expected) {
         String[] parts = line.strip().split(" ", 3);
         HttpRequest request = HttpRequest.json(parts[0], parts[1], parts.length == 3 ? parts[2] : "");
+        assertThat(Components.PATHS.need(request)).isEqualTo(need);
         List<Identity> all = List.of(STRANGER, VIEWER, DEVELOPER, OPERATOR, ADMIN);
         List<String> names = List.of("stranger", "viewer", "developer", "operator", "admin");
 
@@ -108,10 +128,10 @@ class VerdictTest {
 
     @Test
     void aRefusalSaysWhoMayInstead() {
-        Verdict operate = Verdict.of(VIEWER, Need.OPERATE, HttpRequest.get("/x"));
+        Verdict operate = verdict(VIEWER, Need.OPERATE, HttpRequest.get("/x"));
         Verdict change =
                 Verdict.change(DEVELOPER, List.of(PathId.parse("/shop/a"), PathId.parse("/b"), PathId.parse("/b")));
-        Verdict unreadable = Verdict.of(DEVELOPER, Need.CHANGE, HttpRequest.json("PUT", "/v2/apps", "{"));
+        Verdict unreadable = verdict(DEVELOPER, Need.CHANGE, HttpRequest.json("PUT", "/v2/apps", "{"));
 
         assertThat(operate.status()).isEqualTo(403);
         assertThat(operate.why()).startsWith("ann ").contains(Need.OPERATE.who());
@@ -124,8 +144,18 @@ class VerdictTest {
         HttpRequest report = HttpRequest.json("POST", "/net/v1/traffic/balancer", "{}");
 
         assertThat(Stream.of("edge", "edge_inner", "edgeless", "shop_edge")
-                        .filter(app -> Verdict.of(Identity.task(app + ".instance-1._app.1"), Need.BALANCER, report)
+                        .filter(app -> verdict(Identity.task(app + ".instance-1._app.1"), Need.BALANCER, report)
                                 .allows()))
                 .containsExactly("edge", "edge_inner");
+    }
+
+    /** Without a route of that permission, the request gets one that has no target. */
+    private static Verdict verdict(Identity who, Need need, HttpRequest request) {
+        Match match = Components.PATHS.match(request);
+        return Verdict.of(
+                who,
+                match.need() == need
+                        ? match
+                        : new Match(Route.passed("", "/**", need, "").build(), PathParameters.NONE, request));
     }
 }

@@ -1,9 +1,10 @@
-package io.slipway.access.permissions;
+package io.slipway.node.master;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.slipway.access.permissions.Owners;
 import io.slipway.http.HttpRequest;
-import io.slipway.marathonapi.PathId;
+import io.slipway.http.paths.Match;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -11,9 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class TargetsTest {
     private static List<String> of(String method, String path, String body) {
-        return Targets.of(HttpRequest.json(method, path, body)).stream()
-                .map(PathId::toString)
-                .toList();
+        return Components.PATHS.match(HttpRequest.json(method, path, body)).targets();
     }
 
     @ParameterizedTest
@@ -28,11 +27,13 @@ class TargetsTest {
         "DELETE, /v2/queue/team/a/delay, /team/a",
         "DELETE, /v2/groups/team, /team",
         "DELETE, /v2/groups, /",
-        "DELETE, /v2/apps/team/versions/1, /team",
+        "DELETE, /v2/apps/team/versions/1, /",
+        "POST, /v2/apps/team/a/pause, /team/a",
+        "DELETE, /v2/apps/team/pause, /team/pause",
+        "DELETE, /v2/pods/team/../bank, /bank",
         "PUT, /v2/apps/tasks/a, /tasks/a",
         "PUT, /v2/pods/team/a, /team/a",
         "DELETE, /v2/pods/team/a::instances/team_a.instance-1, /team/a",
-        "DELETE, /v2/pods/::instances, /",
         "POST, /services/team/a/v1/plans/restart/start, /team/a",
         "POST, /services/a/v1/plans/v1/stop, /a",
         "POST, /services/a/v1/pod/a-0/replace, /a",
@@ -63,9 +64,7 @@ class TargetsTest {
         "'', /"
     })
     void aFileBelongsToTheAppOfItsTask(String path, String app) {
-        assertThat(Targets.ofFile(HttpRequest.get("/agent/a/files/read?path=" + path))
-                        .toString())
-                .isEqualTo(app);
+        assertThat(of("GET", "/agent/a/files/read?path=" + path, "")).containsExactly(app);
     }
 
     @ParameterizedTest
@@ -77,7 +76,7 @@ class TargetsTest {
         "PUT, ?list=true, false"
     })
     void onlyAListOfSecretsAsksForNames(String method, String query, boolean expected) {
-        assertThat(Targets.asksForNames(HttpRequest.json(method, "/secrets/v1/secret/default/a" + query, "")))
+        assertThat(of(method, "/secrets/v1/secret/default/a" + query, "").isEmpty())
                 .isEqualTo(expected);
     }
 
@@ -120,7 +119,13 @@ class TargetsTest {
     }
 
     private static String underWay(String method, String path) {
-        return Targets.underWay(HttpRequest.json(method, path, ""));
+        Match match = Components.PATHS.match(HttpRequest.json(method, path, "{}"));
+        return match.targets().isEmpty()
+                ? match.route()
+                        .target()
+                        .names(match.request(), match.parameters())
+                        .get(0)
+                : "";
     }
 
     @Test
@@ -130,6 +135,6 @@ class TargetsTest {
         assertThat(of("POST", "/v2/tasks/delete", "{\"ids\":[\"spark-driver\"]}"))
                 .containsExactly("/");
         assertThat(of("POST", "/v2/tasks/delete", "{}")).containsExactly("/");
-        assertThat(Targets.ofTask("a.instance-b.instance-1f._app.1").toString()).isEqualTo("/a.instance-b");
+        assertThat(Owners.ofTask("a.instance-b.instance-1f._app.1").toString()).isEqualTo("/a.instance-b");
     }
 }

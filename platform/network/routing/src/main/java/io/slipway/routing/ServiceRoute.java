@@ -21,8 +21,8 @@ import java.util.Optional;
  * @param backends the tasks that can respond; none while no task of the app runs
  * @param proof the path of the secret with which the front door vouches for requests; empty for none
  */
-record Route(ServiceLabels labels, PathId app, List<Backend> backends, String proof) {
-    Route {
+record ServiceRoute(ServiceLabels labels, PathId app, List<Backend> backends, String proof) {
+    ServiceRoute {
         backends = List.copyOf(backends);
     }
 
@@ -40,31 +40,31 @@ record Route(ServiceLabels labels, PathId app, List<Backend> backends, String pr
      * The routes to the versions of an app that have a service name. Versions share one if their requests are treated
      * alike, so that a failed request can go on to any of their tasks.
      */
-    static List<Route> all(String name, AppEndpoints app) {
-        Map<List<Object>, Route> routes = new LinkedHashMap<>();
+    static List<ServiceRoute> all(String name, AppEndpoints app) {
+        Map<List<Object>, ServiceRoute> routes = new LinkedHashMap<>();
         for (AppEndpoints.Version version : app.versions()) {
             ServiceLabels.of(version.app().labels())
                     .filter(labels -> labels.name().equals(name))
                     .ifPresent(labels -> routes.merge(
                             List.of(labels.stripped(), labels.ownLogin(), labels.sticky(), proof(version.app())),
                             of(labels, version),
-                            Route::plus));
+                            ServiceRoute::plus));
         }
         return List.copyOf(routes.values());
     }
 
-    private Route plus(Route other) {
-        return new Route(labels, app, backendsOf(List.of(this, other)), proof);
+    private ServiceRoute plus(ServiceRoute other) {
+        return new ServiceRoute(labels, app, backendsOf(List.of(this, other)), proof);
     }
 
-    static List<Backend> backendsOf(List<Route> routes) {
+    static List<Backend> backendsOf(List<ServiceRoute> routes) {
         return routes.stream().flatMap(route -> route.backends.stream()).toList();
     }
 
     /** An endpoint without the port that the labels name is no backend. */
-    private static Route of(ServiceLabels labels, AppEndpoints.Version app) {
+    private static ServiceRoute of(ServiceLabels labels, AppEndpoints.Version app) {
         Duration responseTime = DrainLabels.responseTime(app.app());
-        return new Route(
+        return new ServiceRoute(
                 labels,
                 app.app().id(),
                 app.endpoints().stream()
