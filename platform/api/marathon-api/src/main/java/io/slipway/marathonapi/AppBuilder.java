@@ -39,7 +39,7 @@ public final class AppBuilder {
     private String role = "*";
     private @Nullable Residency residency;
     private List<Fetch> fetch = List.of();
-    private List<ConfigFile> files = List.of();
+    private TaskAdditions added = TaskAdditions.NONE;
     private Map<String, String> secrets = Map.of();
     private @Nullable Boolean tty;
     private @Nullable Autoscale autoscale;
@@ -84,7 +84,7 @@ public final class AppBuilder {
         this.role = app.role();
         this.residency = app.residency();
         this.fetch = app.fetch();
-        this.files = app.files();
+        this.added = app.added();
         this.secrets = app.secrets();
         this.tty = app.tty();
         this.autoscale = app.autoscale();
@@ -128,7 +128,7 @@ public final class AppBuilder {
                 role,
                 residency,
                 fetch,
-                files,
+                added,
                 secrets,
                 tty,
                 autoscale,
@@ -331,7 +331,12 @@ public final class AppBuilder {
 
     /** Sets {@link AppDefinition#files}. */
     public AppBuilder files(List<ConfigFile> value) {
-        this.files = value;
+        return added(added.withFiles(value));
+    }
+
+    /** Sets {@link AppDefinition#added}. */
+    public AppBuilder added(TaskAdditions value) {
+        this.added = value;
         return this;
     }
 

@@ -1,7 +1,6 @@
 package io.slipway.marathonapi;
 
 import io.slipway.resources.Resources;
-import io.slipway.runtime.format.Since;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * @param role the role that its resources are allocated to
  * @param residency has no effect, only shown
  * @param fetch files that are fetched into the sandbox before a task starts
- * @param files config files of each task
+ * @param added what Slipway adds to its tasks
  * @param secrets sources of secrets by name
  * @param tty whether its tasks need a terminal
  * @param autoscale how its number of instances follows its load
@@ -85,7 +84,7 @@ public record AppDefinition(
         String role,
         @Nullable Residency residency,
         List<Fetch> fetch,
-        @Since(level = 2, feature = "a config file") List<ConfigFile> files,
+        TaskAdditions added,
         Map<String, String> secrets,
         @Nullable Boolean tty,
         @Nullable Autoscale autoscale,
@@ -121,7 +120,6 @@ public record AppDefinition(
         labels = Copies.of(labels);
         acceptedResourceRoles = acceptedResourceRoles == null ? null : List.copyOf(acceptedResourceRoles);
         fetch = List.copyOf(fetch);
-        files = List.copyOf(files);
         secrets = Copies.of(secrets);
     }
 
@@ -165,12 +163,6 @@ public record AppDefinition(
         return "true".equals(labels.get(SINGLE_INSTANCE_LABEL));
     }
 
-    /** Whether its tasks use the network of their host. */
-    @Override
-    public boolean usesHostNetwork() {
-        return networks.stream().allMatch(network -> network.mode() == Network.Mode.HOST);
-    }
-
     /** The ports of each instance, in the order of {@code $PORT0}, {@code $PORT1} and so on. */
     @Override
     public List<PortRequest> portRequests() {
@@ -194,6 +186,11 @@ public record AppDefinition(
     public List<String> images() {
         Container.Docker docker = container == null ? null : container.docker();
         return docker == null ? List.of() : List.of(docker.image());
+    }
+
+    @Override
+    public List<ConfigFile> files() {
+        return added.files();
     }
 
     @Override

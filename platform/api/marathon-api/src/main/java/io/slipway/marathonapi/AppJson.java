@@ -105,7 +105,7 @@ public final class AppJson {
                 json,
                 "readinessChecks",
                 app.readinessChecks().stream().map(CheckJson::readinessCheck).toList());
-        ConfigFile.write(app.files(), json);
+        app.added().write(json);
         json.put("requirePorts", app.requirePorts());
         if (app.residency() != null) {
             json.putObject("residency")

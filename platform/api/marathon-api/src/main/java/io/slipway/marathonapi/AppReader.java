@@ -64,7 +64,7 @@ final class AppReader {
                 .constraints(fields.list("constraints", (node, at) -> constraint(node, at, fields.findings())))
                 .container(fields.object("container", ContainerReader::read))
                 .fetch(fields.objects("fetch", AppReader::fetch))
-                .files(fields.objects(ConfigFile.FIELD, ConfigFile::read))
+                .added(TaskAdditions.read(fields))
                 .secrets(fields.map("secrets", (value, at) -> secret(value, at, fields.findings())))
                 .tty(fields.flag("tty"));
     }

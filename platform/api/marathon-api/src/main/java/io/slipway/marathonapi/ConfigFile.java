@@ -87,11 +87,6 @@ public record ConfigFile(
                 : value.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Reads the list from an object that has other fields too, without checking it. */
-    public static List<ConfigFile> in(JsonNode json) {
-        return new JsonFields(json, "", new Findings()).objects(FIELD, ConfigFile::read);
-    }
-
     static ConfigFile read(JsonFields fields) {
         List<Source> given = Stream.of(Source.values())
                 .filter(one -> fields.has(one.field()))

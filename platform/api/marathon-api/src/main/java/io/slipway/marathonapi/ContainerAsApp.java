@@ -40,7 +40,7 @@ final class ContainerAsApp {
                 .secrets(pod.secrets())
                 .labels(pod.labels())
                 .fetch(own.artifacts())
-                .files(own.options().files())
+                .added(own.options().added())
                 .resourceLimits(own.options().resourceLimits())
                 .networks(pod.networks())
                 .constraints(pod.constraints())

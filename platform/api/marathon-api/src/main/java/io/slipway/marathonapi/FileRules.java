@@ -42,7 +42,7 @@ record FileRules(
         Map<String, EnvValue> env = new HashMap<>(pod.environment());
         env.putAll(container.environment());
         new FileRules(container.image() != null, volumes, pod.secrets().keySet(), env, violations)
-                .all(at + "/files", container.options().files());
+                .all(at + "/files", container.options().added().files());
     }
 
     private void add(String at, String message) {

@@ -3,7 +3,6 @@ package io.slipway.marathonapi;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.slipway.resources.Resources;
-import io.slipway.runtime.format.Since;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -137,23 +136,9 @@ public record PodContainer(
             @Nullable ResourceLimits resourceLimits,
             @Nullable Boolean tty,
             Container.@Nullable LinuxInfo linuxInfo,
-            @Since(level = 2, feature = "a config file") List<ConfigFile> files) {
+            TaskAdditions added) {
         /** None of them. */
-        public static final Options NONE = new Options(null, null, null, null, List.of());
-
-        /** Copies the list. */
-        public Options(
-                @Nullable AppCheck check,
-                @Nullable ResourceLimits resourceLimits,
-                @Nullable Boolean tty,
-                Container.@Nullable LinuxInfo linuxInfo,
-                List<ConfigFile> files) {
-            this.check = check;
-            this.resourceLimits = resourceLimits;
-            this.tty = tty;
-            this.linuxInfo = linuxInfo;
-            this.files = List.copyOf(files);
-        }
+        public static final Options NONE = new Options(null, null, null, null, TaskAdditions.NONE);
     }
 
     /** A volume of the pod and its path in the container. */

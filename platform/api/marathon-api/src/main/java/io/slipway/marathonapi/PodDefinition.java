@@ -136,12 +136,6 @@ public record PodDefinition(
         return requests;
     }
 
-    /** Whether its containers use the network of their host. */
-    @Override
-    public boolean usesHostNetwork() {
-        return networks.stream().allMatch(network -> network.mode() == Network.Mode.HOST);
-    }
-
     @Override
     public List<String> images() {
         List<String> images = new ArrayList<>();
@@ -157,7 +151,7 @@ public record PodDefinition(
     @Override
     public List<ConfigFile> files() {
         return containers.stream()
-                .flatMap(container -> container.options().files().stream())
+                .flatMap(container -> container.options().added().files().stream())
                 .toList();
     }
 

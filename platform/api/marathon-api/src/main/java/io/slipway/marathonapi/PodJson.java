@@ -187,7 +187,7 @@ public final class PodJson {
             json.set("check", CheckJson.check(options.check()));
         }
         AppJson.putLimits(json, options.resourceLimits());
-        ConfigFile.write(options.files(), json);
+        options.added().write(json);
         if (options.tty() != null) {
             json.put("tty", options.tty());
         }

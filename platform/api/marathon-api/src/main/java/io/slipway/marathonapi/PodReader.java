@@ -203,7 +203,7 @@ final class PodReader {
                         fields.object("resourceLimits", AppReader::resourceLimits),
                         fields.flag("tty"),
                         fields.object("linuxInfo", ContainerReader::linuxInfo),
-                        fields.objects(ConfigFile.FIELD, ConfigFile::read)));
+                        TaskAdditions.read(fields)));
         resources.done();
         return container;
     }

@@ -169,7 +169,7 @@ public record ReleaseJob(
                                 .parent()
                                 .toString()));
         // A template that names a port has to be filled in, although a job has none.
-        ConfigFile.in(json).stream()
+        TaskAdditions.in(json).files().stream()
                 .flatMap(file -> file.placeholders("env").stream())
                 .filter(PORT.asMatchPredicate())
                 .forEach(name -> json.withObjectProperty("env").putIfAbsent(name, json.textNode("0")));

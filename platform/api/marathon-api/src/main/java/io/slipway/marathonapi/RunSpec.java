@@ -54,8 +54,13 @@ public sealed interface RunSpec permits AppDefinition, PodDefinition {
         return this instanceof PodDefinition ? "pod" : "app";
     }
 
+    /** The networks that its tasks join. */
+    List<Network> networks();
+
     /** Whether its tasks share the network of their agent. */
-    boolean usesHostNetwork();
+    default boolean usesHostNetwork() {
+        return networks().stream().allMatch(network -> network.mode() == Network.Mode.HOST);
+    }
 
     /** The container images of its tasks; empty for processes without an image. */
     List<String> images();

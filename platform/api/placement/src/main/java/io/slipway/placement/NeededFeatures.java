@@ -1,10 +1,9 @@
 package io.slipway.placement;
 
-import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.Constraint;
-import io.slipway.marathonapi.PodDefinition;
-import io.slipway.marathonapi.RunSpec;
-import io.slipway.marathonapi.Volume;
+import io.slipway.marathonapi.template.ContainerTemplate;
+import io.slipway.marathonapi.template.MountTemplate;
+import io.slipway.marathonapi.template.TaskTemplate;
 import io.slipway.mesosapi.AgentFeature;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,41 +14,25 @@ import java.util.stream.Stream;
 final class NeededFeatures {
     private NeededFeatures() {}
 
-    private static boolean needs(RunSpec spec, AgentFeature feature) {
+    private static boolean needs(TaskTemplate template, ContainerTemplate container, AgentFeature feature) {
+        boolean process = container.image() == null;
         return switch (feature) {
-            case PROCESS_MOUNTS ->
-                spec instanceof PodDefinition pod ? processMountsHost(pod) : processHas(spec, Volume.Host.class);
-            case PROCESS_VOLUMES -> processHas(spec, Volume.External.class);
-            case CONFIG_FILES -> !spec.files().isEmpty();
-            case PROCESS_NETWORKS -> !spec.usesHostNetwork() && hasProcess(spec);
+            case PROCESS_MOUNTS -> process && mounts(container, MountTemplate.Host.class);
+            case PROCESS_VOLUMES -> process && mounts(container, MountTemplate.External.class);
+            case CONFIG_FILES -> !container.added().files().isEmpty();
+            case PROCESS_NETWORKS -> process && !template.spec().usesHostNetwork();
         };
     }
 
-    private static boolean processHas(RunSpec spec, Class<? extends Volume> kind) {
-        return spec instanceof AppDefinition app
-                && app.images().isEmpty()
-                && app.container() != null
-                && app.container().volumes().stream().anyMatch(kind::isInstance);
-    }
-
-    private static boolean processMountsHost(PodDefinition pod) {
-        return pod.containers().stream()
-                .filter(container -> container.image() == null)
-                .flatMap(container -> container.mounts().stream())
-                .anyMatch(mount -> pod.hostPath(mount).isPresent());
-    }
-
-    private static boolean hasProcess(RunSpec spec) {
-        return spec instanceof PodDefinition pod
-                ? pod.containers().stream().anyMatch(container -> container.image() == null)
-                : spec.images().isEmpty();
+    private static boolean mounts(ContainerTemplate container, Class<? extends MountTemplate.Source> kind) {
+        return container.mounts().stream().anyMatch(mount -> kind.isInstance(mount.source()));
     }
 
     /** The definition's own constraints, and one for each feature. */
-    static List<Constraint> withConstraintsOf(RunSpec spec) {
-        List<Constraint> all = new ArrayList<>(spec.constraints());
+    static List<Constraint> withConstraintsOf(TaskTemplate template) {
+        List<Constraint> all = new ArrayList<>(template.spec().constraints());
         for (AgentFeature feature : AgentFeature.values()) {
-            if (needs(spec, feature)) {
+            if (template.containers().stream().anyMatch(container -> needs(template, container, feature))) {
                 all.add(constraint(feature));
             }
         }

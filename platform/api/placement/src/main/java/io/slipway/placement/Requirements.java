@@ -7,6 +7,7 @@ import io.slipway.marathonapi.PortRequest;
 import io.slipway.marathonapi.Preference;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.Volume;
+import io.slipway.marathonapi.template.TaskTemplate;
 import io.slipway.mesosapi.Fleet;
 import io.slipway.resources.Resources;
 import java.util.List;
@@ -91,13 +92,14 @@ public record Requirements(
 
     /** The requirements of {@code app}; without {@code acceptedResourceRoles} it accepts {@code defaultRoles}. */
     public static Requirements of(RunSpec app, Set<String> defaultRoles) {
+        TaskTemplate template = TaskTemplate.of(app);
         Requirements own = new Requirements(
                 app.id(),
                 app.instances(),
                 app.resources(),
-                app.portRequests(),
+                template.ports(),
                 AcceptedRoles.of(app, defaultRoles),
-                NeededFeatures.withConstraintsOf(app),
+                NeededFeatures.withConstraintsOf(template),
                 app.labels().get(AppDefinition.JDK_LABEL),
                 app.images().stream().findFirst().orElse(null),
                 app.persistentVolumes(),

@@ -55,20 +55,34 @@ public final class JobsFixture {
                 new JobsConfig(
                         "node-1",
                         () -> "http://127.0.0.1:7070",
-                        (app, id, offer, fit) -> {
+                        (template, id, offer, fit) -> {
                             Map<String, String> variables = new TreeMap<>();
-                            app.env().forEach((name, value) -> variables.put(name, ((EnvValue.Text) value).value()));
+                            template.containers()
+                                    .get(0)
+                                    .program()
+                                    .environments()
+                                    .get(0)
+                                    .forEach((name, value) -> variables.put(name, ((EnvValue.Text) value).value()));
                             return new TaskInfo(
-                                    app.id().name(),
+                                    template.spec().id().name(),
                                     id,
                                     offer.agentId(),
                                     fit.resources(),
-                                    new CommandInfo(List.of(), variables, true, app.cmd(), List.of(), null),
+                                    new CommandInfo(
+                                            List.of(),
+                                            variables,
+                                            true,
+                                            template.containers()
+                                                    .get(0)
+                                                    .program()
+                                                    .value(),
+                                            List.of(),
+                                            null),
                                     List.of(),
                                     null,
                                     null,
                                     null,
-                                    app.labels(),
+                                    template.spec().labels(),
                                     offer.role());
                         },
                         () -> Optional.of(Group.empty(PathId.ROOT, Instant.EPOCH))),

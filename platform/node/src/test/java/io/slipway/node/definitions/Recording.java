@@ -15,6 +15,7 @@ import io.slipway.marathonapi.AppUpdate;
 import io.slipway.marathonapi.PodSpecs;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.RunSpecJson;
+import io.slipway.marathonapi.template.TaskTemplate;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.PersistentVolume;
 import io.slipway.mesosapi.TaskInfo;
@@ -84,7 +85,7 @@ final class Recording {
 
     private void service(RunSpec spec) {
         add("stored", RecordText.hash(RunSpecJson.stored(spec).toString()));
-        launch(spec, SpecWishes.of(spec));
+        launch(spec, SpecWishes.of(TaskTemplate.of(spec)));
     }
 
     private void job(Job job) {
@@ -93,7 +94,7 @@ final class Recording {
                 "stored",
                 RecordText.hash(JobJson.write(job).toString()) + " as an app "
                         + RecordText.hash(RunSpecJson.stored(app).toString()));
-        launch(JobApp.with(app, Map.of("SLIPWAY_JOB_ID", job.id())), SpecWishes.ofJob(app));
+        launch(JobApp.with(app, Map.of("SLIPWAY_JOB_ID", job.id())), SpecWishes.of(TaskTemplate.ofJob(app)));
     }
 
     private void launch(RunSpec spec, List<Wish> wishes) {
@@ -106,30 +107,11 @@ final class Recording {
         add("next instance", RecordText.hash(RecordText.of(tasks.apply(1))));
     }
 
-    @SuppressWarnings("unchecked")
     private static Function<Integer, List<TaskInfo>> factory(RunSpec spec) {
-        try {
-            Class<?> type = spec instanceof AppDefinition
-                    ? TaskFactory.class
-                    : Class.forName("io.slipway.scheduler.launch.PodTaskFactory");
-            var constructor = type.getDeclaredConstructor(spec.getClass(), Map.class);
-            constructor.setAccessible(true);
-            Object factory = constructor.newInstance(spec, Map.of("pinned:1", "sha256:abc"));
-            return index -> {
-                if (factory instanceof TaskFactory ofApp) {
-                    return List.of(ofApp.task(placed(spec, index)));
-                }
-                try {
-                    var tasks = type.getDeclaredMethod("tasks", Instance.class, TaskSpec.class);
-                    tasks.setAccessible(true);
-                    return (List<TaskInfo>) tasks.invoke(factory, instance(spec, index), placed(spec, index));
-                } catch (ReflectiveOperationException e) {
-                    throw new IllegalStateException(e);
-                }
-            };
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(e);
-        }
+        TaskFactory factory = new TaskFactory(TaskTemplate.of(spec), Map.of("pinned:1", "sha256:abc"));
+        return index -> factory.isGroup()
+                ? factory.group(instance(spec, index), placed(spec, index))
+                : List.of(factory.task(placed(spec, index)));
     }
 
     private static Instance instance(RunSpec spec, int index) {

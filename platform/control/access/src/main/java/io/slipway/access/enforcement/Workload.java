@@ -5,6 +5,7 @@ import io.slipway.access.policy.Wish;
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
+import io.slipway.marathonapi.template.TaskTemplate;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -54,11 +55,11 @@ record Workload(PathId path, String kind, Origin origin, List<Wish> wishes) {
                 spec.id(),
                 spec instanceof AppDefinition ? "app" : "pod",
                 Origin.of(spec.labels()),
-                SpecWishes.of(spec));
+                SpecWishes.of(TaskTemplate.of(spec)));
     }
 
     static Workload ofJob(RunSpec job) {
-        return new Workload(job.id(), "job", Origin.of(job.labels()), SpecWishes.ofJob(job));
+        return new Workload(job.id(), "job", Origin.of(job.labels()), SpecWishes.of(TaskTemplate.ofJob(job)));
     }
 
     Workload byDeveloper() {

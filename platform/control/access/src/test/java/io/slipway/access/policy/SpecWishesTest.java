@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.Network;
 import io.slipway.marathonapi.PathId;
+import io.slipway.marathonapi.template.TaskTemplate;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -16,7 +17,7 @@ class SpecWishesTest {
                 .networks(List.of(new Network(Network.Mode.CONTAINER, "vault", Map.of())))
                 .build();
 
-        assertThat(SpecWishes.of(app))
+        assertThat(SpecWishes.of(TaskTemplate.of(app)))
                 .extracting(wish -> wish.permit().toString())
                 .contains("network=vault")
                 .doesNotContain("host-namespace=network");

@@ -13,6 +13,7 @@ import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.Scheduling;
 import io.slipway.marathonapi.Timestamps;
 import io.slipway.marathonapi.ValidationFailure;
+import io.slipway.marathonapi.template.TaskTemplate;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Call;
 import io.slipway.mesosapi.Filters;
@@ -51,17 +52,17 @@ import java.util.function.ToIntFunction;
 public final class Launches {
     private Launches() {}
 
-    /** Creates the task for an app, in the way of the scheduler. */
+    /** Creates the task of a run, in the way of the scheduler. */
     @FunctionalInterface
     public interface TaskMaker {
         /**
          * Creates a task.
          *
-         * @param app the job as an app, with the variables of the run
+         * @param template that of the job, with the variables of the run
          * @param offer the offer that it uses
          * @param fit the resources that it uses of the offer
          */
-        TaskInfo task(AppDefinition app, TaskId id, Offer offer, Match.Fit fit);
+        TaskInfo task(TaskTemplate template, TaskId id, Offer offer, Match.Fit fit);
     }
 
     /** Why a run does not fit into an offer. */
@@ -127,7 +128,11 @@ public final class Launches {
             Offer offer = offers.get(assignment.offer());
             AppDefinition app = JobApp.with(Objects.requireNonNull(apps.get(run.job())), variables(run));
             launched.computeIfAbsent(assignment.offer(), i -> new ArrayList<>())
-                    .add(launch(changes, run, tasks.task(app, TaskIds.next(run), offer, assignment.fit()), offer));
+                    .add(launch(
+                            changes,
+                            run,
+                            tasks.task(TaskTemplate.ofJob(app), TaskIds.next(run), offer, assignment.fit()),
+                            offer));
         }
         answer(changes, offers, launched);
         Map<String, Misfit> reasons = new HashMap<>();

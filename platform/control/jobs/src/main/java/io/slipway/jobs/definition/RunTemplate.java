@@ -1,8 +1,8 @@
 package io.slipway.jobs.definition;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.slipway.marathonapi.ConfigFile;
 import io.slipway.marathonapi.Scheduling;
+import io.slipway.marathonapi.TaskAdditions;
 import io.slipway.runtime.format.Since;
 import java.time.Duration;
 import java.util.List;
@@ -14,26 +14,25 @@ import java.util.Optional;
  *
  * @param json read and checked by {@link RunReader}
  * @param scheduling as in the tree, where the check of format levels does not see it
- * @param files the same
+ * @param added the same
  * @param timeoutSeconds how long a task may take, as in the tree; 0 for any time
  */
 public record RunTemplate(
         ObjectNode json,
         Scheduling scheduling,
-        @Since(level = 2, feature = "a config file") List<ConfigFile> files,
+        TaskAdditions added,
         @Since(level = 2, feature = "a time limit of a job") int timeoutSeconds) {
     /** Copies the tree. */
     public RunTemplate {
         json = json.deepCopy();
-        files = List.copyOf(files);
     }
 
-    /** With the scheduling and the files that the tree has. */
+    /** With the scheduling and the additions that the tree has. */
     public RunTemplate(ObjectNode json) {
         this(
                 json,
                 Scheduling.in(json),
-                ConfigFile.in(json),
+                TaskAdditions.in(json),
                 json.path("timeoutSeconds").asInt());
     }
 

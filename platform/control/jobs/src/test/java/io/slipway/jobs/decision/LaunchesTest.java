@@ -36,17 +36,23 @@ import org.junit.jupiter.api.Test;
 class LaunchesTest {
     private static final Instant NOON = Instant.parse("2026-06-01T12:00:00Z");
 
-    private static final Launches.TaskMaker TASKS = (app, id, offer, fit) -> new TaskInfo(
-            app.id().name(),
+    private static final Launches.TaskMaker TASKS = (template, id, offer, fit) -> new TaskInfo(
+            template.spec().id().name(),
             id,
             offer.agentId(),
             fit.resources(),
-            new CommandInfo(List.of(), Map.of(), true, app.cmd(), List.of(), null),
+            new CommandInfo(
+                    List.of(),
+                    Map.of(),
+                    true,
+                    template.containers().get(0).program().value(),
+                    List.of(),
+                    null),
             List.of(),
             null,
             null,
             null,
-            app.labels(),
+            template.spec().labels(),
             offer.role());
 
     private static Offer offer(String id, String resources) {

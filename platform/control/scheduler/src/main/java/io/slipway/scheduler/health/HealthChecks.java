@@ -1,6 +1,5 @@
 package io.slipway.scheduler.health;
 
-import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.AppHealthCheck;
 import io.slipway.marathonapi.AppHealthCheck.Protocol;
 import io.slipway.mesosapi.HealthCheck;
@@ -10,7 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Converts an app's health checks to those of its agent. The agent runs checks of every kind, so that neither the
+ * Converts a task's health checks to those of its agent. The agent runs checks of every kind, so that neither the
  * scheduler nor a former leader judges tasks remotely.
  *
  * @see <a href="https://mesosphere.github.io/marathon/docs/health-checks.html">Marathon: health checks</a>
@@ -19,14 +18,14 @@ public final class HealthChecks {
     private HealthChecks() {}
 
     /**
-     * Returns all health checks of the app as one check for the agent; empty when it has none.
+     * Returns all health checks of a task as one check for the agent; empty when it has none.
      *
-     * @param ports the task's host ports, in the order of the app's ports
+     * @param ports for each port of the task, the number at which the agent reaches it
      */
-    public static Optional<HealthCheck> of(AppDefinition app, List<Integer> ports) {
+    public static Optional<HealthCheck> of(List<AppHealthCheck> checks, List<Integer> ports) {
         HealthCheck all = null;
-        for (int i = app.healthChecks().size() - 1; i >= 0; i--) { // agents of earlier versions run only the first
-            AppHealthCheck check = app.healthChecks().get(i);
+        for (int i = checks.size() - 1; i >= 0; i--) { // agents of earlier versions run only the first
+            AppHealthCheck check = checks.get(i);
             if (hasTarget(check, ports)) {
                 all = of(check, ports).and(all);
             }

@@ -6,6 +6,7 @@ import io.slipway.mesosapi.PersistentVolume;
 /** The ids of persistent volumes, and their names in sandboxes. Pure. */
 public final class VolumeNames {
     private static final String LINK = ".volume";
+    private static final String HIDDEN = ".volume-";
 
     private VolumeNames() {}
 
@@ -41,6 +42,17 @@ public final class VolumeNames {
                                 .replace("%25", "%"),
                         volume.sizeMb())
                 : volume;
+    }
+
+    /** A volume of a pod as its first task has it. The link must not take a name at which the volume is mounted. */
+    public static PersistentVolume hidden(PersistentVolume volume) {
+        return new PersistentVolume(volume.persistenceId(), HIDDEN + volume.containerPath(), volume.sizeMb());
+    }
+
+    /** The reverse of {@link #hidden}. */
+    public static PersistentVolume shown(PersistentVolume volume) {
+        return new PersistentVolume(
+                volume.persistenceId(), volume.containerPath().substring(HIDDEN.length()), volume.sizeMb());
     }
 
     private static String flat(String path) {

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An instance as its agent reports it: the reverse of {@link TaskFactory} and {@link PodTaskFactory}. Pure.
+ * An instance as its agent reports it: the reverse of {@link TaskFactory}. Pure.
  *
  * @param tasks of one incarnation, in the order of a pod's containers
  */
@@ -114,7 +114,7 @@ public record FoundInstance(InstanceId id, int incarnation, AgentInfo agent, Lis
                 tasks.stream().map(task -> task.task().resources()).reduce(Resources.EMPTY, Resources::plus),
                 ports(definition),
                 first().volumes().stream()
-                        .map(volume -> isPod() ? PodTaskFactory.shown(volume) : VolumeNames.defined(volume))
+                        .map(volume -> isPod() ? VolumeNames.shown(volume) : VolumeNames.defined(volume))
                         .toList(),
                 agent.attributes(),
                 since,
@@ -150,9 +150,8 @@ public record FoundInstance(InstanceId id, int incarnation, AgentInfo agent, Lis
     /** A task lists a port once for each protocol. Containers of a pod that have finished list none any more. */
     private List<Integer> ports(Optional<RunSpec> definition) {
         if (definition.orElse(null) instanceof PodDefinition pod) {
-            return pod.containers().stream()
-                    .flatMap(container -> container.endpoints().stream())
-                    .map(endpoint -> variable("EP_HOST_" + PodTaskFactory.variableName(endpoint)))
+            return pod.portRequests().stream()
+                    .map(endpoint -> variable("EP_HOST_" + TaskEnvironment.endpointName(endpoint)))
                     .map(port -> port.matches("\\d{1,5}") ? Integer.parseInt(port) : -1)
                     .toList();
         }

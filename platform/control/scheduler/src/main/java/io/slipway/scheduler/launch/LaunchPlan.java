@@ -1,11 +1,10 @@
 package io.slipway.scheduler.launch;
 
-import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.PathId;
-import io.slipway.marathonapi.PodDefinition;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.Scheduling;
+import io.slipway.marathonapi.template.TaskTemplate;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.Call;
 import io.slipway.mesosapi.Filters;
@@ -32,6 +31,7 @@ import io.slipway.scheduler.decision.Effect;
 import io.slipway.scheduler.instance.Claims;
 import io.slipway.scheduler.instance.Instance;
 import io.slipway.scheduler.instance.InstanceMachine;
+import io.slipway.scheduler.instance.PodTask;
 import io.slipway.scheduler.instance.Run;
 import io.slipway.scheduler.instance.VolumeLocation;
 import io.slipway.scheduler.instance.WaitingQueue;
@@ -303,17 +303,17 @@ public final class LaunchPlan {
             TaskSpec spec = spec(app, instance, offer, assignment.fit(), residence);
             Run run =
                     run(builder, offer, assignment.fit(), residence.resources().plain(), residence.volumes());
-            if (app instanceof PodDefinition pod) {
-                PodTaskFactory factory = new PodTaskFactory(pod, core.images().digests(pod));
-                operations.add(new Call.Operation.LaunchGroup(factory.tasks(instance, spec)));
-                run = run.with(factory.staging(builder.now()));
+            TaskFactory factory = factories.computeIfAbsent(
+                    app.id(),
+                    id -> new TaskFactory(TaskTemplate.of(app), core.images().digests(app)));
+            if (factory.isGroup()) {
+                List<TaskInfo> group = factory.group(instance, spec);
+                operations.add(new Call.Operation.LaunchGroup(group));
+                run = run.with(group.stream()
+                        .map(task -> PodTask.staging(task.name(), task.healthCheck() != null, builder.now()))
+                        .toList());
             } else {
-                TaskInfo own = factories
-                        .computeIfAbsent(
-                                app.id(),
-                                id -> new TaskFactory(
-                                        (AppDefinition) app, core.images().digests(app)))
-                        .task(spec);
+                TaskInfo own = factory.task(spec);
                 tasks.add(instance.isPaused() ? TaskFactory.idle(own) : own);
             }
             launched(builder, app, instance, run);

@@ -1,12 +1,11 @@
 package io.slipway.scheduler.launch;
 
 import io.slipway.marathonapi.AppCheck;
-import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.Container;
-import io.slipway.marathonapi.PodContainer;
-import io.slipway.marathonapi.PodDefinition;
 import io.slipway.marathonapi.ReadinessCheck;
 import io.slipway.marathonapi.ResourceLimits;
+import io.slipway.marathonapi.template.ContainerTemplate;
+import io.slipway.marathonapi.template.TaskTemplate;
 import io.slipway.mesosapi.CheckInfo;
 import io.slipway.mesosapi.HealthCheck;
 import io.slipway.mesosapi.LinuxInfo;
@@ -23,71 +22,44 @@ import org.jspecify.annotations.Nullable;
 final class Options {
     private Options() {}
 
-    /** @param ports for each port of the app the number at which the agent reaches it */
-    static TaskOptions of(AppDefinition app, List<Integer> ports) {
-        Container container = app.container();
-        PodContainer.Options given = new PodContainer.Options(
-                app.check(),
-                app.resourceLimits(),
-                app.tty(),
-                container == null ? null : container.linuxInfo(),
-                List.of());
-        if (given.equals(PodContainer.Options.NONE) && app.readinessChecks().isEmpty()) {
-            return TaskOptions.NONE;
-        }
-        ResourceLimits limits = given.resourceLimits();
-        boolean hasImage = !app.images().isEmpty();
-        return new TaskOptions(
-                check(given.check(), app.portNames(), ports),
-                app.readinessChecks().isEmpty()
-                        ? null
-                        : readiness(app.readinessChecks().get(0), app.portNames(), ports),
+    /** @param ports those of the container */
+    static TaskOptions of(TaskTemplate template, ContainerTemplate container, List<TaskPort> ports) {
+        ResourceLimits limits = container.size().sharesLimits()
+                ? new ResourceLimits(null, template.spec().resources().milli(Resources.MEM) / 1000.0)
+                : container.size().limits();
+        List<ReadinessCheck> readiness = container.checks().readiness();
+        TaskOptions options = new TaskOptions(
+                check(container.checks().reported(), ports),
+                readiness.isEmpty() ? null : readiness(readiness.get(0), ports),
                 limits == null ? null : limits.cpus(),
                 limits == null ? null : limits.mem(),
-                Boolean.TRUE.equals(given.tty()),
-                hasImage ? linux(given.linuxInfo(), null) : LinuxInfo.NONE);
+                container.program().terminal(),
+                container.image() == null ? LinuxInfo.NONE : linux(container.linux(), template.groupLinux()));
+        return options.equals(TaskOptions.NONE) ? TaskOptions.NONE : options; // most tasks share this object
     }
 
-    /** @param ports for each endpoint of the container the number at which the agent reaches it */
-    static TaskOptions of(PodDefinition pod, PodContainer container, List<Integer> ports) {
-        PodContainer.Options given = container.options();
-        ResourceLimits limits = Boolean.TRUE.equals(pod.shared().legacySharedCgroups())
-                ? new ResourceLimits(null, pod.resources().milli(Resources.MEM) / 1000.0)
-                : given.resourceLimits();
-        boolean hasImage = container.image() != null;
-        return new TaskOptions(
-                check(
-                        given.check(),
-                        container.endpoints().stream()
-                                .map(PodContainer.Endpoint::name)
-                                .toList(),
-                        ports),
-                null,
-                limits == null ? null : limits.cpus(),
-                limits == null ? null : limits.mem(),
-                Boolean.TRUE.equals(given.tty()),
-                hasImage ? linux(given.linuxInfo(), pod.shared().linuxInfo()) : LinuxInfo.NONE,
-                TaskFiles.of(given.files(), pod.secrets()));
+    private static List<String> names(List<TaskPort> ports) {
+        return ports.stream().map(TaskPort::name).toList();
     }
 
     /** Earlier versions have stored checks without a target. */
-    private static @Nullable CheckInfo check(@Nullable AppCheck check, List<String> names, List<Integer> ports) {
-        if (check == null || !check.hasTarget(names)) {
+    private static @Nullable CheckInfo check(@Nullable AppCheck check, List<TaskPort> ports) {
+        if (check == null || !check.hasTarget(names(ports))) {
             return null;
         }
         return new CheckInfo(
-                probe(check, names, ports),
+                probe(check, ports),
                 Duration.ofSeconds(check.delaySeconds()),
                 interval(check.intervalSeconds()),
                 interval(check.timeoutSeconds()));
     }
 
-    private static HealthCheck.Probe probe(AppCheck check, List<String> names, List<Integer> ports) {
+    private static HealthCheck.Probe probe(AppCheck check, List<TaskPort> ports) {
         if (check.probe() instanceof AppCheck.Exec exec) {
             return new HealthCheck.Command(exec.command());
         }
         Integer fixed = check.fixedPort();
-        int port = fixed == null ? ports.get(check.portIndex(names)) : fixed;
+        int port = fixed == null ? ports.get(check.portIndex(names(ports))).reachable() : fixed;
         return check.probe() instanceof AppCheck.Http http
                 ? new HealthCheck.Http(
                         http.scheme().toLowerCase(Locale.ROOT),
@@ -99,13 +71,17 @@ final class Options {
                 : new HealthCheck.Tcp(port);
     }
 
-    private static @Nullable ReadinessInfo readiness(ReadinessCheck check, List<String> names, List<Integer> ports) {
-        int index = names.indexOf(check.portName());
+    private static @Nullable ReadinessInfo readiness(ReadinessCheck check, List<TaskPort> ports) {
+        int index = names(ports).indexOf(check.portName());
         return index < 0
                 ? null
                 : new ReadinessInfo(
                         new HealthCheck.Http(
-                                check.protocol().toLowerCase(Locale.ROOT), null, ports.get(index), check.path(), false),
+                                check.protocol().toLowerCase(Locale.ROOT),
+                                null,
+                                ports.get(index).reachable(),
+                                check.path(),
+                                false),
                         check.httpStatusCodesForReady(),
                         interval(check.intervalSeconds()),
                         interval(check.timeoutSeconds()),

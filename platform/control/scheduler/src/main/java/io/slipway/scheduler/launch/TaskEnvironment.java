@@ -4,7 +4,11 @@ import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.Container;
 import io.slipway.marathonapi.EnvValue;
 import io.slipway.marathonapi.PortRequest;
+import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.Timestamps;
+import io.slipway.marathonapi.template.ContainerTemplate;
+import io.slipway.marathonapi.template.TaskTemplate;
+import io.slipway.mesosapi.TaskId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -14,7 +18,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The environment variables of a task. The app's own variables override those of the scheduler.
+ * The environment variables for the tasks of one container. Marathon has two conventions: the own variables of a single
+ * task override those of the scheduler, and in a group it is the reverse. Ports and resources have other names, too.
  *
  * @see <a href="https://mesosphere.github.io/marathon/docs/task-environment-vars.html">Marathon: task environment</a>
  */
@@ -25,39 +30,40 @@ final class TaskEnvironment {
     private static final int MAX_LABEL_KEY = 493;
     private static final int MAX_LABEL_VALUE = 512;
 
-    private final AppDefinition app;
-    private final Constants constants;
-    private final TaskSpec spec;
-    private final Map<String, String> variables = new LinkedHashMap<>();
+    private final TaskTemplate template;
+    private final ContainerTemplate container;
+    private final boolean hasPortVariables;
+    private final Map<String, String> identity = new LinkedHashMap<>();
+    private final Map<String, String> resources = new LinkedHashMap<>();
+    private final Map<String, String> labels = new LinkedHashMap<>();
 
-    /** The values that all tasks of an app share. They are created once, so that the tasks share the objects. */
-    record Constants(
-            String id,
-            String version,
-            String cpus,
-            String mem,
-            String disk,
-            String gpus,
-            Map<String, String> labels,
-            String labelNames,
-            List<PortRequest> ports) {
-        static Constants of(AppDefinition app) {
-            Map<String, String> labels = labelVariables(app.labels());
-            return new Constants(
-                    app.id().toString(),
-                    Timestamps.format(app.version()),
-                    Double.toString(app.cpus()),
-                    Double.toString(app.mem()),
-                    Double.toString(app.disk()),
-                    Integer.toString(app.gpus()),
-                    labels,
-                    String.join(" ", labels.keySet()),
-                    app.portRequests());
+    TaskEnvironment(TaskTemplate template, ContainerTemplate container) {
+        RunSpec spec = template.spec();
+        this.template = template;
+        this.container = container;
+        this.hasPortVariables = !"false".equals(spec.labels().get(AppDefinition.PORT_VARIABLES_LABEL));
+        identity.put("MARATHON_APP_ID", spec.id().toString());
+        identity.put("MARATHON_APP_VERSION", Timestamps.format(spec.version()));
+        if (container.engine() == Container.Type.DOCKER && container.image() != null) {
+            identity.put("MARATHON_APP_DOCKER_IMAGE", container.image().image());
         }
+        String prefix = template.isGroup() ? "MARATHON_CONTAINER_RESOURCE_" : "MARATHON_APP_RESOURCE_";
+        // All tasks of a cluster share these names.
+        resources.put(
+                (prefix + "CPUS").intern(), Double.toString(container.size().cpus()));
+        resources.put(
+                (prefix + "MEM").intern(), Double.toString(container.size().mem()));
+        resources.put(
+                (prefix + "DISK").intern(), Double.toString(container.size().disk()));
+        resources.put(
+                (prefix + "GPUS").intern(), Integer.toString(container.size().gpus()));
+        Map<String, String> bySuffix = labelVariables(spec.labels());
+        labels.put("MARATHON_APP_LABELS", String.join(" ", bySuffix.keySet()));
+        bySuffix.forEach((suffix, value) -> labels.put("MARATHON_APP_LABEL_" + suffix, value));
     }
 
     /** Labels whose names and values can be passed as variables, by the suffix of the variable. */
-    static Map<String, String> labelVariables(Map<String, String> all) {
+    private static Map<String, String> labelVariables(Map<String, String> all) {
         Map<String, String> labels = new LinkedHashMap<>();
         all.forEach((key, value) -> {
             if (key.length() < MAX_LABEL_KEY && value.length() < MAX_LABEL_VALUE) {
@@ -67,105 +73,98 @@ final class TaskEnvironment {
         return labels;
     }
 
-    private TaskEnvironment(AppDefinition app, Constants constants, TaskSpec spec) {
-        this.app = app;
-        this.constants = constants;
-        this.spec = spec;
-    }
-
-    static Map<String, String> of(AppDefinition app, Constants constants, TaskSpec spec) {
-        TaskEnvironment environment = new TaskEnvironment(app, constants, spec);
-        environment.addIdentity();
-        environment.addResources();
-        environment.addLabels();
-        if (hasPortVariables(app)) {
-            environment.addPorts();
-        } else {
-            environment.variables.remove(HOST);
+    /** @param ports those of the whole instance */
+    Map<String, String> of(TaskSpec spec, List<TaskPort> ports, TaskId id) {
+        Map<String, String> variables = new LinkedHashMap<>();
+        if (template.isGroup()) {
+            addOwn(variables);
+            addInstance(variables, spec);
+            variables.putAll(labels);
+            ports.forEach(port -> addEndpoint(variables, port));
+            variables.put(TASK_ID, id.value());
+            variables.put("MARATHON_CONTAINER_ID", container.name());
+            variables.putAll(resources);
+            return variables;
         }
-        app.env().forEach((name, value) -> {
-            if (value instanceof EnvValue.Text text) {
-                environment.variables.put(name, text.value());
-            } else {
-                environment.variables.remove(name); // the agent sets it
-            }
-        });
-        return environment.variables;
+        variables.put(TASK_ID, id.value());
+        addInstance(variables, spec);
+        variables.putAll(resources);
+        variables.putAll(labels);
+        if (hasPortVariables) {
+            addPorts(variables, ports);
+        } else {
+            variables.remove(HOST);
+        }
+        addOwn(variables);
+        return variables;
     }
 
-    /**
-     * The variables that differ between tasks of an app without ports, and are not set by the app itself. All other
-     * variables are equal for all of its tasks.
-     */
-    static Map<String, String> particular(AppDefinition app, TaskSpec spec) {
+    /** The variables that can differ between single tasks without ports. All others are equal. */
+    Map<String, String> particular(TaskSpec spec) {
         Map<String, String> values = new HashMap<>();
         values.put(TASK_ID, spec.taskId().value());
-        if (hasPortVariables(app)) {
-            values.put(HOST, spec.hostname());
-        }
+        values.put(HOST, spec.hostname());
         values.put(INDEX, Integer.toString(spec.index()));
-        app.env().forEach((name, value) -> {
-            if (value instanceof EnvValue.Text) {
-                values.remove(name);
-            }
-        });
+        container.program().environments().forEach(own -> values.keySet().removeAll(own.keySet()));
         return values;
     }
 
-    private static boolean hasPortVariables(AppDefinition app) {
-        return !"false".equals(app.labels().get(AppDefinition.PORT_VARIABLES_LABEL));
-    }
-
-    private void addIdentity() {
-        put(TASK_ID, spec.taskId().value());
-        put("MARATHON_APP_ID", constants.id());
-        put("MARATHON_APP_VERSION", constants.version());
-        Container container = app.container();
-        Container.Docker docker = container == null ? null : container.docker();
-        if (container != null && container.type() == Container.Type.DOCKER && docker != null) {
-            put("MARATHON_APP_DOCKER_IMAGE", docker.image());
+    private void addOwn(Map<String, String> variables) {
+        for (Map<String, EnvValue> own : container.program().environments()) {
+            own.forEach((name, value) -> {
+                if (value instanceof EnvValue.Text text) {
+                    variables.put(name, text.value());
+                } else if (!template.isGroup()) {
+                    variables.remove(name); // the agent sets it
+                }
+            });
         }
-        put("MARATHON_APP_ENFORCE_GROUP_ROLE", spec.enforceGroupRole() ? "TRUE" : "FALSE");
-        put(HOST, spec.hostname());
-        put("SLIPWAY_URL", spec.frontDoor());
-        put(INDEX, Integer.toString(spec.index()));
     }
 
-    private void addResources() {
-        put("MARATHON_APP_RESOURCE_CPUS", constants.cpus());
-        put("MARATHON_APP_RESOURCE_MEM", constants.mem());
-        put("MARATHON_APP_RESOURCE_DISK", constants.disk());
-        put("MARATHON_APP_RESOURCE_GPUS", constants.gpus());
+    private void addInstance(Map<String, String> variables, TaskSpec spec) {
+        variables.putAll(identity);
+        variables.put("MARATHON_APP_ENFORCE_GROUP_ROLE", spec.enforceGroupRole() ? "TRUE" : "FALSE");
+        variables.put(HOST, spec.hostname());
+        variables.put("SLIPWAY_URL", spec.frontDoor());
+        variables.put(INDEX, Integer.toString(spec.index()));
     }
 
-    private void addLabels() {
-        put("MARATHON_APP_LABELS", constants.labelNames());
-        constants.labels().forEach((key, value) -> put("MARATHON_APP_LABEL_" + key, value));
-    }
-
-    private void addPorts() {
-        List<PortRequest> requests = constants.ports();
+    private static void addPorts(Map<String, String> variables, List<TaskPort> ports) {
         List<String> assigned = new ArrayList<>();
-        for (int i = 0; i < requests.size(); i++) {
-            PortRequest request = requests.get(i);
-            String port = Integer.toString(spec.effectivePort(request, i));
-            put("PORT" + i, port);
-            put("PORT_" + (request.requested() == 0 ? port : Integer.toString(request.requested())), port);
-            String name = request.name();
-            if (name != null) {
-                put("PORT_" + name.toUpperCase(Locale.ROOT), port);
+        for (int i = 0; i < ports.size(); i++) {
+            PortRequest request = ports.get(i).request();
+            String port = Integer.toString(ports.get(i).reachable());
+            variables.put("PORT" + i, port);
+            variables.put("PORT_" + (request.requested() == 0 ? port : Integer.toString(request.requested())), port);
+            if (request.name() != null) {
+                variables.put("PORT_" + request.name().toUpperCase(Locale.ROOT), port);
             }
-            if (spec.ports().get(i) > 0) {
+            if (ports.get(i).isOnHost()) {
                 assigned.add(port);
             }
         }
         if (!assigned.isEmpty()) {
-            put("PORT", assigned.get(0));
-            put("PORTS", String.join(",", assigned));
+            variables.put("PORT", assigned.get(0));
+            variables.put("PORTS", String.join(",", assigned));
         }
     }
 
-    private void put(String name, String value) {
-        variables.put(Objects.requireNonNull(name), value);
+    /** The end of the names of an endpoint's variables. */
+    static String endpointName(PortRequest endpoint) {
+        return Objects.requireNonNull(endpoint.name()).toUpperCase(Locale.ROOT).replace('-', '_');
+    }
+
+    private void addEndpoint(Map<String, String> variables, TaskPort port) {
+        String name = endpointName(port.request());
+        Integer given = port.request().containerPort();
+        boolean same = template.spec().usesHostNetwork() || (port.isOnHost() && Objects.equals(given, 0));
+        Integer inside = same ? Integer.valueOf(port.host()) : given;
+        if (port.isOnHost()) {
+            variables.put("EP_HOST_" + name, Integer.toString(port.host()));
+        }
+        if (inside != null) {
+            variables.put("EP_CONTAINER_" + name, inside.toString());
+            variables.put("ENDPOINT_" + name, inside.toString());
+        }
     }
 }

@@ -1,6 +1,5 @@
 package io.slipway.scheduler.launch;
 
-import io.slipway.marathonapi.PortRequest;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.PersistentVolume;
 import io.slipway.mesosapi.TaskId;
@@ -8,7 +7,7 @@ import io.slipway.resources.Resources;
 import java.util.List;
 
 /**
- * The values of one task that differ from those of the app's other tasks.
+ * The values of one instance that differ from those of the other instances of its app or pod.
  *
  * @param taskId the task's id
  * @param index the instance's index
@@ -32,24 +31,10 @@ public record TaskSpec(
         String frontDoor,
         boolean enforceGroupRole,
         List<PersistentVolume> volumes) {
-    private static final int FIRST_UNPRIVILEGED_PORT = 1025;
 
     /** Copies the lists. */
     public TaskSpec {
         ports = List.copyOf(ports);
         volumes = List.copyOf(volumes);
-    }
-
-    /**
-     * The port number to pass to the task for {@code request}, the app's {@code i}-th port: its host port, or its
-     * container port if it has no host port.
-     */
-    int effectivePort(PortRequest request, int i) {
-        int host = ports.get(i);
-        if (host > 0) {
-            return host;
-        }
-        Integer container = request.containerPort();
-        return container == null || container == 0 ? FIRST_UNPRIVILEGED_PORT + i : container;
     }
 }

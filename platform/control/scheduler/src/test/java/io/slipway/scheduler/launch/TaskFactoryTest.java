@@ -15,6 +15,7 @@ import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.PortDefinition;
 import io.slipway.marathonapi.PortMapping;
 import io.slipway.marathonapi.Volume;
+import io.slipway.marathonapi.template.TaskTemplate;
 import io.slipway.mesosapi.AgentId;
 import io.slipway.mesosapi.CommandInfo;
 import io.slipway.mesosapi.CommandSecrets;
@@ -221,16 +222,16 @@ class TaskFactoryTest {
                 .env(Map.of("HOST", new EnvValue.Text("mine"), "MESOS_TASK_ID", new EnvValue.Text("mine too")))
                 .build();
         for (AppDefinition app : List.of(plain, stubborn)) {
-            TaskFactory factory = new TaskFactory(app);
+            TaskFactory factory = new TaskFactory(TaskTemplate.of(app), Map.of());
             for (TaskSpec spec : List.of(
                     spec("t1", 0, "host1", "http://a"),
                     spec("t2", 1, "host2", "http://a"),
                     spec("t3", 2, "host2", "http://b"),
                     spec("t4", 3, "host1", "http://b"))) {
                 TaskInfo task = factory.task(spec);
-                assertThat(task).isEqualTo(new TaskFactory(app).task(spec));
+                assertThat(task).isEqualTo(new TaskFactory(TaskTemplate.of(app), Map.of()).task(spec));
                 assertThat(task.command().environment().toString())
-                        .isEqualTo(new TaskFactory(app)
+                        .isEqualTo(new TaskFactory(TaskTemplate.of(app), Map.of())
                                 .task(spec)
                                 .command()
                                 .environment()
@@ -266,7 +267,7 @@ class TaskFactoryTest {
     }
 
     private static TaskInfo task(AppDefinition app, Integer... ports) {
-        return new TaskFactory(app)
+        return new TaskFactory(TaskTemplate.of(app), Map.of())
                 .task(new TaskSpec(
                         new TaskId("t1"),
                         2,
