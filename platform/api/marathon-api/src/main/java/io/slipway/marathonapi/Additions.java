@@ -2,6 +2,8 @@ package io.slipway.marathonapi;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.marathonapi.catalogue.Catalogue;
+import io.slipway.marathonapi.catalogue.Field;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -63,15 +65,14 @@ public record Additions(Client client, Group root) {
             return kept;
         }
         ObjectNode stored = AppJson.write(current);
-        for (Map.Entry<String, JsonNode> field : stored.properties()) {
-            String name = field.getKey();
-            if (kind == AppRequests.Kind.WHOLE && !MarathonFields.APP.has(name) && !sent.has(name)) {
-                fields.set(name, field.getValue());
+        if (kind == AppRequests.Kind.WHOLE) {
+            for (String name : leftOut("App", sent, stored)) {
+                fields.set(name, stored.get(name));
                 kept.add(warning(name, id.toString()));
             }
         }
         if (mayHaveDropped(sent)) {
-            kept.addAll(keepInFiles(fields.path("fetch"), stored.path("fetch"), "sha256"));
+            kept.addAll(keepInFiles(fields.path("fetch"), stored.path("fetch")));
         }
         return kept;
     }
@@ -84,24 +85,14 @@ public record Additions(Client client, Group root) {
             if (sent instanceof ObjectNode pod && !sent.has("scheduling")) {
                 pod.putObject("scheduling");
             }
-            kept.addAll(keepScheduling(sent.path("scheduling"), current.scheduling(), id.toString()));
             ObjectNode whole = PodJson.write(current);
-            for (String name : List.of(AutoscaleJson.FIELD, "dependencies")) {
-                if (whole.has(name)
-                        && sent instanceof ObjectNode pod
-                        && pod.putIfAbsent(name, whole.get(name)) == null) {
-                    kept.add(warning(name, id.toString()));
-                }
-            }
+            kept.addAll(keep("PodScheduling", sent.path("scheduling"), whole.path("scheduling"), id.toString()));
+            kept.addAll(keep("Pod", sent, whole, id.toString()));
             for (JsonNode stored : whole.path("containers")) {
                 for (JsonNode container : sent.path("containers")) {
                     if (container.path("name").equals(stored.path("name"))) {
-                        kept.addAll(keepInFiles(container.path("artifacts"), stored.path("artifacts"), "sha256"));
-                        if (stored.has(ConfigFile.FIELD)
-                                && container instanceof ObjectNode object
-                                && object.putIfAbsent(ConfigFile.FIELD, stored.get(ConfigFile.FIELD)) == null) {
-                            kept.add(warning(ConfigFile.FIELD, id.toString()));
-                        }
+                        kept.addAll(keepInFiles(container.path("artifacts"), stored.path("artifacts")));
+                        kept.addAll(keep("PodContainer", container, stored, id.toString()));
                     }
                 }
             }
@@ -109,14 +100,34 @@ public record Additions(Client client, Group root) {
         return kept;
     }
 
-    /** Adds the fields of {@code stored} that an object does not name. Returns warnings. */
-    public static List<String> keepScheduling(JsonNode sent, Scheduling stored, String owner) {
+    /**
+     * Adds the additions of {@code stored} that {@code sent} does not name. Returns warnings.
+     *
+     * @param object what both are in the catalogue
+     */
+    public static List<String> keep(String object, JsonNode sent, JsonNode stored, String owner) {
         List<String> kept = new ArrayList<>();
-        stored.json().forEachEntry((name, value) -> {
-            if (sent instanceof ObjectNode object && object.putIfAbsent(name, value) == null) {
+        if (sent instanceof ObjectNode fields) {
+            for (String name : leftOut(object, sent, stored)) {
+                fields.set(name, stored.get(name));
                 kept.add(warning(name, owner));
             }
-        });
+        }
+        return kept;
+    }
+
+    private static List<String> leftOut(String object, JsonNode sent, JsonNode stored) {
+        List<String> added = Catalogue.names(object, Field::isAdded);
+        return stored.propertyStream()
+                .map(Map.Entry::getKey)
+                .filter(name -> added.contains(name) && !sent.has(name))
+                .toList();
+    }
+
+    /** Gives each download the additions of the stored one with the same {@code uri}. Returns warnings. */
+    public static List<String> keepInFiles(JsonNode sent, JsonNode stored) {
+        List<String> kept = new ArrayList<>();
+        Catalogue.names("Artifact", Field::isAdded).forEach(field -> kept.addAll(keepInFiles(sent, stored, field)));
         return kept;
     }
 

@@ -1,5 +1,6 @@
 package io.slipway.marathonapi;
 
+import io.slipway.marathonapi.catalogue.Catalogue;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -13,8 +14,8 @@ public final class AppBuilder {
     private @Nullable String user;
     private Map<String, EnvValue> env = Map.of();
     private int instances = 1;
-    private double cpus = 1;
-    private double mem = 128;
+    private double cpus;
+    private double mem;
     private double disk = 0;
     private int gpus = 0;
     private String executor = "";
@@ -49,6 +50,8 @@ public final class AppBuilder {
 
     AppBuilder(PathId id) {
         this.id = id;
+        this.cpus = Catalogue.field("App", "cpus").number();
+        this.mem = Catalogue.field("App", "mem").number();
     }
 
     AppBuilder(AppDefinition app) {

@@ -24,7 +24,7 @@ public final class AppJson {
      */
     public static AppDefinition read(JsonNode json) {
         Findings findings = new Findings();
-        JsonFields fields = new JsonFields(json, "", findings);
+        JsonFields fields = new JsonFields("App", json, "", findings);
         AppBuilder app = AppReader.read(fields, PathId.absolute(fields.required("id")));
         findings.check();
         AppDefinition read = app.build();

@@ -1,6 +1,8 @@
 package io.slipway.marathonapi;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.marathonapi.catalogue.Catalogue;
+import io.slipway.marathonapi.catalogue.Field;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -14,20 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class AppReader {
     /** Fields that the API adds to its responses. Many clients send them back; they are ignored. */
-    static final String[] SHOWN_ONLY = {
-        "tasksStaged",
-        "tasksRunning",
-        "tasksHealthy",
-        "tasksUnhealthy",
-        "tasks",
-        "tasksStats",
-        "taskStats",
-        "deployments",
-        "lastTaskFailure",
-        "readinessCheckResults",
-        NodeCoverage.FIELD,
-        "storeUrls"
-    };
+    static final List<String> SHOWN_ONLY = Catalogue.names("App", Field::isOfResponses);
 
     private final JsonFields fields;
 
@@ -37,7 +26,7 @@ final class AppReader {
 
     /** Reads an app. Problems are added to the findings of {@code fields}. */
     static AppBuilder read(JsonFields fields, PathId id) {
-        fields.ignore("id");
+        fields.ignore(List.of("id"));
         fields.ignore(SHOWN_ONLY);
         AppBuilder app = AppDefinition.of(id);
         AppReader reader = new AppReader(fields);
@@ -49,21 +38,33 @@ final class AppReader {
     }
 
     private void program(AppBuilder app) {
-        app.cmd(fields.text("cmd"))
-                .args(fields.texts("args"))
-                .user(fields.text("user"))
-                .env(fields.map("env", (value, at) -> envValue(value, at, fields.findings())))
-                .instances(fields.atLeast(0, "instances", 1))
-                .cpus(fields.atLeast(0.0, "cpus", 1))
-                .mem(fields.atLeast(0.0, "mem", 128))
-                .disk(fields.atLeast(0.0, "disk", 0))
-                .gpus(fields.atLeast(0, "gpus", 0))
-                .executor(fields.text("executor", ""))
+        command(fields, app);
+        app.instances(fields.atLeast(0, "instances", 1));
+        resources(fields, app);
+        app.executor(fields.text("executor", ""))
                 .executorResources(fields.object("executorResources", AppReader::executorResources))
                 .resourceLimits(fields.object("resourceLimits", AppReader::resourceLimits))
                 .constraints(fields.list("constraints", (node, at) -> constraint(node, at, fields.findings())))
-                .container(fields.object("container", ContainerReader::read))
-                .fetch(fields.objects("fetch", AppReader::fetch))
+                .container(fields.object("container", ContainerReader::read));
+        sandbox(fields, fields.objects("fetch", AppReader::fetch), app);
+    }
+
+    static void command(JsonFields fields, AppBuilder app) {
+        app.cmd(fields.text("cmd"))
+                .args(fields.texts("args"))
+                .user(fields.text("user"))
+                .env(fields.map("env", (value, at) -> envValue(value, at, fields.findings())));
+    }
+
+    static void resources(JsonFields fields, AppBuilder app) {
+        app.cpus(fields.atLeast(0.0, "cpus"))
+                .mem(fields.atLeast(0.0, "mem"))
+                .disk(fields.atLeast(0.0, "disk"))
+                .gpus(fields.atLeast(0, "gpus"));
+    }
+
+    static void sandbox(JsonFields fields, List<Fetch> fetch, AppBuilder app) {
+        app.fetch(fetch)
                 .added(TaskAdditions.read(fields))
                 .secrets(fields.map("secrets", (value, at) -> secret(value, at, fields.findings())))
                 .tty(fields.flag("tty"));
@@ -73,7 +74,7 @@ final class AppReader {
         List<Network> networks = fields.objects("networks", AppReader::network);
         app.networks(networks.isEmpty() ? List.of(Network.HOST) : networks)
                 .portDefinitions(fields.objects("portDefinitions", AppReader::portDefinition))
-                .requirePorts(fields.flag("requirePorts", false));
+                .requirePorts(fields.flagOrDefault("requirePorts"));
     }
 
     private void behaviour(AppBuilder app) {
@@ -81,11 +82,10 @@ final class AppReader {
                 .check(fields.object("check", CheckReader::check))
                 .readinessChecks(fields.objects("readinessChecks", CheckReader::readinessCheck))
                 .backoff(new BackoffStrategy(
-                        fields.atLeast(0, "backoffSeconds", 1),
-                        fields.atLeast(1.0, "backoffFactor", 1.15),
-                        fields.atLeast(0, "maxLaunchDelaySeconds", 300)))
-                .killSelection(fields.choice(
-                        "killSelection", KillSelection.class, KillSelection.YOUNGEST_FIRST, KillSelection::name))
+                        fields.atLeast(0, "backoffSeconds"),
+                        fields.atLeast(1.0, "backoffFactor"),
+                        fields.atLeast(0, "maxLaunchDelaySeconds")))
+                .killSelection(KillSelection.valueOf(fields.choice("killSelection")))
                 .dependencies(fields.texts("dependencies").stream()
                         .map(text -> PathId.parse(text))
                         .toList())
@@ -135,7 +135,7 @@ final class AppReader {
     }
 
     static @Nullable String secret(JsonNode value, String at, Findings findings) {
-        JsonFields inner = new JsonFields(value, at, findings);
+        JsonFields inner = new JsonFields("Secret", value, at, findings);
         String source = inner.required("source");
         inner.done();
         return source;
@@ -154,8 +154,8 @@ final class AppReader {
             return null;
         }
         return fields.object("unreachableStrategy", inner -> {
-            long inactive = inner.atLeast(0, "inactiveAfterSeconds", 0);
-            long expunge = inner.atLeast(0, "expungeAfterSeconds", 0);
+            long inactive = inner.atLeast(0, "inactiveAfterSeconds");
+            long expunge = inner.atLeast(0, "expungeAfterSeconds");
             return new UnreachableStrategy.After(inactive, expunge);
         });
     }
@@ -182,7 +182,7 @@ final class AppReader {
 
     static ExecutorResources executorResources(JsonFields fields) {
         return new ExecutorResources(
-                fields.atLeast(0.1, "cpus", 0.1), fields.atLeast(32.0, "mem", 32), fields.atLeast(10.0, "disk", 10));
+                fields.atLeast(0.1, "cpus"), fields.atLeast(32.0, "mem"), fields.atLeast(10.0, "disk"));
     }
 
     static ResourceLimits resourceLimits(JsonFields fields) {
@@ -237,7 +237,9 @@ final class AppReader {
         String name = fields.text("name");
         return new Network(
                 mode,
-                name == null && mode == Network.Mode.CONTAINER ? Network.DEFAULT_NAME : name,
+                name == null && mode == Network.Mode.CONTAINER
+                        ? Catalogue.field("Network", "name").fallback()
+                        : name,
                 fields.textMap("labels"));
     }
 
@@ -255,7 +257,7 @@ final class AppReader {
     }
 
     static String protocol(JsonFields fields) {
-        return fields.choice("protocol", List.of("tcp", "udp", "udp,tcp"), "tcp");
+        return fields.choice("protocol");
     }
 
     static Fetch fetch(JsonFields fields) {
@@ -265,17 +267,17 @@ final class AppReader {
         }
         return new Fetch(
                 uri,
-                fields.flag("extract", true),
-                fields.flag("executable", false),
-                fields.flag("cache", false),
+                fields.flagOrDefault("extract"),
+                fields.flagOrDefault("executable"),
+                fields.flagOrDefault("cache"),
                 fields.text("destPath"),
                 fields.text("sha256"));
     }
 
     private static Residency residency(JsonFields fields) {
         Long timeout = fields.longInteger("relaunchEscalationTimeoutSeconds");
-        String behaviour =
-                fields.choice("taskLostBehavior", List.of("WAIT_FOREVER", "RELAUNCH_AFTER_TIMEOUT"), "WAIT_FOREVER");
-        return new Residency(timeout == null ? 3600 : timeout, behaviour);
+        String behaviour = fields.choice("taskLostBehavior");
+        return new Residency(
+                timeout == null ? Residency.DEFAULT.relaunchEscalationTimeoutSeconds() : timeout, behaviour);
     }
 }

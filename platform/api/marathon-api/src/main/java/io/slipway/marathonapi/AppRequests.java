@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.json.Json;
 import io.slipway.json.JsonException;
+import io.slipway.marathonapi.catalogue.Catalogue;
+import io.slipway.marathonapi.catalogue.Shape;
 import io.slipway.runtime.text.JsonLayout;
 import io.slipway.runtime.text.TextException;
 import io.slipway.runtime.text.TextReader;
@@ -26,6 +28,13 @@ import org.jspecify.annotations.Nullable;
  * unknown fields in {@link #unknown}. Not thread-safe: create one for each request.
  */
 public final class AppRequests {
+    /** The additions for which no value stands for none. */
+    private static final List<String> REMOVED_BY_NULL = Catalogue.names(
+            "App",
+            field -> field.isAdded()
+                    && field.usual().isEmpty()
+                    && (field.shape() instanceof Shape.Plain || field.shape() instanceof Shape.Choice));
+
     private final List<UnknownField> unknown = new ArrayList<>();
     private final List<String> remarks = new ArrayList<>();
     private final @Nullable Additions additions;
@@ -213,7 +222,7 @@ public final class AppRequests {
         Findings legacy = new Findings();
         ObjectNode canonical = LegacyFields.translate(object, legacy);
         findings.addBelow(path, legacy);
-        JsonFields fields = new JsonFields(canonical, path, findings);
+        JsonFields fields = new JsonFields("App", canonical, path, findings);
         String given = fields.text("id");
         if (id == null && !fields.has("id")) {
             fields.missing("id");
@@ -225,7 +234,7 @@ public final class AppRequests {
         unknown.addAll(findings.unknown());
         ObjectNode known = fields.knownFields();
         known.remove("id");
-        known.remove(List.of(AppReader.SHOWN_ONLY));
+        known.remove(AppReader.SHOWN_ONLY);
         List<ValidationFailure.Violation> broken = new ArrayList<>(findings.broken());
         if (kind == Kind.WHOLE) {
             known.remove(List.of("version", "versionInfo"));
@@ -238,10 +247,8 @@ public final class AppRequests {
         if (!broken.isEmpty()) {
             throw ValidationFailure.notValid(broken);
         }
-        if (kind == Kind.PARTIAL
-                && !known.has("version")
-                && json.path("priority").isNull()) {
-            known.putNull("priority"); // no value stands for none
+        if (kind == Kind.PARTIAL && !known.has("version")) {
+            REMOVED_BY_NULL.stream().filter(name -> json.path(name).isNull()).forEach(known::putNull);
         }
         if (additions != null) {
             remarks.addAll(additions.keepInApp(app, json, known, kind));
@@ -285,8 +292,8 @@ public final class AppRequests {
 
     private GroupUpdate group(JsonNode json, @Nullable PathId id, PathId base, String path) {
         Findings findings = new Findings();
-        JsonFields fields = new JsonFields(json, path, findings);
-        fields.ignore("pods");
+        JsonFields fields = new JsonFields("Group", json, path, findings);
+        fields.ignore(List.of("pods"));
         String given = fields.text("id");
         if (id == null && !fields.has("id")) {
             fields.missing("id");

@@ -1,6 +1,7 @@
 package io.slipway.marathonapi;
 
 import io.slipway.marathonapi.ValidationFailure.Violation;
+import io.slipway.marathonapi.catalogue.Labels;
 import io.slipway.runtime.text.EscapedText;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -20,29 +21,31 @@ final class AppRules {
     private static final Pattern NAME = Pattern.compile("(" + PART + "\\.)*" + PART + "|\\.\\.?");
 
     private final AppDefinition app;
+    private final Layout layout;
     private final List<Violation> violations = new ArrayList<>();
 
-    private AppRules(AppDefinition app) {
+    private AppRules(AppDefinition app, Layout layout) {
         this.app = app;
+        this.layout = layout;
     }
 
-    static List<Violation> check(AppDefinition app) {
-        AppRules rules = new AppRules(app);
+    static List<Violation> check(AppDefinition app, Layout layout) {
+        AppRules rules = new AppRules(app, layout);
         rules.identity();
         rules.program();
-        CommandRules.check(app, rules.violations);
+        CommandRules.check(app, layout, rules.violations);
         rules.resources();
         rules.strategies();
         rules.labels();
-        FetchRules.check("/fetch", app.fetch(), rules.violations);
+        FetchRules.check(layout.fetch(), app.fetch(), rules.violations);
         rules.secrets();
-        FileRules.check(app, rules.violations);
-        rules.violations.addAll(NetworkRules.check(app));
-        rules.violations.addAll(VolumeRules.check(app));
+        FileRules.check(app, layout, rules.violations);
+        rules.violations.addAll(NetworkRules.check(app, layout));
+        rules.violations.addAll(VolumeRules.check(app, layout));
         rules.violations.addAll(CheckRules.check(app));
-        rules.violations.addAll(Scheduling.check("", app));
+        rules.violations.addAll(Scheduling.check(layout.task(), app));
         rules.violations.addAll(AutoscaleRules.check(app));
-        ConstraintRules.check("/constraints", app.constraints(), rules.violations);
+        ConstraintRules.check(layout.constraints(), app.constraints(), rules.violations);
         return rules.violations;
     }
 
@@ -82,31 +85,31 @@ final class AppRules {
         Container container = app.container();
         boolean hasImage = container != null && container.docker() != null;
         if ((hasCmd && hasArgs) || (!hasCmd && !hasArgs && !hasImage)) {
-            add("/", "AppDefinition must either contain one of 'cmd' or 'args', and/or a 'container'.");
+            add(layout.whole(), "AppDefinition must either contain one of 'cmd' or 'args', and/or a 'container'.");
         }
         if (cmd != null && cmd.length() <= 1) {
-            add("/cmd", "must not be an empty string");
+            add(layout.task() + "/cmd", "must not be an empty string");
         }
         if (!EXECUTOR.matcher(app.executor()).matches()) {
             add("/executor", "must fully match regular expression '" + EXECUTOR.pattern() + "'");
         }
         app.env().forEach((name, value) -> {
             if (name.isEmpty() || name.indexOf('=') >= 0 || name.indexOf('\0') >= 0) {
-                add("/env", "'" + name + "' is not a valid name for an environment variable");
+                add(layout.task() + "/env", "'" + name + "' is not a valid name for an environment variable");
             }
         });
     }
 
     private void resources() {
-        ResourceRules.check("", app.cpus(), app.mem(), app.disk(), violations);
+        ResourceRules.check(layout.task(), app.cpus(), app.mem(), app.disk(), violations);
         ResourceRules.instances("/instances", app.instances(), violations);
         ExecutorResources executor = app.executorResources();
         if (executor != null) {
             ResourceRules.check("/executorResources", executor.cpus(), executor.mem(), executor.disk(), violations);
         }
-        ResourceRules.limits("", app.resourceLimits(), app.cpus(), app.mem(), violations);
+        ResourceRules.limits(layout.task(), app.resourceLimits(), app.cpus(), app.mem(), violations);
         LinuxRules.check(
-                "/container/linuxInfo",
+                layout.container() + "/linuxInfo",
                 app.container() == null ? null : app.container().linuxInfo(),
                 violations);
         RoleRules.check(app, "/acceptedResourceRoles", violations);
@@ -120,16 +123,16 @@ final class AppRules {
             zero("/upgradeStrategy/minimumHealthCapacity", upgrade.minimumHealthCapacity());
             zero("/upgradeStrategy/maximumOverCapacity", upgrade.maximumOverCapacity());
             if (app.instances() > 1) {
-                add("/", "Single instance app may only have one instance");
+                add(layout.whole(), "Single instance app may only have one instance");
             }
         } else if (app.isResident()) {
             zero("/upgradeStrategy/maximumOverCapacity", upgrade.maximumOverCapacity());
         }
         if (app.isResident() && !(app.unreachableStrategy() instanceof UnreachableStrategy.Disabled)) {
-            add("/", "unreachableStrategy must be disabled for resident tasks");
+            add(layout.whole(), "unreachableStrategy must be disabled for resident tasks");
         }
         if (!app.isResident() && app.residency() != null) {
-            add("/", "App must contain persistent volumes and define residency");
+            add(layout.whole(), "App must contain persistent volumes and define residency");
         }
         if (app.unreachableStrategy() instanceof UnreachableStrategy.After after
                 && after.inactiveAfterSeconds() > after.expungeAfterSeconds()) {
@@ -161,12 +164,13 @@ final class AppRules {
                 && !app.labels().getOrDefault("DCOS_MIGRATION_API_PATH", "").isEmpty();
         if (!version.isEmpty() && !complete) {
             add(
-                    "/",
+                    layout.whole(),
                     "DCOS_PACKAGE_FRAMEWORK_NAME and DCOS_MIGRATION_API_PATH must be defined when using "
                             + "DCOS_MIGRATION_API_VERSION");
         }
         String timeout = app.labels().get(AppDefinition.DEPLOYMENT_TIMEOUT_LABEL);
-        if (timeout != null && !timeout.matches("[1-9]\\d{0,8}")) {
+        if (timeout != null
+                && !Labels.named(AppDefinition.DEPLOYMENT_TIMEOUT_LABEL).accepts(timeout)) {
             add(
                     "/labels/" + AppDefinition.DEPLOYMENT_TIMEOUT_LABEL,
                     "'" + timeout + "' is not a number of seconds: expected a whole number above 0");
@@ -185,12 +189,12 @@ final class AppRules {
         HashSet<String> declared = new HashSet<>(app.secrets().keySet());
         app.env().forEach((name, value) -> {
             if (value instanceof EnvValue.Secret secret && !declared.contains(secret.name())) {
-                add("/env/" + name, "references an undefined secret '" + secret.name() + "'");
+                add(layout.task() + "/env/" + name, "references an undefined secret '" + secret.name() + "'");
             }
         });
         app.secrets().forEach((name, source) -> {
             if (name.isEmpty() || source.isEmpty()) {
-                add("/secrets/" + name, "must have a name and a source");
+                add(layout.task() + "/secrets/" + name, "must have a name and a source");
             }
         });
     }

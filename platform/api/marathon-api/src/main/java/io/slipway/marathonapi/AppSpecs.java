@@ -31,10 +31,10 @@ public final class AppSpecs {
         json.put("id", update.id().toString());
         addDefaults(json);
         Findings findings = new Findings();
-        AppDefinition app = finish(AppReader.read(new JsonFields(json, "", findings), update.id()), json);
+        AppDefinition app = finish(AppReader.read(new JsonFields("App", json, "", findings), update.id()), json);
         findings.check();
         List<Violation> violations = new ArrayList<>(findings.broken());
-        violations.addAll(AppRules.check(app));
+        violations.addAll(AppRules.check(app, Layout.APP));
         if (current != null) {
             violations.addAll(VolumeRules.checkChange("/", current, app));
         }
@@ -113,12 +113,14 @@ public final class AppSpecs {
         }
     }
 
+    static UpgradeStrategy usualUpgrade(boolean singleInstance, boolean keepsData) {
+        return singleInstance
+                ? new UpgradeStrategy(0, 0)
+                : keepsData ? UpgradeStrategy.RESIDENT : UpgradeStrategy.DEFAULT;
+    }
+
     private static void addUpgradeStrategy(ObjectNode json, boolean resident) {
-        UpgradeStrategy usual =
-                resident || hasExternalVolume(json) ? UpgradeStrategy.RESIDENT : UpgradeStrategy.DEFAULT;
-        if (isSingleInstance(json)) {
-            usual = new UpgradeStrategy(0, 0);
-        }
+        UpgradeStrategy usual = usualUpgrade(isSingleInstance(json), resident || hasExternalVolume(json));
         if (!json.has("upgradeStrategy")) {
             json.putObject("upgradeStrategy").put("minimumHealthCapacity", usual.minimumHealthCapacity());
         }

@@ -10,8 +10,6 @@ public final class AutoscaleJson {
     /** The name of the field. */
     public static final String FIELD = "autoscale";
 
-    private static final int WARM_UP_SECONDS = 60;
-
     private AutoscaleJson() {}
 
     /** Null without the field, and for an empty object: with that, an update of some fields removes it. */
@@ -23,7 +21,7 @@ public final class AutoscaleJson {
     private static Autoscale policy(JsonFields fields) {
         require(fields, "max");
         return new Autoscale(
-                fields.atLeast(0, "min", 1),
+                fields.atLeast(0, "min"),
                 fields.atLeast(1, "max", 1),
                 fields.number("cpu"),
                 fields.number("mem"),
@@ -31,7 +29,7 @@ public final class AutoscaleJson {
                 fields.object("kafka", AutoscaleJson::lag),
                 fields.object("prometheus", AutoscaleJson::query),
                 fields.objects("schedule", AutoscaleJson::period),
-                fields.atLeast(0, "warmUpSeconds", WARM_UP_SECONDS),
+                fields.atLeast(0, "warmUpSeconds"),
                 fields.has("cooldownSeconds") ? Integer.valueOf(fields.atLeast(0, "cooldownSeconds", 0)) : null,
                 pace(fields.part("up"), Autoscale.Pace.UP),
                 pace(fields.part("down"), Autoscale.Pace.DOWN));
@@ -46,7 +44,7 @@ public final class AutoscaleJson {
     private static Autoscale.Lag lag(JsonFields fields) {
         require(fields, "lagPerInstance");
         return new Autoscale.Lag(
-                PathId.parse(fields.text("service", "/kafka")).resolve(PathId.ROOT),
+                PathId.parse(fields.textOrDefault("service")).resolve(PathId.ROOT),
                 fields.required("topic"),
                 fields.required("group"),
                 fields.number("lagPerInstance", 1));
@@ -67,10 +65,10 @@ public final class AutoscaleJson {
     private static Autoscale.Period period(JsonFields fields) {
         require(fields, "min");
         return new Autoscale.Period(
-                fields.text("days", "mon-sun"),
+                fields.textOrDefault("days"),
                 time(fields, "from"),
                 time(fields, "to"),
-                fields.text("timezone", "UTC"),
+                fields.textOrDefault("timezone"),
                 fields.atLeast(1, "min", 1));
     }
 

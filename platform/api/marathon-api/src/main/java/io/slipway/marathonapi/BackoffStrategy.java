@@ -1,5 +1,6 @@
 package io.slipway.marathonapi;
 
+import io.slipway.marathonapi.catalogue.Catalogue;
 import java.time.Duration;
 
 /**
@@ -11,7 +12,10 @@ import java.time.Duration;
  */
 public record BackoffStrategy(int backoffSeconds, double factor, int maxLaunchDelaySeconds) {
     /** Marathon's default. */
-    public static final BackoffStrategy DEFAULT = new BackoffStrategy(1, 1.15, 300);
+    public static final BackoffStrategy DEFAULT = new BackoffStrategy(
+            (int) Catalogue.field("Backoff", "backoff").number(),
+            Catalogue.field("Backoff", "backoffFactor").number(),
+            (int) Catalogue.field("Backoff", "maxLaunchDelay").number());
 
     /** The delay after the first failure. */
     public Duration first() {

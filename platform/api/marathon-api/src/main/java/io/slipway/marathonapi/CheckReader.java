@@ -1,7 +1,6 @@
 package io.slipway.marathonapi;
 
 import io.slipway.marathonapi.AppHealthCheck.Protocol;
-import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -19,26 +18,26 @@ final class CheckReader {
                 fields.integer("portIndex"),
                 fields.has("port") ? AppReader.port(fields, "port", 0) : null,
                 command,
-                fields.atLeast(0, "gracePeriodSeconds", 300),
-                fields.atLeast(0, "intervalSeconds", 60),
-                fields.atLeast(0, "timeoutSeconds", 20),
-                fields.atLeast(0, "maxConsecutiveFailures", 3),
-                fields.atLeast(0, "delaySeconds", 15),
-                fields.flag("ignoreHttp1xx", false),
-                fields.choice("ipProtocol", List.of("IPv4", "IPv6"), "IPv4"));
+                fields.atLeast(0, "gracePeriodSeconds"),
+                fields.atLeast(0, "intervalSeconds"),
+                fields.atLeast(0, "timeoutSeconds"),
+                fields.atLeast(0, "maxConsecutiveFailures"),
+                fields.atLeast(0, "delaySeconds"),
+                fields.flagOrDefault("ignoreHttp1xx"),
+                fields.choice("ipProtocol"));
     }
 
     static ReadinessCheck readinessCheck(JsonFields fields) {
         Set<Integer> codes = new TreeSet<>(fields.integers("httpStatusCodesForReady"));
         return new ReadinessCheck(
-                fields.text("name", "readinessCheck"),
-                fields.choice("protocol", List.of("HTTP", "HTTPS"), "HTTP"),
-                fields.text("path", "/"),
-                fields.text("portName", "http-api"),
-                fields.atLeast(1, "intervalSeconds", 30),
-                fields.atLeast(1, "timeoutSeconds", 10),
+                fields.textOrDefault("name"),
+                fields.choice("protocol"),
+                fields.textOrDefault("path"),
+                fields.textOrDefault("portName"),
+                fields.atLeast(1, "intervalSeconds"),
+                fields.atLeast(1, "timeoutSeconds"),
                 codes.isEmpty() ? Set.of(200) : codes,
-                fields.flag("preserveLastResponse", false));
+                fields.flagOrDefault("preserveLastResponse"));
     }
 
     static AppCheck check(JsonFields fields) {
@@ -49,9 +48,9 @@ final class CheckReader {
         }
         return new AppCheck(
                 probe == null ? new AppCheck.Exec("true") : probe,
-                fields.atLeast(0, "intervalSeconds", 60),
-                fields.atLeast(0, "timeoutSeconds", 20),
-                fields.atLeast(0, "delaySeconds", 15));
+                fields.atLeast(0, "intervalSeconds"),
+                fields.atLeast(0, "timeoutSeconds"),
+                fields.atLeast(0, "delaySeconds"));
     }
 
     private static AppCheck.@Nullable Probe probe(JsonFields fields) {
@@ -61,7 +60,7 @@ final class CheckReader {
                         inner.integer("portIndex"),
                         inner.integer("port"),
                         inner.text("path"),
-                        inner.choice("scheme", List.of("HTTP", "HTTPS"), "HTTP"),
+                        inner.choice("scheme"),
                         inner.text("endpoint")));
         AppCheck.Probe tcp = fields.object(
                 "tcp",

@@ -31,12 +31,12 @@ final class CommandRules {
         this.violations = violations;
     }
 
-    static void check(AppDefinition app, List<Violation> violations) {
+    static void check(AppDefinition app, Layout layout, List<Violation> violations) {
         CommandRules rules = new CommandRules(violations);
-        rules.command("/cmd", app.cmd(), "/args", app.args());
-        rules.variables("/env/", app.env());
+        rules.command(layout.task() + "/cmd", app.cmd(), layout.task() + "/args", app.args());
+        rules.variables(layout.task() + "/env/", app.env());
         rules.labels(app.labels());
-        rules.total("/", "cmd, args, env and short labels");
+        rules.total(layout.whole(), "cmd, args, env and short labels");
     }
 
     /** @param path of the container */

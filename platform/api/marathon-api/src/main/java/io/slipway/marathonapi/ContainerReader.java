@@ -11,21 +11,21 @@ final class ContainerReader {
 
     static Container read(JsonFields fields) {
         return new Container(
-                fields.choice("type", Container.Type.class, Container.Type.DOCKER, Container.Type::name),
+                Container.Type.valueOf(fields.choice("type")),
                 fields.object("docker", ContainerReader::docker),
                 fields.objects("portMappings", ContainerReader::portMapping),
                 fields.objects("volumes", ContainerReader::volume),
                 fields.object("linuxInfo", ContainerReader::linuxInfo));
     }
 
-    private static Container.Docker docker(JsonFields fields) {
+    static Container.Docker docker(JsonFields fields) {
         if (fields.has("credential")) {
             fields.findings().broken(fields.path() + "/credential", "must be empty");
         }
         return new Container.Docker(
                 fields.text("image", ""),
-                fields.flag("forcePullImage", false),
-                fields.flag("privileged", false),
+                fields.flagOrDefault("forcePullImage"),
+                fields.flagOrDefault("privileged"),
                 fields.objects(
                         "parameters", inner -> new Container.Parameter(inner.required("key"), inner.required("value"))),
                 fields.object("pullConfig", inner -> inner.required("secret")));
@@ -42,9 +42,9 @@ final class ContainerReader {
                 fields.texts("networkNames"));
     }
 
-    private static Volume volume(JsonFields fields) {
+    static Volume volume(JsonFields fields) {
         String path = fields.text("containerPath", "");
-        boolean readOnly = fields.choice("mode", List.of("RW", "RO"), "RW").equals("RO");
+        boolean readOnly = fields.choice("mode").equals("RO");
         Volume.Persistent persistent = fields.object("persistent", inner -> persistent(inner, path));
         if (persistent != null) {
             if (readOnly) {
@@ -88,16 +88,13 @@ final class ContainerReader {
                 fields.text("name"),
                 fields.integer("size"),
                 fields.textMap("options"),
-                fields.flag("shared", false));
+                fields.flagOrDefault("shared"));
     }
 
     static Container.LinuxInfo linuxInfo(JsonFields fields) {
         SeccompPart seccomp =
                 fields.object("seccomp", inner -> new SeccompPart(inner.text("profileName"), inner.flag("unconfined")));
-        IpcPart ipc = fields.object(
-                "ipcInfo",
-                inner -> new IpcPart(
-                        inner.choice("mode", List.of("PRIVATE", "SHARE_PARENT"), "PRIVATE"), inner.integer("shmSize")));
+        IpcPart ipc = fields.object("ipcInfo", inner -> new IpcPart(inner.choice("mode"), inner.integer("shmSize")));
         return new Container.LinuxInfo(
                 seccomp == null ? null : seccomp.profile,
                 seccomp == null ? null : seccomp.unconfined,

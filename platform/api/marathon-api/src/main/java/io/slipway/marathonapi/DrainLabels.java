@@ -15,21 +15,24 @@ public final class DrainLabels {
     /** How long a request may be without a response until it counts as failed in a release. */
     public static final String RESPONSE = "SLIPWAY_RESPONSE_TIME";
 
-    private static final Duration USUAL_RESPONSE = Duration.ofSeconds(10);
-
     private DrainLabels() {}
 
     /** The value of {@link #RESPONSE}, or its default; at least a second. */
     public static Duration responseTime(RunSpec app) {
         return seconds(app, RESPONSE)
                 .map(time -> time.isZero() ? Duration.ofSeconds(1) : time)
-                .orElse(USUAL_RESPONSE);
+                .orElse(usual(RESPONSE));
+    }
+
+    /** The default of one of these labels. */
+    public static Duration usual(String label) {
+        return Duration.ofSeconds(Long.parseLong(Labels.named(label).usual()));
     }
 
     /** Empty without the label, or if it cannot be read. */
     public static Optional<Duration> seconds(RunSpec app, String label) {
-        return Optional.ofNullable(app.labels().get(label))
-                .filter(text -> Labels.find(label).orElseThrow().accepts(text))
+        return Labels.named(label)
+                .given(app.labels())
                 .map(String::strip)
                 .map(text -> Duration.ofSeconds(Long.parseLong(text)));
     }

@@ -1,19 +1,23 @@
 package io.slipway.marathonapi;
 
 import io.slipway.marathonapi.NetworkName.Kind;
+import io.slipway.marathonapi.catalogue.Label;
+import io.slipway.marathonapi.catalogue.Labels;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** What the {@code HAPROXY_} labels of an app take from load balancers that all apps share: edge and Marathon-LB. */
 public final class EdgeLabels {
-    private static final String PREFIX = "HAPROXY_";
-    private static final Pattern OWN_ROUTE =
-            Pattern.compile(PREFIX + "(GROUP|APP_ID|DEPLOYMENT_\\w+|[0-9]+_(GROUP|ENABLED"
-                    + "|VHOST|PATH|PORT|MODE|BALANCE|STICKY|REDIRECT_TO_HTTPS|USE_HSTS|BACKEND_NETWORK_ALLOWED_ACL"
-                    + "|HTTP_BACKEND_PROXYPASS_PATH|BACKEND_PROTOCOL|BACKEND_WEIGHT|BACKEND_TLS|BACKEND_TLS_NAME"
-                    + "|SERVER_TIMEOUT|TUNNEL_TIMEOUT))");
+    private static final String PREFIX = AppDefinition.BALANCER_LABELS;
+    private static final Pattern OWN_ROUTE = Pattern.compile(Labels.all().stream()
+            .map(Label::name)
+            .filter(name -> name.startsWith(PREFIX))
+            .map(name -> name.replace("_0_", "_[0-9]+_").replace("*", "\\w+"))
+            .collect(Collectors.joining("|")));
+
     private static final Pattern PLAIN = Pattern.compile("[\\w .,:/@~+=*-]*");
     /** A star that begins no wildcard, or an option of an ACL such as {@code -m reg}, matches hosts of any owner. */
     private static final Pattern OTHER_HOSTS = Pattern.compile("[^, ]\\*|\\*(?!\\.\\w)|(^|[, ])-");

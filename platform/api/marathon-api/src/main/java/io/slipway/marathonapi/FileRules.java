@@ -27,13 +27,13 @@ record FileRules(
     private static final Pattern OF_AGENT = Pattern.compile("(std(out|err)(\\..*)?|\\.secrets)(/.*)?");
     private static final int PATH_MAX = 1024;
 
-    static void check(AppDefinition app, List<Violation> violations) {
+    static void check(AppDefinition app, Layout layout, List<Violation> violations) {
         Container container = app.container();
         List<String> volumes = container == null
                 ? List.of()
                 : container.volumes().stream().map(Volume::containerPath).toList();
         new FileRules(!app.images().isEmpty(), volumes, app.secrets().keySet(), app.env(), violations)
-                .all("/files", app.files());
+                .all(layout.task() + "/files", app.files());
     }
 
     static void check(PodDefinition pod, PodContainer container, String at, List<Violation> violations) {

@@ -43,6 +43,10 @@ final class Findings {
         broken.add(new Violation(path, message));
     }
 
+    List<Violation> wrong() {
+        return List.copyOf(wrong);
+    }
+
     List<Violation> broken() {
         return List.copyOf(broken);
     }

@@ -3,6 +3,9 @@ package io.slipway.marathonapi;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.marathonapi.catalogue.Catalogue;
+import io.slipway.marathonapi.catalogue.Field;
+import io.slipway.marathonapi.catalogue.Shape;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -10,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -19,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * Reads the fields of one JSON object. For a value of the wrong type it records a problem and returns the default, so
  * one pass finds all problems. Every field that is read counts as known; {@link #done} reports the others. The error
  * keys are those of Marathon.
+ *
+ * <p>An object of a definition is read through the {@link Catalogue}, which has its fields, defaults and choices.
  */
 final class JsonFields {
     private final JsonNode node;
@@ -26,8 +32,16 @@ final class JsonFields {
     private final Findings findings;
     private final Set<String> known = new LinkedHashSet<>();
     private final boolean isObject;
+    private final @Nullable String object;
 
+    /** For an object that is no part of a definition. */
     JsonFields(JsonNode node, String path, Findings findings) {
+        this(null, node, path, findings);
+    }
+
+    /** @param object its name in the catalogue */
+    JsonFields(@Nullable String object, JsonNode node, String path, Findings findings) {
+        this.object = object;
         this.isObject = node.isObject();
         if (isObject) {
             this.node = node;
@@ -39,6 +53,14 @@ final class JsonFields {
         this.findings = findings;
     }
 
+    private Field declared(String name) {
+        return Catalogue.field(Objects.requireNonNull(object, name), name);
+    }
+
+    private JsonFields inner(String name, JsonNode value, String at) {
+        return new JsonFields(object == null ? null : declared(name).object(), value, at, findings);
+    }
+
     String path() {
         return path;
     }
@@ -46,7 +68,7 @@ final class JsonFields {
     /** The value of {@code name}; null if it is missing or {@code null}. The name counts as known from then on. */
     @Nullable
     JsonNode get(String name) {
-        known.add(name);
+        known.add(object == null ? name : declared(name).name());
         JsonNode value = node.get(name);
         return value == null || value.isNull() ? null : value;
     }
@@ -78,15 +100,23 @@ final class JsonFields {
             ExpectedType.TEXT.notMet(at, value, findings);
             return null;
         }
-        if (value.textValue().indexOf('\0') >= 0) {
+        checkText(value.textValue(), at, findings);
+        return value.textValue();
+    }
+
+    static void checkText(String text, String at, Findings findings) {
+        if (text.indexOf('\0') >= 0) {
             findings.broken(at, "must not contain a NUL character");
         }
-        return value.textValue();
     }
 
     String text(String name, String otherwise) {
         String value = text(name);
         return value == null ? otherwise : value;
+    }
+
+    String textOrDefault(String name) {
+        return text(name, declared(name).fallback());
     }
 
     /** Reports that the required field {@code name} is missing, unless the whole value has the wrong type. */
@@ -101,6 +131,10 @@ final class JsonFields {
             missing(name);
         }
         return text(name, "");
+    }
+
+    boolean flagOrDefault(String name) {
+        return flag(name, Boolean.parseBoolean(declared(name).fallback()));
     }
 
     boolean flag(String name, boolean otherwise) {
@@ -131,6 +165,10 @@ final class JsonFields {
             return null;
         }
         return value == null ? null : value.doubleValue();
+    }
+
+    int integerOrDefault(String name) {
+        return integer(name, (int) declared(name).number());
     }
 
     int integer(String name, int otherwise) {
@@ -193,6 +231,20 @@ final class JsonFields {
         return value;
     }
 
+    int atLeast(int least, String name) {
+        return atLeast(least, name, (int) declared(name).number());
+    }
+
+    double atLeast(double least, String name) {
+        return atLeast(least, name, declared(name).number());
+    }
+
+    /** One of the words that the catalogue has for the field. */
+    String choice(String name) {
+        Field field = declared(name);
+        return choice(name, ((Shape.Choice) field.shape()).words(), field.fallback());
+    }
+
     <E extends Enum<E>> E choice(String name, Class<E> type, E otherwise, Function<E, String> spelling) {
         String value = text(name);
         if (value == null) {
@@ -211,8 +263,8 @@ final class JsonFields {
 
     /** Marathon accepts enum values in any case. Stores the standard spelling in the JSON for later readers. */
     private void spell(String name, String value, String spelling) {
-        if (!value.equals(spelling) && node.has(name) && node instanceof ObjectNode object) {
-            object.put(name, spelling);
+        if (!value.equals(spelling) && node.has(name) && node instanceof ObjectNode json) {
+            json.put(name, spelling);
         }
     }
 
@@ -249,7 +301,7 @@ final class JsonFields {
         if (value == null) {
             return null;
         }
-        JsonFields fields = new JsonFields(value, path + "/" + name, findings);
+        JsonFields fields = inner(name, value, path + "/" + name);
         T result = reader.apply(fields);
         fields.done();
         return result;
@@ -258,8 +310,7 @@ final class JsonFields {
     /** The fields of the object {@code name}; a missing object counts as empty. Call {@link #done} when finished. */
     JsonFields part(String name) {
         JsonNode value = get(name);
-        return new JsonFields(
-                value == null ? JsonNodeFactory.instance.objectNode() : value, path + "/" + name, findings);
+        return inner(name, value == null ? JsonNodeFactory.instance.objectNode() : value, path + "/" + name);
     }
 
     /** The elements of the list {@code name}; empty if it is missing. */
@@ -284,7 +335,7 @@ final class JsonFields {
 
     <T> List<T> objects(String name, Function<JsonFields, T> reader) {
         return list(name, (element, at) -> {
-            JsonFields fields = new JsonFields(element, at, findings);
+            JsonFields fields = inner(name, element, at);
             T result = reader.apply(fields);
             fields.done();
             return result;
@@ -329,8 +380,8 @@ final class JsonFields {
     }
 
     /** Accepts these fields without using them. */
-    void ignore(String... names) {
-        known.addAll(List.of(names));
+    void ignore(List<String> names) {
+        known.addAll(names);
     }
 
     /** Reports every field that was not read. */

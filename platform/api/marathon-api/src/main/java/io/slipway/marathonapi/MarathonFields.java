@@ -2,8 +2,11 @@ package io.slipway.marathonapi;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.slipway.marathonapi.catalogue.Catalogue;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * The fields that Marathon has in each of its objects. The values of other fields than the nested objects named here
@@ -12,13 +15,8 @@ import java.util.Set;
  * @see <a href="https://mesosphere.github.io/marathon/api-console/index.html">Marathon v2</a>
  */
 public enum MarathonFields {
-    APP("""
-    id acceptedResourceRoles args backoffFactor backoffSeconds check cmd constraints container cpus dependencies
-    disk env executor executorResources resourceLimits fetch healthChecks instances labels maxLaunchDelaySeconds
-    mem gpus networks portDefinitions readinessChecks requirePorts residency role secrets tty upgradeStrategy user
-    taskKillGracePeriodSeconds version versionInfo killSelection unreachableStrategy tasksStaged tasksRunning
-    tasksHealthy tasksUnhealthy deployments readinessCheckResults tasks lastTaskFailure taskStats"""),
-    GROUP("id apps groups pods dependencies version enforceRole"),
+    APP(Catalogue.names("App", field -> !field.isAdded())),
+    GROUP(Catalogue.names("Group", field -> !field.isAdded())),
     TASK("""
     appId healthCheckResults host id ipAddresses ports servicePorts slaveId state stagedAt startedAt version
     localVolumes checkResult region zone role"""),
@@ -52,24 +50,44 @@ public enum MarathonFields {
             "lastUnusedOffers",
             UNUSED_OFFER);
 
-    @SuppressWarnings("ImmutableEnumChecker") // from Set.of
+    private static final List<String> SET_BY_USERS =
+            Catalogue.names("App", field -> field.isAdded() && !field.isOfResponses());
+
+    @SuppressWarnings("ImmutableEnumChecker") // from Set.copyOf
     private final Set<String> names;
 
     MarathonFields(String names) {
-        this.names = Set.of(names.split("\\s+"));
+        this(List.of(names.split("\\s+")));
     }
 
-    boolean has(String name) {
-        return names.contains(name);
+    MarathonFields(List<String> names) {
+        this.names = Set.copyOf(names);
     }
 
-    /** Removes what Slipway has added from such an object, or from an array of them. */
-    public void retainIn(JsonNode json) {
+    /**
+     * Removes what Slipway has added from such an object, or from an array of them.
+     *
+     * @return a warning if that has made a definition incomplete; otherwise nothing
+     */
+    public List<String> retainIn(JsonNode json) {
+        Set<String> removed = new TreeSet<>();
+        retainIn(json, removed);
+        return removed.isEmpty()
+                ? List.of()
+                : List.of("this response leaves out fields that are set (" + String.join(", ", removed)
+                        + "), because marathon-python has the same User-Agent and fails on them; send the header '"
+                        + Additions.HEADER + ": all' to get them");
+    }
+
+    private void retainIn(JsonNode json, Set<String> removed) {
         if (json instanceof ObjectNode object) {
+            if (this == APP) {
+                SET_BY_USERS.stream().filter(object::has).forEach(removed::add);
+            }
             object.retain(names);
-            NESTED.forEach((name, nested) -> nested.retainIn(object.path(name)));
+            NESTED.forEach((name, nested) -> nested.retainIn(object.path(name), removed));
         } else {
-            json.forEach(this::retainIn);
+            json.forEach(element -> retainIn(element, removed));
         }
     }
 }

@@ -14,9 +14,6 @@ public record Network(Mode mode, @Nullable String name, Map<String, String> labe
     /** The network of the agent's host. */
     public static final Network HOST = new Network(Mode.HOST, null, Map.of());
 
-    /** The name of a container network that is given none, as in DC/OS. */
-    static final String DEFAULT_NAME = "dcos";
-
     /** The kinds of networks. */
     public enum Mode {
         HOST("host"),

@@ -11,15 +11,17 @@ import org.jspecify.annotations.Nullable;
 /** Rules for networks and ports. */
 final class NetworkRules {
     private final AppDefinition app;
+    private final Layout layout;
     private final List<Violation> violations = new ArrayList<>();
 
-    private NetworkRules(AppDefinition app) {
+    private NetworkRules(AppDefinition app, Layout layout) {
         this.app = app;
+        this.layout = layout;
     }
 
-    static List<Violation> check(AppDefinition app) {
-        NetworkRules rules = new NetworkRules(app);
-        check(app.networks(), rules.violations);
+    static List<Violation> check(AppDefinition app, Layout layout) {
+        NetworkRules rules = new NetworkRules(app, layout);
+        check(layout.task() + "/networks", app.networks(), rules.violations);
         rules.engine();
         rules.portDefinitions();
         rules.portMappings();
@@ -41,13 +43,13 @@ final class NetworkRules {
     private void engine() {
         Container container = app.container();
         if (container != null && container.type() == Container.Type.DOCKER && count(Mode.CONTAINER) > 1) {
-            add("/", "may only specify a single container network when using the Docker container engine");
+            add(layout.whole(), "may only specify a single container network when using the Docker container engine");
         }
     }
 
     /** The rules for networks alone, which apps and pods share. */
-    static void check(List<Network> networks, List<Violation> violations) {
-        Consumer<String> problems = message -> violations.add(new Violation("/networks", message));
+    static void check(String path, List<Network> networks, List<Violation> violations) {
+        Consumer<String> problems = message -> violations.add(new Violation(path, message));
         if (networks.stream()
                 .anyMatch(network -> network.mode() == Mode.HOST
                         && (network.name() != null || !network.labels().isEmpty()))) {
@@ -88,7 +90,7 @@ final class NetworkRules {
         }
         List<PortMapping> mappings = container.portMappings();
         if (app.usesHostNetwork() && !mappings.isEmpty()) {
-            add("/", "portMappings are not allowed with host-networking");
+            add(layout.whole(), "portMappings are not allowed with host-networking");
         }
         names(
                 "/container/portMappings",

@@ -16,7 +16,7 @@ public final class PodJson {
     /** Reads a pod from {@link #write} or {@link #stored}, or any other pod. Does not check rules. */
     public static PodDefinition read(JsonNode json) {
         Findings findings = new Findings();
-        JsonFields fields = new JsonFields(json, "", findings);
+        JsonFields fields = new JsonFields("Pod", json, "", findings);
         PodDefinition pod = PodReader.read(fields, PathId.absolute(fields.required("id")));
         findings.check();
         return pod;

@@ -80,7 +80,7 @@ final class PodReader {
     }
 
     private static int scaling(JsonFields fields) {
-        String unused = fields.choice("kind", List.of("fixed"), "fixed");
+        String unused = fields.choice("kind");
         return fields.atLeast(0, "instances", 1);
     }
 
@@ -115,9 +115,8 @@ final class PodReader {
             BackoffStrategy backoff = fields.object(
                     "backoff",
                     inner -> new BackoffStrategy(
-                            (int) Math.ceil(inner.atLeast(0.0, "backoff", 1)),
-                            inner.atLeast(1.0, "backoffFactor", 1.15),
-                            (int) Math.ceil(inner.atLeast(0.0, "maxLaunchDelay", 300))));
+                            (int) Math.ceil(inner.atLeast(0.0, "backoff")), inner.atLeast(1.0, "backoffFactor"), (int)
+                                    Math.ceil(inner.atLeast(0.0, "maxLaunchDelay"))));
             UpgradeStrategy upgrade = fields.object(
                     "upgrade",
                     inner -> new UpgradeStrategy(
@@ -129,7 +128,7 @@ final class PodReader {
                     Scheduling.read(fields),
                     backoff == null ? DEFAULT.backoff : backoff,
                     upgrade == null ? usual.upgrade : upgrade,
-                    fields.choice("killSelection", KillSelection.class, DEFAULT.killSelection, KillSelection::name),
+                    KillSelection.valueOf(fields.choice("killSelection")),
                     unreachable == null ? usual.unreachable : unreachable,
                     placement == null ? List.of() : placement.constraints,
                     placement == null ? null : placement.acceptedResourceRoles);
@@ -175,17 +174,17 @@ final class PodReader {
     private static PodContainer container(JsonFields fields) {
         JsonFields resources = fields.part("resources");
         Command command = fields.object("exec", exec -> {
-            boolean override = exec.flag("overrideEntrypoint", false);
+            boolean override = exec.flagOrDefault("overrideEntrypoint");
             Command given = exec.object("command", PodReader::command);
             return given == null ? null : new Command(given.shell(), given.argv(), override);
         });
         PodContainer container = new PodContainer(
                 fields.required("name"),
                 command,
-                resources.atLeast(0.0, "cpus", 0),
-                resources.atLeast(0.0, "mem", 0),
-                resources.atLeast(0.0, "disk", 0),
-                resources.atLeast(0, "gpus", 0),
+                resources.atLeast(0.0, "cpus"),
+                resources.atLeast(0.0, "mem"),
+                resources.atLeast(0.0, "disk"),
+                resources.atLeast(0, "gpus"),
                 fields.objects("endpoints", PodReader::endpoint),
                 fields.object("image", PodReader::image),
                 fields.map("environment", (value, at) -> AppReader.envValue(value, at, fields.findings())),
@@ -194,7 +193,7 @@ final class PodReader {
                 fields.objects(
                         "volumeMounts",
                         mount -> new PodContainer.Mount(
-                                mount.required("name"), mount.required("mountPath"), mount.flag("readOnly", false))),
+                                mount.required("name"), mount.required("mountPath"), mount.flagOrDefault("readOnly"))),
                 fields.objects("artifacts", AppReader::fetch),
                 fields.textMap("labels"),
                 fields.object("lifecycle", lifecycle -> lifecycle.number("killGracePeriodSeconds")),
@@ -209,11 +208,11 @@ final class PodReader {
     }
 
     private static PodContainer.Image image(JsonFields fields) {
-        String unused = fields.choice("kind", List.of("DOCKER"), "DOCKER");
-        fields.ignore("labels");
+        String unused = fields.choice("kind");
+        fields.ignore(List.of("labels"));
         return new PodContainer.Image(
                 fields.required("id"),
-                fields.flag("forcePull", false),
+                fields.flagOrDefault("forcePull"),
                 fields.object("pullConfig", config -> config.required("secret")));
     }
 
@@ -240,8 +239,7 @@ final class PodReader {
         }
         JsonFields probe = fields.part(http ? "http" : "tcp");
         Command command = fields.object("exec", exec -> exec.object("command", PodReader::command));
-        boolean https =
-                http && probe.choice("scheme", List.of("HTTP", "HTTPS"), "HTTP").equals("HTTPS");
+        boolean https = http && probe.choice("scheme").equals("HTTPS");
         HealthCheck.Protocol protocol = https
                 ? HealthCheck.Protocol.HTTPS
                 : http ? HealthCheck.Protocol.HTTP : tcp ? HealthCheck.Protocol.TCP : null;
@@ -250,11 +248,11 @@ final class PodReader {
                 protocol == null ? null : probe.required("endpoint"),
                 http ? probe.text("path") : null,
                 command,
-                fields.atLeast(0, "gracePeriodSeconds", 300),
-                fields.atLeast(0, "intervalSeconds", 60),
-                fields.atLeast(0, "timeoutSeconds", 20),
-                fields.atLeast(0, "maxConsecutiveFailures", 3),
-                fields.atLeast(0, "delaySeconds", 2));
+                fields.atLeast(0, "gracePeriodSeconds"),
+                fields.atLeast(0, "intervalSeconds"),
+                fields.atLeast(0, "timeoutSeconds"),
+                fields.atLeast(0, "maxConsecutiveFailures"),
+                fields.atLeast(0, "delaySeconds"));
         probe.done();
         return check;
     }

@@ -29,7 +29,7 @@ final class PodRules {
     static List<Violation> check(PodDefinition pod) {
         PodRules rules = new PodRules(pod);
         PathRules.checkApp(pod.id(), rules.violations);
-        NetworkRules.check(pod.networks(), rules.violations);
+        NetworkRules.check("/networks", pod.networks(), rules.violations);
         rules.volumes();
         rules.containers();
         rules.containerPorts();

@@ -29,7 +29,7 @@ public final class PodSpecs {
      */
     public static Parsed read(JsonNode json, @Nullable PathId id) {
         Findings findings = new Findings();
-        JsonFields fields = new JsonFields(json, "", findings);
+        JsonFields fields = new JsonFields("Pod", json, "", findings);
         String given = id == null ? fields.required("id") : fields.text("id");
         PathId own = given == null ? id : PathId.parse(given).resolve(PathId.ROOT);
         if (own == null || (id != null && !own.equals(id))) {

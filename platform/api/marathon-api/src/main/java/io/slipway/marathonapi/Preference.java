@@ -10,8 +10,6 @@ import java.util.Objects;
  * @param weight what breaking it costs, compared with the other preferences of the same app
  */
 public record Preference(Constraint constraint, int weight) {
-    /** The weight of a preference that names none. */
-    public static final int USUAL_WEIGHT = 50;
 
     /** The highest weight; the lowest is 1. */
     public static final int WEIGHT_MAX = 100;
@@ -26,7 +24,7 @@ public record Preference(Constraint constraint, int weight) {
         }
         Constraint constraint =
                 given == null ? null : AppReader.constraint(given, fields.path() + "/constraint", fields.findings());
-        return new Preference(Objects.requireNonNullElse(constraint, UNREAD), fields.integer("weight", USUAL_WEIGHT));
+        return new Preference(Objects.requireNonNullElse(constraint, UNREAD), fields.integerOrDefault("weight"));
     }
 
     ObjectNode json() {

@@ -96,7 +96,7 @@ public record ReleaseJob(
             throw ValidationFailure.notValid("/", "expected an object with the fields of an app");
         }
         Findings findings = new Findings();
-        JsonFields fields = new JsonFields(json, "", findings);
+        JsonFields fields = new JsonFields("ReleaseJob", json, "", findings);
         String from = fields.text("from");
         PathId id = path(from == null ? fields.required("id") : fields.text("id", from + "/release"));
         List<PathId> dependencies = paths(fields, "dependencies");

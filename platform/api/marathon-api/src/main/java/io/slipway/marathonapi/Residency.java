@@ -1,5 +1,7 @@
 package io.slipway.marathonapi;
 
+import io.slipway.marathonapi.catalogue.Catalogue;
+
 /**
  * A deprecated field of apps with persistent volumes. It has no effect, but the API still shows it.
  *
@@ -8,5 +10,8 @@ package io.slipway.marathonapi;
  */
 public record Residency(long relaunchEscalationTimeoutSeconds, String taskLostBehavior) {
     /** The default for apps with persistent volumes. */
-    public static final Residency DEFAULT = new Residency(3600, "WAIT_FOREVER");
+    public static final Residency DEFAULT = new Residency(
+            (long) Catalogue.field("Residency", "relaunchEscalationTimeoutSeconds")
+                    .number(),
+            Catalogue.field("Residency", "taskLostBehavior").fallback());
 }

@@ -53,7 +53,7 @@ public record Scheduling(
 
     /** Reads the fields from an object that has others too. What is not valid gets its default. */
     public static Scheduling in(JsonNode json) {
-        return read(new JsonFields(json, "", new Findings()));
+        return read(new JsonFields("Scheduling", json, "", new Findings()));
     }
 
     static Scheduling read(JsonFields fields) {
@@ -64,8 +64,8 @@ public record Scheduling(
         }
         return new Scheduling(
                 priority == null ? OptionalInt.empty() : OptionalInt.of(priority),
-                fields.flag("revocable", false),
-                fields.flag("everyNode", false),
+                fields.flagOrDefault("revocable"),
+                fields.flagOrDefault("everyNode"),
                 fields.objects("preferences", Preference::read));
     }
 

@@ -1,5 +1,6 @@
 package io.slipway.marathonapi;
 
+import io.slipway.marathonapi.catalogue.Labels;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -70,8 +71,8 @@ public record ServiceLabels(
                 scheme,
                 Integer.parseInt(index),
                 !labels.getOrDefault(REWRITE, "").equalsIgnoreCase("false"),
-                labels.getOrDefault(LOGIN, "").equals("own"),
-                labels.getOrDefault(STICKY, "").equalsIgnoreCase("true")));
+                Labels.named(LOGIN).in(labels).equals("own"),
+                Labels.named(STICKY).isOn(labels)));
     }
 
     /**

@@ -27,7 +27,7 @@ public record TaskAdditions(
 
     /** Reads the fields from an object that has others too, without checking them. */
     public static TaskAdditions in(JsonNode json) {
-        return read(new JsonFields(json, "", new Findings()));
+        return read(new JsonFields("TaskAdditions", json, "", new Findings()));
     }
 
     static TaskAdditions read(JsonFields fields) {

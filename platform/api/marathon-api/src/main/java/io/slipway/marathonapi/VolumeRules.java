@@ -14,14 +14,16 @@ final class VolumeRules {
     private static final int PATH_BYTES_MAX = 200;
 
     private final AppDefinition app;
+    private final Layout layout;
     private final List<Violation> violations = new ArrayList<>();
 
-    private VolumeRules(AppDefinition app) {
+    private VolumeRules(AppDefinition app, Layout layout) {
         this.app = app;
+        this.layout = layout;
     }
 
-    static List<Violation> check(AppDefinition app) {
-        VolumeRules rules = new VolumeRules(app);
+    static List<Violation> check(AppDefinition app, Layout layout) {
+        VolumeRules rules = new VolumeRules(app, layout);
         Container container = app.container();
         if (container != null) {
             rules.docker(container);
@@ -40,30 +42,30 @@ final class VolumeRules {
         if (docker == null) {
             if (dockerEngine) {
                 violations.add(new Violation(
-                        "/container/docker",
+                        layout.engine(),
                         "not defined",
                         "not defined: the type DOCKER, which is the default, needs an image; without one use MESOS"));
             }
             return;
         }
         if (docker.image().isEmpty()) {
-            add("/container/docker/image", "must not be empty");
+            add(layout.engine() + "/image", "must not be empty");
         }
         if (dockerEngine && docker.pullSecret() != null) {
-            add("/container/docker/pullConfig", "pullConfig is not supported with Docker containerizer");
+            add(layout.engine() + "/pullConfig", "pullConfig is not supported with Docker containerizer");
         }
         if (!dockerEngine && docker.pullSecret() != null && !app.secrets().containsKey(docker.pullSecret())) {
-            add("/container/docker/pullConfig", "pullConfig.secret must refer to an existing secret");
+            add(layout.engine() + "/pullConfig", "pullConfig.secret must refer to an existing secret");
         }
         if (!dockerEngine && !docker.parameters().isEmpty()) {
-            add("/container/docker/parameters", "must be empty");
+            add(layout.engine() + "/parameters", "must be empty");
         }
     }
 
     private void volumes(Container container) {
         List<Volume> volumes = container.volumes();
         for (int i = 0; i < volumes.size(); i++) {
-            String path = "/container/volumes(" + i + ")";
+            String path = layout.container() + "/volumes(" + i + ")";
             Volume volume = volumes.get(i);
             if (volume instanceof Volume.Persistent persistent) {
                 persistent(path, persistent);
@@ -86,13 +88,13 @@ final class VolumeRules {
             }
         }
         if (names.stream().distinct().count() < names.size()) {
-            add("/container/volumes", "Volume names must be unique");
+            add(layout.container() + "/volumes", "Volume names must be unique");
         }
         List<String> paths = container.persistentVolumes().stream()
                 .map(Volume::containerPath)
                 .toList();
         if (paths.stream().distinct().count() < paths.size()) {
-            add("/container/volumes", "persistent volumes must have different containerPaths");
+            add(layout.container() + "/volumes", "persistent volumes must have different containerPaths");
         }
     }
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class CommandRulesTest {
     private static List<Violation> violations(AppBuilder app) {
         List<Violation> violations = new ArrayList<>();
-        CommandRules.check(app.build(), violations);
+        CommandRules.check(app.build(), Layout.APP, violations);
         return violations;
     }
 

@@ -6,6 +6,8 @@ import io.slipway.jobs.state.JobEntry;
 import io.slipway.marathonapi.Group;
 import io.slipway.marathonapi.PodDefinition;
 import io.slipway.marathonapi.RunSpec;
+import io.slipway.marathonapi.catalogue.Label;
+import io.slipway.marathonapi.catalogue.Labels;
 import io.slipway.replication.NotLeadingException;
 import io.slipway.scheduler.Scheduler;
 import io.slipway.scheduler.instance.Instance;
@@ -24,10 +26,10 @@ import java.util.stream.Stream;
 record SecretUsers(Scheduler scheduler, Jobs jobs) implements SecretUser.Finder {
 
     /** The secrets or folders below its id that a service reads while it runs and cannot do without, with commas. */
-    private static final String NEEDS_LABEL = "SLIPWAY_NEEDS_SECRETS";
+    private static final Label NEEDS = Labels.named("SLIPWAY_NEEDS_SECRETS");
 
     /** Marks a service that notices new values of the secrets below its id, so it has no instances to restart. */
-    private static final String FOLLOWS_LABEL = "SLIPWAY_FOLLOWS_SECRETS";
+    private static final Label FOLLOWS = Labels.named("SLIPWAY_FOLLOWS_SECRETS");
 
     /** Completes on no event loop, because it searches all definitions. */
     @Override
@@ -56,11 +58,10 @@ record SecretUsers(Scheduler scheduler, Jobs jobs) implements SecretUser.Finder 
         String kind = spec instanceof PodDefinition ? "pod" : "app";
         String id = spec.id().toString();
         Map<String, SecretUser> uses = new HashMap<>();
-        List<String> needed = Stream.of(
-                        spec.labels().getOrDefault(NEEDS_LABEL, "").split(","))
+        List<String> needed = Stream.of(NEEDS.in(spec.labels()).split(","))
                 .map(name -> path(id) + "/" + name.strip() + "/")
                 .toList();
-        int restartable = "true".equals(spec.labels().get(FOLLOWS_LABEL)) ? 0 : spec.instances();
+        int restartable = FOLLOWS.isOn(spec.labels()) ? 0 : spec.instances();
         // '0' follows '/'.
         for (String own : secrets.subMap(path(id) + "/", path(id) + "0").keySet()) {
             boolean required = needed.stream().anyMatch((own + "/")::startsWith);

@@ -5,17 +5,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
+import io.slipway.agent.restart.RestartRule;
 import io.slipway.cli.definition.Fault;
 import io.slipway.cli.definition.Kind;
 import io.slipway.cli.definition.Misspellings;
 import io.slipway.cli.definition.Reading;
 import io.slipway.client.json.Json;
+import io.slipway.marathonapi.Scheduling;
+import io.slipway.marathonapi.TaskAdditions;
 import io.slipway.marathonapi.catalogue.Catalogue;
+import io.slipway.marathonapi.catalogue.Field;
+import io.slipway.marathonapi.catalogue.Label;
 import io.slipway.marathonapi.catalogue.Labels;
+import io.slipway.mesosapi.TaskInfo;
+import io.slipway.runtime.text.ShortNames;
 import io.slipway.testing.Checkout;
 import io.slipway.testing.GeneratedFile;
 import io.slipway.testing.SourceTree;
 import java.io.IOException;
+import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,8 +37,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The catalogue agrees with the masters' readers, the packages and the manual, and what is made from it is current. */
 class CatalogueTest {
-    private static final Pattern READ = Pattern.compile(
-            "(?:fields|inner|given|image|probe|resources|mount|exec|lifecycle)\\s*\\.(?!wrong|inner)\\w+\\(\\s*(?:[0-9.]+,\\s*)?\"(\\w+)\"");
 
     @ParameterizedTest
     @EnumSource(Kind.class)
@@ -46,19 +52,23 @@ class CatalogueTest {
                 path, Files.readString(Checkout.path(path)).split(heading, 2)[0] + heading + DefinitionsPage.tables());
     }
 
+    /** Jobs store each field of these parts, so the records have to check all of them and their format levels. */
     @Test
-    void hasEveryFieldThatIsRead() throws IOException {
-        Set<String> read = new TreeSet<>();
-        for (Path source : SourceTree.files(".java")) {
-            if (source.toString()
-                    .matches(
-                            ".*/src/main/.*/(marathonapi|jobs/definition)/(\\w+Reader|JobJson|AutoscaleJson|ConfigFile|Scheduling|Preference|ReleaseJob)\\.java")) {
-                READ.matcher(Files.readString(source)).results().forEach(found -> read.add(found.group(1)));
-            }
+    void theSharedPartsHaveTheFieldsOfTheirRecords() {
+        for (Class<?> part : List.of(TaskAdditions.class, Scheduling.class)) {
+            assertThat(part.getRecordComponents())
+                    .extracting(RecordComponent::getName)
+                    .containsExactlyInAnyOrderElementsOf(Catalogue.names(part.getSimpleName(), Field::isAdded));
+            assertThat(Catalogue.entry(part.getSimpleName()).own()).allMatch(Field::isAdded);
         }
-        assertThat(read).hasSizeGreaterThan(150);
-        Catalogue.entries().forEach(entry -> entry.own().forEach(field -> read.remove(field.name())));
-        assertThat(read).as("all but the parts of versionInfo").containsOnly("lastScalingAt", "lastConfigChangeAt");
+    }
+
+    /** Agents do not have the catalogue. */
+    @Test
+    void hasTheLabelsThatAgentsRead() {
+        assertThat(Labels.all())
+                .extracting(Label::name)
+                .contains(RestartRule.LABEL, ShortNames.LABEL, TaskInfo.JDK_LABEL, TaskInfo.DOOR_LABEL);
     }
 
     @Test

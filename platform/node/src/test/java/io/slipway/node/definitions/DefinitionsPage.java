@@ -37,7 +37,7 @@ final class DefinitionsPage {
                 .filter(Label::forUsers)
                 .forEach(label -> page.append(row(
                         "`" + label.name() + "`" + (label.ofPort() ? " (of a port)" : ""),
-                        label.expected(),
+                        label.expected() + (label.usual().isEmpty() ? "" : "; by default " + label.usual()),
                         label.meaning())));
         return page.toString();
     }

@@ -2,16 +2,19 @@ package io.slipway.marathonapi.catalogue;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The objects in the definitions of apps, pods, groups and jobs, from {@code fields.txt}. Thread-safe. */
 public final class Catalogue {
     private static final Map<String, Entry> ENTRIES = read();
+    private static final Map<String, Map<String, Field>> FIELDS = index();
 
     /** @param parts the objects whose fields it has besides its own */
     public record Entry(String name, String meaning, List<String> parts, List<Field> own) {}
@@ -26,6 +29,35 @@ public final class Catalogue {
     /** The entry of an object such as {@code App}. */
     public static Entry entry(String name) {
         return Objects.requireNonNull(ENTRIES.get(name), name);
+    }
+
+    /** @throws IllegalStateException if the object has no such field */
+    public static Field field(String object, String name) {
+        Field field = fields(object).get(name);
+        if (field == null) {
+            throw new IllegalStateException("fields.txt lacks the field " + name + " of " + object);
+        }
+        return field;
+    }
+
+    /** The names of those fields of an object in the API that pass a test. */
+    public static List<String> names(String object, Predicate<Field> test) {
+        return fields(object).values().stream()
+                .filter(field -> field.use() != Field.Use.SHORT && test.test(field))
+                .map(Field::name)
+                .toList();
+    }
+
+    private static Map<String, Field> fields(String object) {
+        return Objects.requireNonNull(FIELDS.get(object), object);
+    }
+
+    private static Map<String, Map<String, Field>> index() {
+        Map<String, Map<String, Field>> all = new HashMap<>();
+        for (String name : ENTRIES.keySet()) {
+            all.put(name, fieldsOf(name));
+        }
+        return all;
     }
 
     static Map<String, Field> fieldsOf(String name) {
@@ -53,12 +85,18 @@ public final class Catalogue {
                                 Collections.unmodifiableList(own)));
                 continue;
             }
-            Field.Use use = first.startsWith("*")
+            int start = 0;
+            while (!Character.isLetter(first.charAt(start))) {
+                start++;
+            }
+            String marks = first.substring(0, start);
+            boolean ofResponses = marks.contains("<");
+            Field.Use use = marks.contains("*")
                     ? Field.Use.SHORT
-                    : first.startsWith("-") ? Field.Use.TOLERATED : Field.Use.ORDINARY;
-            for (String name :
-                    first.substring(use == Field.Use.ORDINARY ? 0 : 1).split(" ")) {
-                own.add(new Field(name, use, shape(row.get(1)), row.get(2), row.get(3)));
+                    : marks.contains("-") || ofResponses ? Field.Use.TOLERATED : Field.Use.ORDINARY;
+            for (String name : first.substring(start).split(" ")) {
+                own.add(new Field(
+                        name, use, shape(row.get(1)), row.get(2), row.get(3), marks.contains("+"), ofResponses));
             }
         }
         return entries;

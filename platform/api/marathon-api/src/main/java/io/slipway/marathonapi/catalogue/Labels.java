@@ -5,14 +5,18 @@ import io.slipway.runtime.words.Suggestions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The labels of {@code labels.txt}, and mistakes in their use. Thread-safe. */
 public final class Labels {
     private static final List<Label> ALL = read();
+    private static final Map<String, Label> BY_NAME =
+            ALL.stream().collect(Collectors.toUnmodifiableMap(Label::name, label -> label));
     private static final Pattern INDEX = Pattern.compile("_(0|[1-9][0-9]{0,3})_");
     private static final List<String> PREFIXES = List.of("SLIPWAY", "HAPROXY");
     private static final int SHOWN_MAX = 80;
@@ -33,6 +37,11 @@ public final class Labels {
     /** In the order of the file. */
     public static List<Label> all() {
         return ALL;
+    }
+
+    /** The label with exactly this name, which {@code labels.txt} must have. */
+    public static Label named(String name) {
+        return Objects.requireNonNull(BY_NAME.get(name), name);
     }
 
     /** Empty for a label that means nothing to Slipway. */
@@ -119,9 +128,16 @@ public final class Labels {
         List<Label> all = new ArrayList<>();
         for (List<String> row : Rows.of("labels.txt", ";")) {
             String first = row.get(0);
+            Pattern form = Pattern.compile(row.get(1), Pattern.DOTALL);
             for (String name : first.replaceFirst("^[-:]", "").split(" ")) {
                 all.add(new Label(
-                        name, row.get(1), row.get(2), row.get(3), first.startsWith(":"), !first.startsWith("-")));
+                        name,
+                        form,
+                        row.get(2),
+                        row.get(3),
+                        row.size() > 4 ? row.get(4) : "",
+                        first.startsWith(":"),
+                        !first.startsWith("-")));
             }
         }
         return List.copyOf(all);

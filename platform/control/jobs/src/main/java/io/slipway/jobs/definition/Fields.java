@@ -3,6 +3,8 @@ package io.slipway.jobs.definition;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.slipway.marathonapi.ValidationFailure.Violation;
+import io.slipway.marathonapi.catalogue.Catalogue;
+import io.slipway.marathonapi.catalogue.Field;
 import io.slipway.runtime.words.Suggestions;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -10,11 +12,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the fields of an object in a request. Collects all problems instead of stopping at the first one. */
 final class Fields {
+    private final @Nullable String object;
     private final JsonNode json;
     private final String path;
     private final Findings findings;
@@ -32,8 +36,12 @@ final class Fields {
         }
     }
 
-    /** @param path the path of the object, such as {@code /run}; empty for the whole request */
-    Fields(JsonNode json, String path, Findings findings) {
+    /**
+     * @param object its name in the catalogue, which has its fields and defaults; null if it is no part of a definition
+     * @param path the path of the object, such as {@code /run}; empty for the whole request
+     */
+    Fields(@Nullable String object, JsonNode json, String path, Findings findings) {
+        this.object = object;
         this.json = json;
         this.path = path;
         this.findings = findings;
@@ -52,22 +60,21 @@ final class Fields {
         findings.violations.add(new Violation(path + "/" + name, message));
     }
 
-    /** The fields of an object in this one. */
-    Fields inner(String name, JsonNode object) {
-        return new Fields(object, path + "/" + name, findings);
+    private Field declared(String name) {
+        return Catalogue.field(Objects.requireNonNull(object, name), name);
+    }
+
+    /** The fields of an object in this one. The name may end with an index, as in {@code schedules(0)}. */
+    Fields inner(String name, JsonNode value) {
+        return new Fields(declared(name.split("\\(", 2)[0]).object(), value, path + "/" + name, findings);
     }
 
     /** The value of a field; null if it is missing or JSON null. */
     @Nullable
     JsonNode get(String name) {
-        known.add(name);
+        known.add(object == null ? name : declared(name).name());
         JsonNode value = json.get(name);
         return value == null || value.isNull() ? null : value;
-    }
-
-    /** A field that responses contain, and that clients may send back. */
-    void ignore(String... names) {
-        known.addAll(Arrays.asList(names));
     }
 
     String text(String name, String otherwise) {
@@ -89,7 +96,8 @@ final class Fields {
         return text(name, "");
     }
 
-    double number(String name, double otherwise, double least) {
+    double number(String name, double least) {
+        double otherwise = declared(name).number();
         JsonNode value = get(name);
         if (value == null) {
             return otherwise;
@@ -105,7 +113,10 @@ final class Fields {
         return number == Math.rint(number) ? Long.toString((long) number) : Double.toString(number);
     }
 
-    int whole(String name, int otherwise, int least) {
+    /** Returns 0 for a missing field without a default. */
+    int whole(String name, int least) {
+        int otherwise =
+                declared(name).usual().isEmpty() ? 0 : (int) declared(name).number();
         JsonNode value = get(name);
         if (value == null) {
             return otherwise;
@@ -117,15 +128,19 @@ final class Fields {
         return value.intValue();
     }
 
-    boolean flag(String name, boolean otherwise) {
+    boolean flag(String name) {
         JsonNode value = get(name);
         if (value == null) {
-            return otherwise;
+            return Boolean.parseBoolean(declared(name).fallback());
         }
         if (!value.isBoolean()) {
             wrong(name, "expected true or false, got " + shown(value));
         }
         return value.booleanValue();
+    }
+
+    <E extends Enum<E>> E choice(String name, Class<E> type) {
+        return choice(name, Enum.valueOf(type, declared(name).fallback()));
     }
 
     <E extends Enum<E>> E choice(String name, E otherwise) {
@@ -174,6 +189,7 @@ final class Fields {
 
     /** Remarks on the fields that were not read: they are ignored, as in Metronome. */
     void done() {
+        known.addAll(Catalogue.names(Objects.requireNonNull(object), Field::isOfResponses));
         json.fieldNames().forEachRemaining(name -> {
             if (!known.contains(name)) {
                 String hint = Suggestions.nearest(name, known)

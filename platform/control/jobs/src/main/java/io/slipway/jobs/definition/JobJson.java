@@ -10,6 +10,7 @@ import io.slipway.json.Json;
 import io.slipway.marathonapi.LabelWarnings;
 import io.slipway.marathonapi.ValidationFailure;
 import io.slipway.marathonapi.ValidationFailure.Violation;
+import io.slipway.marathonapi.catalogue.Catalogue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -51,8 +52,7 @@ public final class JobJson {
      */
     public static Read job(JsonNode json, @Nullable String id) {
         Fields.Findings findings = new Fields.Findings();
-        Fields fields = new Fields(json, "", findings);
-        fields.ignore("activeRuns", "history", "historySummary", "missingDependencies");
+        Fields fields = new Fields("Job", json, "", findings);
         String given = id(fields, id, "reports.daily");
         if (!given.isEmpty() && (!Job.ID.matcher(given).matches() || given.length() > Job.ID_LENGTH_MAX)) {
             fields.wrong(
@@ -76,7 +76,7 @@ public final class JobJson {
                 fields.texts("labels"),
                 dependencies.stream().distinct().toList(),
                 RunReader.read(run == null ? Json.object().put("cmd", "true") : run, findings),
-                fields.choice("concurrencyPolicy", Schedule.Overlap.ALLOW));
+                fields.choice("concurrencyPolicy", Schedule.Overlap.class));
         List<Schedule> schedules = schedules(fields);
         fields.done();
         check(findings.violations());
@@ -129,7 +129,7 @@ public final class JobJson {
      */
     public static ReadSchedule schedule(JsonNode json, @Nullable String id) {
         Fields.Findings findings = new Fields.Findings();
-        Schedule schedule = schedule(new Fields(json, "", findings), id);
+        Schedule schedule = schedule(new Fields("Schedule", json, "", findings), id);
         check(findings.violations());
         if (schedule == null) {
             throw new IllegalStateException("a schedule without problems was not read");
@@ -138,17 +138,16 @@ public final class JobJson {
     }
 
     private static @Nullable Schedule schedule(Fields fields, @Nullable String id) {
-        Schedule.Overlap overlap = fields.choice("concurrencyPolicy", Schedule.Overlap.ALLOW);
-        Schedule.Missed missed = fields.choice("missed", Schedule.Missed.LATEST);
+        Schedule.Overlap overlap = fields.choice("concurrencyPolicy", Schedule.Overlap.class);
+        Schedule.Missed missed = fields.choice("missed", Schedule.Missed.class);
         DayFields dayFields = fields.choice("dayFields", DayFields.EITHER);
-        int deadline = fields.whole(
-                "startingDeadlineSeconds", (int) Schedule.STARTING_DEADLINE.toSeconds(), Integer.MIN_VALUE);
-        int jitter = fields.whole("jitterSeconds", 0, 0);
-        boolean enabled = fields.flag("enabled", true);
+        int deadline = fields.whole("startingDeadlineSeconds", Integer.MIN_VALUE);
+        int jitter = fields.whole("jitterSeconds", 0);
+        boolean enabled = fields.flag("enabled");
         String given = id(fields, id, "nightly");
         String cron = fields.required("cron", "30 2 * * *");
-        String zone = fields.text("timezone", fields.text("timeZone", "UTC")); // the second is sent by the dcos CLI
-        fields.ignore("id", "nextRunAt", "nextRuns");
+        String usualZone = Catalogue.field("Schedule", "timezone").fallback();
+        String zone = fields.text("timezone", fields.text("timeZone", usualZone)); // the second is sent by the dcos CLI
         fields.done();
         if (given.isEmpty() || cron.isEmpty()) {
             return null; // reported already

@@ -6,7 +6,9 @@ import com.fasterxml.jackson.databind.node.DoubleNode;
 import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.slipway.json.Json;
-import io.slipway.marathonapi.ConfigFile;
+import io.slipway.marathonapi.catalogue.Catalogue;
+import io.slipway.marathonapi.catalogue.Field;
+import io.slipway.marathonapi.catalogue.Shape;
 import io.slipway.mesosapi.CommandSecrets;
 import java.util.List;
 import java.util.Objects;
@@ -27,7 +29,7 @@ final class RunReader {
 
     /** Problems are added to {@code findings}. */
     static RunTemplate read(JsonNode json, Fields.Findings findings) {
-        RunReader reader = new RunReader(new Fields(json, "/run", findings));
+        RunReader reader = new RunReader(new Fields("Run", json, "/run", findings));
         reader.image();
         reader.program();
         reader.resources();
@@ -48,8 +50,8 @@ final class RunReader {
             Fields given = fields.inner("docker", docker);
             run.putObject("docker")
                     .put("image", given.required("image", "busybox:1.37"))
-                    .put("forcePullImage", given.flag("forcePullImage", false))
-                    .put("privileged", given.flag("privileged", false))
+                    .put("forcePullImage", given.flag("forcePullImage"))
+                    .put("privileged", given.flag("privileged"))
                     .set("parameters", Json.array(given.list("parameters"), parameter -> parameter));
             given.done();
         } else if (ucr != null) {
@@ -59,11 +61,11 @@ final class RunReader {
                 image.wrong("kind", "expected docker: other kinds of images are not supported");
             }
             run.putObject("ucr")
-                    .put("privileged", given.flag("privileged", false))
+                    .put("privileged", given.flag("privileged"))
                     .putObject("image")
                     .put("id", image.required("id", "busybox:1.37"))
                     .put("kind", "docker")
-                    .put("forcePull", image.flag("forcePull", false));
+                    .put("forcePull", image.flag("forcePull"));
             image.done();
             given.done();
         }
@@ -99,10 +101,10 @@ final class RunReader {
     }
 
     private void resources() {
-        run.set("cpus", number(fields.number("cpus", 1, 0.01)));
-        run.set("mem", number(fields.number("mem", 128, 32)));
-        run.set("disk", number(fields.number("disk", 0, 0)));
-        run.put("gpus", fields.whole("gpus", 0, 0));
+        run.set("cpus", number(fields.number("cpus", 0.01)));
+        run.set("mem", number(fields.number("mem", 32)));
+        run.set("disk", number(fields.number("disk", 0)));
+        run.put("gpus", fields.whole("gpus", 0));
     }
 
     /** Without a fraction where there is none: the command line of DC/OS only reads {@code 32}, not {@code 32.0}. */
@@ -128,10 +130,7 @@ final class RunReader {
                         "the name of a variable with a secret must consist of letters, digits and _");
             }
         });
-        List<JsonNode> files = fields.list(ConfigFile.FIELD);
-        if (!files.isEmpty()) {
-            run.set(ConfigFile.FIELD, Json.array(files, file -> file));
-        }
+        additions("TaskAdditions");
         volumes();
         run.set("placement", placement());
     }
@@ -180,39 +179,43 @@ final class RunReader {
         return Json.object().set("constraints", constraints);
     }
 
-    /** {@link JobApp} checks the values. */
     private void scheduling() {
-        JsonNode priority = fields.get("priority");
-        if (priority != null) {
-            run.set("priority", priority);
-        }
-        if (fields.flag("revocable", false)) {
-            run.put("revocable", true);
-        }
-        List<JsonNode> preferences = fields.list("preferences");
-        if (!preferences.isEmpty()) {
-            run.set("preferences", Json.array(preferences, preference -> preference));
-        }
-        if (fields.flag("everyNode", false)) {
+        additions("Scheduling");
+        if (run.has("everyNode")) {
             fields.wrong("everyNode", "is for apps and pods: a run of a job has one task");
         }
     }
 
-    private void limits() {
-        run.put("maxLaunchDelay", fields.whole("maxLaunchDelay", 3600, 1));
-        if (fields.get("taskKillGracePeriodSeconds") != null) {
-            run.put("taskKillGracePeriodSeconds", fields.whole("taskKillGracePeriodSeconds", 0, 0));
+    /** Copies the fields of a part that jobs share with apps, if they are set. {@link JobApp} checks the values. */
+    private void additions(String part) {
+        for (Field field : Catalogue.entry(part).own()) {
+            String name = field.name();
+            JsonNode value = fields.get(name);
+            boolean unset = value == null
+                    || (field.usual().equals("false") && !fields.flag(name))
+                    || (field.shape() instanceof Shape.ListOf
+                            && fields.list(name).isEmpty());
+            if (!unset) {
+                run.set(name, value);
+            }
         }
-        int timeout = fields.whole("timeoutSeconds", 0, 0);
+    }
+
+    private void limits() {
+        run.put("maxLaunchDelay", fields.whole("maxLaunchDelay", 1));
+        if (fields.get("taskKillGracePeriodSeconds") != null) {
+            run.put("taskKillGracePeriodSeconds", fields.whole("taskKillGracePeriodSeconds", 0));
+        }
+        int timeout = fields.whole("timeoutSeconds", 0);
         if (timeout > 0) {
             run.put("timeoutSeconds", timeout);
         }
         ObjectNode restart = run.putObject("restart");
         JsonNode given = fields.get("restart");
         Fields inner = fields.inner("restart", given == null ? Json.object() : given);
-        restart.put("policy", inner.choice("policy", RunTemplate.Restart.NEVER).name());
+        restart.put("policy", inner.choice("policy", RunTemplate.Restart.class).name());
         if (inner.get("activeDeadlineSeconds") != null) {
-            restart.put("activeDeadlineSeconds", inner.whole("activeDeadlineSeconds", 0, 1));
+            restart.put("activeDeadlineSeconds", inner.whole("activeDeadlineSeconds", 1));
         }
         inner.done();
     }

@@ -24,7 +24,7 @@ public record RunRequest(@Nullable Instant from, @Nullable Instant to, String sc
     /** @throws ValidationFailure with all problems */
     public static RunRequest read(JsonNode json, boolean backfill) {
         Fields.Findings findings = new Fields.Findings();
-        Fields fields = new Fields(json, "", findings);
+        Fields fields = new Fields(null, json, "", findings);
         Instant from = time(fields, "from", backfill || json.hasNonNull("to"));
         Instant to = time(fields, "to", !backfill && json.hasNonNull("from"));
         if (from != null && to != null && !from.isBefore(to)) {

@@ -12,8 +12,7 @@ import io.slipway.jobs.state.JobEntry;
 import io.slipway.jobs.state.Timetable;
 import io.slipway.marathonapi.Additions;
 import io.slipway.marathonapi.AppRequests;
-import io.slipway.marathonapi.ConfigFile;
-import io.slipway.marathonapi.Scheduling;
+import io.slipway.marathonapi.catalogue.Catalogue;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -90,13 +89,11 @@ final class JobRequest {
 
     private void keep(JsonNode stored, boolean scheduled) {
         JsonNode run = body.path("run");
-        remarks.addAll(Additions.keepScheduling(run, Scheduling.in(stored.path("run")), "the job"));
-        for (String field : List.of("sha256", "destPath")) {
-            remarks.addAll(Additions.keepInFiles(run.path("artifacts"), stored.at("/run/artifacts"), field));
-        }
-        keepField(run, stored.path("run"), ConfigFile.FIELD);
-        keepField(body, stored, "concurrencyPolicy");
-        keepField(run, stored.path("run"), "timeoutSeconds");
+        remarks.addAll(Additions.keep("Job", body, stored, "the job"));
+        remarks.addAll(Additions.keep("Run", run, stored.path("run"), "the job"));
+        remarks.addAll(Additions.keepInFiles(run.path("artifacts"), stored.at("/run/artifacts")));
+        // Marathon has this field of a download, but Metronome does not.
+        remarks.addAll(Additions.keepInFiles(run.path("artifacts"), stored.at("/run/artifacts"), "destPath"));
         // Late versions of Metronome have these three, but the dcos CLI does not.
         keepField(run.path("docker"), stored.at("/run/docker"), "parameters");
         if (!scheduled) {
@@ -133,7 +130,9 @@ final class JobRequest {
             return; // the reader reports it
         }
         if (before != null && !aware) {
-            JobJson.write(before.schedule()).retain("missed", "jitterSeconds").forEachEntry(schedule::putIfAbsent);
+            JobJson.write(before.schedule())
+                    .retain(Catalogue.names("Schedule", field -> field.isAdded() && !field.isChosen()))
+                    .forEachEntry(schedule::putIfAbsent);
         }
         if (schedule.hasNonNull(DAY_FIELDS)
                 && !"".equals(schedule.get(DAY_FIELDS).textValue())) {

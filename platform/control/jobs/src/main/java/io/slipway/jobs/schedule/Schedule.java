@@ -1,5 +1,6 @@
 package io.slipway.jobs.schedule;
 
+import io.slipway.marathonapi.catalogue.Catalogue;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -31,7 +32,8 @@ public record Schedule(
         Duration jitter,
         boolean enabled) {
     /** The default of {@code startingDeadline}. */
-    public static final Duration STARTING_DEADLINE = Duration.ofMinutes(15);
+    public static final Duration STARTING_DEADLINE = Duration.ofSeconds(
+            (long) Catalogue.field("Schedule", "startingDeadlineSeconds").number());
 
     /** The smallest {@code startingDeadline}. */
     public static final Duration STARTING_DEADLINE_MIN = Duration.ofMinutes(1);

@@ -61,7 +61,8 @@ record Route(HttpRequest request, List<String> parts) {
     /** A response, without Slipway's additions if the client fails on them. */
     HttpResponse.Full json(int status, MarathonFields shape, JsonNode body) {
         if (client() == Additions.Client.STRICT) {
-            shape.retainIn(body);
+            List<String> warnings = shape.retainIn(body);
+            return Answers.json(status, body).withWarnings(warnings);
         }
         return Answers.json(status, body);
     }

@@ -6,6 +6,7 @@ import io.slipway.marathonapi.EnvValue;
 import io.slipway.marathonapi.PortRequest;
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.Timestamps;
+import io.slipway.marathonapi.catalogue.Labels;
 import io.slipway.marathonapi.template.ContainerTemplate;
 import io.slipway.marathonapi.template.TaskTemplate;
 import io.slipway.mesosapi.TaskId;
@@ -41,7 +42,7 @@ final class TaskEnvironment {
         RunSpec spec = template.spec();
         this.template = template;
         this.container = container;
-        this.hasPortVariables = !"false".equals(spec.labels().get(AppDefinition.PORT_VARIABLES_LABEL));
+        this.hasPortVariables = Labels.named(AppDefinition.PORT_VARIABLES_LABEL).isOn(spec.labels());
         identity.put("MARATHON_APP_ID", spec.id().toString());
         identity.put("MARATHON_APP_VERSION", Timestamps.format(spec.version()));
         if (container.engine() == Container.Type.DOCKER && container.image() != null) {

@@ -2,6 +2,7 @@ package io.slipway.scheduler.launch;
 
 import io.slipway.marathonapi.RunSpec;
 import io.slipway.marathonapi.ServiceLabels;
+import io.slipway.marathonapi.catalogue.Labels;
 import io.slipway.placement.Node;
 import io.slipway.resources.Attributes;
 import io.slipway.scheduler.instance.VolumeLocation;
@@ -29,7 +30,7 @@ public final class UniqueHosts {
      */
     public static boolean applies(
             RunSpec app, Collection<VolumeLocation> volumes, Supplier<Stream<String>> agentHosts) {
-        if (!"true".equals(app.labels().get(ServiceLabels.UNIQUE_HOSTS))
+        if (!Labels.named(ServiceLabels.UNIQUE_HOSTS).isOn(app.labels())
                 || app.constraints().stream().anyMatch(constraint -> HOST_FIELDS.contains(constraint.field()))
                 || agentHosts.get().allMatch(host -> LOOPBACK.matcher(host).matches())) {
             return false;

@@ -1,6 +1,7 @@
 package io.slipway.scheduler.reconcile;
 
 import io.slipway.marathonapi.ApiEvent;
+import io.slipway.marathonapi.AppDefinition;
 import io.slipway.marathonapi.DeploymentInfo.ActionType;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.RunSpec;
@@ -50,7 +51,7 @@ import java.util.stream.Stream;
  */
 public final class DeploymentReconciler {
     /** The label that sets the timeout of an app's deployments in seconds. */
-    static final String TIMEOUT_LABEL = "SLIPWAY_DEPLOYMENT_TIMEOUT";
+    static final String TIMEOUT_LABEL = AppDefinition.DEPLOYMENT_TIMEOUT_LABEL;
 
     private final SchedulerCore core;
     private final DecisionBuilder builder;

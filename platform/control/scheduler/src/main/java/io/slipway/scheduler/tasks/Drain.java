@@ -19,9 +19,9 @@ import java.util.function.Supplier;
  */
 record Drain(Duration notice, Set<ProxyKind> kinds, Duration limit) {
     /** Followers read new log records every 200 ms, and computing the routes of many apps takes a while. */
-    static final Duration NOTICE = Duration.ofSeconds(1);
+    static final Duration NOTICE = DrainLabels.usual(DrainLabels.DELAY);
 
-    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Duration LIMIT = DrainLabels.usual(DrainLabels.TIMEOUT);
 
     /**
      * Empty if nobody needs time. Tasks with volumes do not wait for connections, unless their label says so: their

@@ -31,7 +31,7 @@ class MarathonPageTest extends MarathonApiCalls {
     /** A call that reads a field: its name is the first text among the arguments. */
     private static final Pattern READ = Pattern.compile(
             "\\b(?:atLeast|choice|flag|has|integers?|limit|list|longInteger|map|number|objects?|part|port|required|texts?|textMap|time)"
-                    + "\\(\\s*(?:[0-9.]+,\\s*|fields,\\s*)?\"(\\w+)\"");
+                    + "(?:OrDefault)?\\(\\s*(?:[0-9.]+,\\s*|fields,\\s*)?\"(\\w+)\"");
 
     private static Set<String> all(Pattern pattern, String text) {
         return pattern.matcher(text)

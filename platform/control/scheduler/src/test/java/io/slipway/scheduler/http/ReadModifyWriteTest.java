@@ -76,6 +76,24 @@ class ReadModifyWriteTest extends MarathonApiCalls {
         assertThat(stored().toString()).doesNotContain("autoscale", "sha256");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"/v2/apps/g/a", "/v2/apps", "/v2/groups"})
+    void aResponseWarnsOfTheSetFieldsThatItLeavesOut(String path) {
+        put("/v2/apps/g/a", "{'priority':0}");
+        assertThat(warnings(path, PYTHON))
+                .singleElement()
+                .asString()
+                .contains("(autoscale, priority)", "X-Slipway-Fields: all");
+        assertThat(warnings(path, PYTHON.with("X-Slipway-Fields", "all"))).isEmpty();
+        assertThat(warnings(path, Headers.NONE)).isEmpty();
+        put("/v2/apps/g/a", "{'priority':null,'autoscale':{}}");
+        assertThat(warnings(path, PYTHON)).isEmpty();
+    }
+
+    private List<String> warnings(String path, Headers client) {
+        return call(HttpRequest.get(path).withHeaders(client)).headers().all("X-Slipway-Warning");
+    }
+
     @Test
     void nullRemovesAnAddition() {
         write("/v2/apps/g/a?partialUpdate=false", PYTHON, stored().putNull("autoscale"));

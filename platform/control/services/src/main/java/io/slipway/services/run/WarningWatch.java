@@ -1,6 +1,7 @@
 package io.slipway.services.run;
 
 import io.slipway.endpoints.EndpointFeed;
+import io.slipway.marathonapi.catalogue.Labels;
 import io.slipway.runtime.health.Problem;
 import io.slipway.services.plan.Reply;
 import java.util.HashSet;
@@ -33,7 +34,7 @@ final class WarningWatch {
         apps.subscribe((before, after) -> before.changesTo(after, (id, old, now) -> {
             if (now != null
                     && now.app().instances() > 0
-                    && "true".equals(now.app().labels().get(LABEL))) {
+                    && Labels.named(LABEL).isOn(now.app().labels())) {
                 watched.add(id.toString());
             } else {
                 watched.remove(id.toString());
