@@ -54,7 +54,8 @@ public final class JobJson {
         Fields.Findings findings = new Fields.Findings();
         Fields fields = new Fields("Job", json, "", findings);
         String given = id(fields, id, "reports.daily");
-        if (!given.isEmpty() && (!Job.ID.matcher(given).matches() || given.length() > Job.ID_LENGTH_MAX)) {
+        boolean named = !given.isEmpty() || json.path("id").isTextual();
+        if (named && (!Job.ID.matcher(given).matches() || given.length() > Job.ID_LENGTH_MAX)) {
             fields.wrong(
                     "id",
                     "'" + given + "' is not valid; expected at most " + Job.ID_LENGTH_MAX

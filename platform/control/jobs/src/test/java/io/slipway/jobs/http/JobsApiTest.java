@@ -206,6 +206,14 @@ class JobsApiTest {
     }
 
     @Test
+    void refusesAnEmptyId() {
+        assertThat(jobs.send(422, "POST", "/v1/jobs", "{\"id\":\"\"," + RUN + "}")
+                        .at("/details/0/path")
+                        .asText())
+                .isEqualTo("/id");
+    }
+
+    @Test
     void storesNothingOfWhatIsRefused() {
         JsonNode refused = jobs.send(
                 422,
