@@ -1,5 +1,6 @@
 package io.slipway.marathonapi;
 
+import io.slipway.marathonapi.catalogue.Catalogue;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -13,8 +14,8 @@ public final class AppBuilder {
     private @Nullable String user;
     private Map<String, EnvValue> env = Map.of();
     private int instances = 1;
-    private double cpus = 1;
-    private double mem = 128;
+    private double cpus;
+    private double mem;
     private double disk = 0;
     private int gpus = 0;
     private String executor = "";
@@ -39,7 +40,7 @@ public final class AppBuilder {
     private String role = "*";
     private @Nullable Residency residency;
     private List<Fetch> fetch = List.of();
-    private List<ConfigFile> files = List.of();
+    private TaskAdditions added = TaskAdditions.NONE;
     private Map<String, String> secrets = Map.of();
     private @Nullable Boolean tty;
     private @Nullable Autoscale autoscale;
@@ -49,6 +50,8 @@ public final class AppBuilder {
 
     AppBuilder(PathId id) {
         this.id = id;
+        this.cpus = Catalogue.field("App", "cpus").number();
+        this.mem = Catalogue.field("App", "mem").number();
     }
 
     AppBuilder(AppDefinition app) {
@@ -84,7 +87,7 @@ public final class AppBuilder {
         this.role = app.role();
         this.residency = app.residency();
         this.fetch = app.fetch();
-        this.files = app.files();
+        this.added = app.added();
         this.secrets = app.secrets();
         this.tty = app.tty();
         this.autoscale = app.autoscale();
@@ -128,7 +131,7 @@ public final class AppBuilder {
                 role,
                 residency,
                 fetch,
-                files,
+                added,
                 secrets,
                 tty,
                 autoscale,
@@ -331,7 +334,12 @@ public final class AppBuilder {
 
     /** Sets {@link AppDefinition#files}. */
     public AppBuilder files(List<ConfigFile> value) {
-        this.files = value;
+        return added(added.withFiles(value));
+    }
+
+    /** Sets {@link AppDefinition#added}. */
+    public AppBuilder added(TaskAdditions value) {
+        this.added = value;
         return this;
     }
 

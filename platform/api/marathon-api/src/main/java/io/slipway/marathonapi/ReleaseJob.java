@@ -96,7 +96,7 @@ public record ReleaseJob(
             throw ValidationFailure.notValid("/", "expected an object with the fields of an app");
         }
         Findings findings = new Findings();
-        JsonFields fields = new JsonFields(json, "", findings);
+        JsonFields fields = new JsonFields("ReleaseJob", json, "", findings);
         String from = fields.text("from");
         PathId id = path(from == null ? fields.required("id") : fields.text("id", from + "/release"));
         List<PathId> dependencies = paths(fields, "dependencies");
@@ -169,7 +169,7 @@ public record ReleaseJob(
                                 .parent()
                                 .toString()));
         // A template that names a port has to be filled in, although a job has none.
-        ConfigFile.in(json).stream()
+        TaskAdditions.in(json).files().stream()
                 .flatMap(file -> file.placeholders("env").stream())
                 .filter(PORT.asMatchPredicate())
                 .forEach(name -> json.withObjectProperty("env").putIfAbsent(name, json.textNode("0")));

@@ -1,5 +1,6 @@
 package io.slipway.scheduler.http;
 
+import java.util.List;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
@@ -71,9 +72,10 @@ record Call(HttpRequest request, PathParameters path) {
     }
 
     /** A response, without Slipway's additions if the client fails on them. */
-    HttpResponse.Full json(int status, MarathonFields shape, JsonNode body) {
+HttpResponse.Full json(int status, MarathonFields shape, JsonNode body) {
         if (client() == Additions.Client.STRICT) {
-            shape.retainIn(body);
+            List<String> warnings = shape.retainIn(body);
+            return Answers.json(status, body).withWarnings(warnings);
         }
         return Answers.json(status, body);
     }
