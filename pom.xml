@@ -52,12 +52,12 @@
         <module>platform/control/alerts</module>
         <module>platform/control/problems</module>
         <module>platform/control/overview</module>
-        <module>platform/clients/ui</module>
+        <module>platform/control/ui</module>
         <module>platform/clients/client</module>
         <module>platform/clients/compose</module>
         <module>platform/clients/cli</module>
         <module>platform/clients/testcontainers</module>
-        <module>platform/network/topology</module>
+        <module>platform/control/topology</module>
         <module>platform/control/output</module>
         <module>platform/control/probes</module>
         <module>platform/control/frontdoor</module>
