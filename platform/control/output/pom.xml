@@ -20,10 +20,6 @@
         </dependency>
         <dependency>
             <groupId>io.slipway</groupId>
-            <artifactId>slipway-cli</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>io.slipway</groupId>
             <artifactId>slipway-mesos-api</artifactId>
         </dependency>
         <dependency>

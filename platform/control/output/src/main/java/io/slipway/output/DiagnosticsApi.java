@@ -2,7 +2,6 @@ package io.slipway.output;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.slipway.cli.diagnose.ClusterArchive;
 import io.slipway.http.AuthorizedTransport;
 import io.slipway.http.Headers;
 import io.slipway.http.HttpHandler;
@@ -52,6 +51,7 @@ public final class DiagnosticsApi implements HttpHandler {
 
     private final Path folder;
     private final HttpHandler door;
+    private final ArchiveWriter writer;
     private final Clock clock;
     private final Router router = new Router();
 
@@ -59,9 +59,10 @@ public final class DiagnosticsApi implements HttpHandler {
     private @Nullable ObjectNode unfinished;
 
     /** @param door where the content is asked for, with the permissions of the user who wants it */
-    public DiagnosticsApi(Path folder, HttpHandler door, Clock clock) {
+    public DiagnosticsApi(Path folder, HttpHandler door, ArchiveWriter writer, Clock clock) {
         this.folder = folder;
         this.door = door;
+        this.writer = writer;
         this.clock = clock;
         router.on("GET", "/", (request, path) -> answer(() -> json(Json.array(all(), bundle -> bundle))))
                 .on("PUT", "/{id}", (request, path) -> answer(() -> json(create(path.get("id"), request))))
@@ -165,7 +166,7 @@ public final class DiagnosticsApi implements HttpHandler {
         Path part = folder.resolve("bundle.part");
         try {
             Files.deleteIfExists(part);
-            ClusterArchive.write(transport, part, "Collected by the leading master at " + clock.now() + ".\n");
+            writer.write(transport, part, "Collected by the leading master at " + clock.now() + ".\n");
             synchronized (this) {
                 WholeFile.commit(part, folder.resolve(id + ZIP));
                 unfinished = null;

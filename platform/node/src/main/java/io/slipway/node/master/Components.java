@@ -12,6 +12,7 @@ import io.slipway.autoscale.AutoscaleApi;
 import io.slipway.autoscale.Autoscaler;
 import io.slipway.backups.BackupsApi;
 import io.slipway.backups.ScheduledBackups;
+import io.slipway.cli.diagnose.ClusterArchive;
 import io.slipway.dns.http.MesosDnsApi;
 import io.slipway.dns.http.NodesApi;
 import io.slipway.events.EventsApi;
@@ -327,6 +328,7 @@ public final class Components {
         return new DiagnosticsApi(
                 base.home().resolve("diagnostics"),
                 context.door(),
+                ClusterArchive::write,
                 base.process().clock());
     }
 

@@ -4,6 +4,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPac
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -80,7 +81,7 @@ class DependencyRulesTest {
             may(
                     "topology",
                     "dns vips routing master scheduler membership endpoints replication mesosapi marathonapi resources json http runtime"),
-            may("output", "master agent cli mesosapi mesoswire replication json http runtime"),
+            may("output", "master agent mesosapi mesoswire replication json http runtime"),
             may("probes", "frontdoor scheduler endpoints mesosapi json http runtime"),
             may(
                     "frontdoor",
@@ -150,6 +151,10 @@ class DependencyRulesTest {
     private static final String SHARED =
             "io\\.slipway\\.endpoints\\.(Proxies|Prometheus|SchedulerView)|io\\.slipway\\.marathonapi\\.JobRunner";
 
+    /** The folders of {@code platform/}. Each may use only those before it. */
+    private static final List<String> FOLDERS =
+            List.of("base", "api", "network", "agent", "control", "clients", "node");
+
     private static JavaClasses classes;
 
     @BeforeAll
@@ -177,6 +182,22 @@ class DependencyRulesTest {
                     .because(module + " may import only " + allowed)
                     .check(classes);
         });
+    }
+
+    @Test
+    void theFoldersOfThePlatformDependInOneDirection() throws IOException {
+        Map<String, String> folders = new TreeMap<>();
+        Pattern.compile("<module>platform/(?!test/)([^<]+)")
+                .matcher(Files.readString(Checkout.path("pom.xml")))
+                .results()
+                .map(module -> module.group(1))
+                .forEach(path -> folders.put(path.replaceAll(".*/|-", ""), path.replaceFirst("/.*", "")));
+
+        assertThat(folders.values()).hasSameElementsAs(FOLDERS);
+        folders.forEach((module, folder) -> assertThat(MODULES.get(module))
+                .allSatisfy(used -> assertThat(folders.get(used))
+                        .as("the folder of %s, which %s/%s may import", used, folder, module)
+                        .isIn(FOLDERS.subList(0, FOLDERS.indexOf(folder) + 1))));
     }
 
     @Test
