@@ -12,11 +12,12 @@ class CommandLine implements Serializable {
      *
      * @param options file; optional: vars (a map), varFile, artifact (a file) or artifactSha256, timeout,
      *     autoRollback (default: true), force, strategy, steps and checks (lists), keepOld, holdTimeout, approve,
-     *     agent, stash, inputId, job
+     *     agent, stash, inputId, job, strict
      */
     static String deploy(Map options) {
         check(options, ['file', 'vars', 'varFile', 'artifact', 'artifactSha256', 'timeout', 'autoRollback', 'force',
-                'strategy', 'steps', 'checks', 'keepOld', 'holdTimeout', 'approve', 'agent', 'stash', 'inputId', 'job'])
+                'strategy', 'steps', 'checks', 'keepOld', 'holdTimeout', 'approve', 'agent', 'stash', 'inputId', 'job',
+                'strict'])
         if (!options.file) {
             throw new IllegalArgumentException("slipwayDeploy needs a file, such as file: 'app.json'")
         }
@@ -34,6 +35,9 @@ class CommandLine implements Serializable {
         }
         if (options.force) {
             words += ['--force']
+        }
+        if (options.strict) {
+            words += ['--strict']
         }
         words += option('--job', options.job)
         words += option('--strategy', options.strategy)

@@ -97,6 +97,12 @@ class JenkinsfileTest {
     }
 
     @Test
+    void passesStrictOn() {
+        assertThat(step("slipwayDeploy", Map.of("file", "a", "strict", true)))
+                .isEqualTo("slipway deploy -f a --auto-rollback --strict");
+    }
+
+    @Test
     void reportsUnknownOptions() {
         assertThatThrownBy(() -> step("slipwayDeploy", Map.of("file", "a", "time", "5m")))
                 .hasStackTraceContaining("unknown options: time; expected file, vars");
