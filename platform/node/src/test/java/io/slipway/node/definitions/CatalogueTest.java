@@ -8,7 +8,7 @@ import com.networknt.schema.SpecificationVersion;
 import io.slipway.cli.definition.Fault;
 import io.slipway.cli.definition.Kind;
 import io.slipway.cli.definition.Misspellings;
-import io.slipway.cli.definition.Reading;
+import io.slipway.cli.definition.TranslatedDefinition;
 import io.slipway.client.json.Json;
 import io.slipway.marathonapi.catalogue.Catalogue;
 import io.slipway.marathonapi.catalogue.Labels;
@@ -80,13 +80,13 @@ class CatalogueTest {
     void theExamplesOfTheManualAndWhatTheMastersMakeOfThemAreValid() throws IOException {
         for (Json example : Samples.documented()) {
             Kind kind = Kind.of(example);
-            Reading reading = Reading.of(example, kind);
-            assertThat(reading.faults()).as("%s", example).isEmpty();
+            TranslatedDefinition translated = TranslatedDefinition.of(example, kind);
+            assertThat(translated.faults()).as("%s", example).isEmpty();
             assertThat(objections(kind, example)).as("%s", example).isEmpty();
             assertThat(objections(kind, example.with("memory", 1))).hasSize(1);
-            Json stored = Samples.stored(kind, reading.json());
+            Json stored = Samples.stored(kind, translated.json());
             if (!stored.isMissing()) {
-                Reading again = Reading.of(stored, kind);
+                TranslatedDefinition again = TranslatedDefinition.of(stored, kind);
                 assertThat(again.faults()).as("%s", stored).isEmpty();
                 assertThat(again.json()).as("the long form is sent as it is").isEqualTo(stored);
                 assertThat(objections(kind, stored)).as("%s", stored).isEmpty();
@@ -100,19 +100,20 @@ class CatalogueTest {
         List<Json> examples = new ArrayList<>(Samples.documented());
         List.copyOf(examples)
                 .forEach(one -> examples.add(Samples.stored(
-                        Kind.of(one), Reading.of(one, Kind.of(one)).json())));
+                        Kind.of(one), TranslatedDefinition.of(one, Kind.of(one)).json())));
         List<Fault> refused = new ArrayList<>();
         int tried = 0;
         for (Json example : examples) {
             String text = example.toString();
             for (int end = text.indexOf("\":"); end > 0; end = text.indexOf("\":", end + 1)) {
                 if (Character.isLetter(text.charAt(end - 1))) {
-                    Reading reading = Reading.of(
+                    TranslatedDefinition translated = TranslatedDefinition.of(
                             Json.parse(text.substring(0, end) + "x" + text.substring(end)), Kind.of(example));
-                    Json stored =
-                            reading.isTranslated() ? Samples.stored(reading.kind(), reading.json()) : Json.MISSING;
+                    Json stored = translated.isTranslated()
+                            ? Samples.stored(translated.kind(), translated.json())
+                            : Json.MISSING;
                     tried += stored.isMissing() ? 0 : 1;
-                    refused.addAll(Misspellings.dropping(reading, member -> stored, false));
+                    refused.addAll(Misspellings.dropping(translated, member -> stored, false));
                 }
             }
         }

@@ -6,7 +6,7 @@ import io.slipway.cli.Cli;
 import io.slipway.cli.connection.Context;
 import io.slipway.cli.definition.Kind;
 import io.slipway.cli.definition.Misspellings;
-import io.slipway.cli.definition.Reading;
+import io.slipway.cli.definition.TranslatedDefinition;
 import io.slipway.cli.terminal.Terminal;
 import io.slipway.client.json.Json;
 import io.slipway.runtime.testing.SimulatedTime;
@@ -97,7 +97,8 @@ class ValidateTest {
                 .containsPattern("a.yaml:" + line + ": error: .*/" + wrong + ": .*did you mean '?" + right + "'?\\?")
                 .contains("1 error,");
         Json running = Samples.stored(Kind.APP, Samples.yaml(STORE));
-        assertThat(Misspellings.dropping(Reading.of(Samples.yaml(text), Kind.APP), member -> running, false))
+        assertThat(Misspellings.dropping(
+                        TranslatedDefinition.of(Samples.yaml(text), Kind.APP), member -> running, false))
                 .hasSize(1);
     }
 

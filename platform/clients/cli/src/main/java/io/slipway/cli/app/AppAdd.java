@@ -41,7 +41,7 @@ public final class AppAdd extends ChangeCommand {
         Definition given = source.read(context(), file);
         Kind kind =
                 noun().equals("pod") || isPod(given.json()) ? Kind.POD : isGroup(given.json()) ? Kind.GROUP : Kind.APP;
-        Definition written = strict.intake(context(), client()).adding(given, kind);
+        Definition written = strict.check(context(), client()).adding(given, kind);
         Json definition = written.json();
         String id = Apps.absolute(definition.get("id").text(""));
         if (kind == Kind.POD) {

@@ -61,7 +61,7 @@ public final class AppUpdate extends ChangeCommand {
         Deployed found = Deployed.get(client(), noun(), id);
         Change change = written == null
                 ? found.update(changes, force)
-                : strict.intake(context(), client())
+                : strict.check(context(), client())
                         .updating(written, found instanceof PodWorkload ? Kind.POD : Kind.APP, found.id())
                         .sent(json -> found instanceof PodWorkload pod
                                 ? pod.replace(json, force)

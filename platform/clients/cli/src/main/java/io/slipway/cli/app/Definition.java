@@ -2,7 +2,7 @@ package io.slipway.cli.app;
 
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.definition.Reading;
+import io.slipway.cli.definition.TranslatedDefinition;
 import io.slipway.client.ClientException;
 import io.slipway.client.json.Json;
 import io.slipway.client.json.JsonException;
@@ -59,8 +59,8 @@ public record Definition(Json json, Function<String, String> places) {
     }
 
     /** Its translation, whose values keep the lines of this file. */
-    public Definition as(Reading reading) {
-        return new Definition(reading.json(), path -> places.apply(reading.origin(path)));
+    public Definition as(TranslatedDefinition translated) {
+        return new Definition(translated.json(), path -> places.apply(translated.origin(path)));
     }
 
     /** Reads the options of a package, whose fields have other types than those of workloads. */

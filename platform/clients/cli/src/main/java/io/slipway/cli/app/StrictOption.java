@@ -12,7 +12,7 @@ public final class StrictOption {
     private boolean strict;
 
     /** What reads the file accordingly. */
-    public Intake intake(Context context, SlipwayClient client) {
-        return new Intake(context, client, strict);
+    public SubmissionCheck check(Context context, SlipwayClient client) {
+        return new SubmissionCheck(context, client, strict);
     }
 }

@@ -30,28 +30,29 @@ public record ClusterCheck(SlipwayClient client) {
     }
 
     /** The secrets and load balancers that it names, and that do not exist. */
-    public List<Fault> faults(Reading reading) {
+    public List<Fault> faults(TranslatedDefinition translated) {
         List<Fault> faults = new ArrayList<>();
-        for (Member member : reading.members()) {
+        for (Member member : translated.members()) {
             FieldPath secrets = member.task().below("secrets");
-            secrets.in(reading.json())
+            secrets.in(translated.json())
                     .fields()
                     .forEach((name, secret) -> secret.get("source")
                             .text()
                             .flatMap(this::checkSecret)
-                            .ifPresent(text -> faults.add(fault(reading, secrets.below(name, "source"), text))));
+                            .ifPresent(text -> faults.add(fault(translated, secrets.below(name, "source"), text))));
             FieldPath labels = member.path().below("labels");
-            labels.in(reading.json()).fields().forEach((name, value) -> {
+            labels.in(translated.json()).fields().forEach((name, value) -> {
                 if (name.matches("HAPROXY_([0-9]+_)?GROUP")) {
-                    checkGroups(value.text("")).ifPresent(text -> faults.add(fault(reading, labels.below(name), text)));
+                    checkGroups(value.text(""))
+                            .ifPresent(text -> faults.add(fault(translated, labels.below(name), text)));
                 }
             });
         }
         return faults;
     }
 
-    private static Fault fault(Reading reading, FieldPath path, String text) {
-        return new Fault(reading.origins().getOrDefault(path, path), Fault.Type.INEFFECTIVE, text);
+    private static Fault fault(TranslatedDefinition translated, FieldPath path, String text) {
+        return new Fault(translated.origins().getOrDefault(path, path), Fault.Type.INEFFECTIVE, text);
     }
 
     private Optional<String> checkSecret(String path) {

@@ -33,10 +33,7 @@ final class Draft {
     /** Removes a short field. Returns its value, unless that has a known fault. */
     Json take(FieldPath path) {
         Json value = get(path);
-        if (path.parent()
-                .in(document)
-                .fields()
-                .containsKey(path.steps().get(path.steps().size() - 1).toString())) {
+        if (path.parent().in(document).fields().containsKey(path.name())) {
             document = path.set(document, Json.MISSING);
         }
         return isFaulty(path) ? Json.MISSING : value;
@@ -63,8 +60,9 @@ final class Draft {
             for (int i = 0; i < value.items().size(); i++) {
                 put(path.below(i), value.items().get(i), origin);
             }
-        } else if (!present.equals(value)) {
-            refuse(origin, "contradicts " + path + "; remove one of them");
+        } else if (!present.equals(value)
+                && faults.stream().noneMatch(fault -> fault.path().isWithin(origin))) {
+            faults.add(new Fault(origin, Fault.Type.CONTRADICTORY, "contradicts " + path + "; remove one of them"));
         }
     }
 

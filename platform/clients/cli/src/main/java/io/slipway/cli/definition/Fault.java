@@ -20,7 +20,9 @@ public record Fault(FieldPath path, Type type, String text, Optional<String> nea
         /** A whole definition needs the field. */
         MISSING,
         /** The short form cannot be translated, so nothing can be sent. */
-        UNTRANSLATABLE
+        UNTRANSLATABLE,
+        /** A short field and the long form have different values, so nothing can be sent. */
+        CONTRADICTORY
     }
 
     Fault(FieldPath path, Type type, String text) {
@@ -29,6 +31,10 @@ public record Fault(FieldPath path, Type type, String text, Optional<String> nea
 
     static Fault of(FieldPath labels, Labels.Mistake mistake) {
         return new Fault(labels.below(mistake.label()), Type.INEFFECTIVE, mistake.text(), mistake.nearest());
+    }
+
+    boolean preventsTranslation() {
+        return type == Type.UNTRANSLATABLE || type == Type.CONTRADICTORY;
     }
 
     /** With its path. */

@@ -89,14 +89,14 @@ final class FieldCheck {
                         nearest));
                 return value;
             }
-            if (name.equals(Reading.RELEASE) && !value.isObject()) {
+            if (name.equals(TranslatedDefinition.RELEASE) && !value.isObject()) {
                 faults.add(new Fault(
                         path.below(name),
                         Fault.Type.INEFFECTIVE,
                         "is ignored; expected an object such as {strategy: canary}"));
                 return value;
             }
-            if (name.equals(Reading.RELEASE) && !path.equals(FieldPath.ROOT)) {
+            if (name.equals(TranslatedDefinition.RELEASE) && !path.equals(FieldPath.ROOT)) {
                 faults.add(new Fault(
                         path.below(name), Fault.Type.UNTRANSLATABLE, "a file has one release; move it to the top"));
             }

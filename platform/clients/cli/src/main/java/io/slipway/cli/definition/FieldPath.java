@@ -26,6 +26,15 @@ public record FieldPath(List<Object> steps) {
         return new FieldPath(steps.subList(0, steps.size() - 1));
     }
 
+    /** The last step. */
+    String name() {
+        return steps.get(steps.size() - 1).toString();
+    }
+
+    boolean isWithin(FieldPath other) {
+        return equals(other) || from(other).isPresent();
+    }
+
     /** This path from another one on; empty unless it lies below that. */
     Optional<FieldPath> from(FieldPath base) {
         int length = base.steps.size();

@@ -3,9 +3,7 @@ package io.slipway.cli.definition;
 import io.slipway.client.json.Json;
 import io.slipway.marathonapi.catalogue.Shape;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -23,23 +21,23 @@ public final class Misspellings {
      * @param running the present definition, or a missing value; only asked about members that have a misspelling
      * @param partial whether the top-level fields that the file lacks keep their values
      */
-    public static List<Fault> dropping(Reading reading, Function<Member, Json> running, boolean partial) {
+    public static List<Fault> dropping(
+            TranslatedDefinition translated, Function<Member, Json> running, boolean partial) {
         List<Fault> dropping = new ArrayList<>();
-        Map<Member, Json> present = new HashMap<>();
-        for (Member member : reading.members()) {
-            for (Fault fault : reading.faults()) {
+
+        for (Member member : translated.members()) {
+            for (Fault fault : translated.faults()) {
                 FieldPath path = fault.path().from(member.path()).orElse(null);
                 if (path == null
                         || fault.nearest().isEmpty()
                         || (partial && path.steps().size() == 1)) {
                     continue;
                 }
-                Json written = member.path().in(reading.written());
+                Json written = member.path().in(translated.written());
                 FieldPath right = path.parent().below(fault.nearest().get());
-                Json meant = Reading.of(right.set(written, path.in(written)), member.kind())
+                Json meant = TranslatedDefinition.of(right.set(written, path.in(written)), member.kind())
                         .json();
-                Values values =
-                        new Values(member.path().in(reading.json()), meant, present.computeIfAbsent(member, running));
+                Values values = new Values(member.path().in(translated.json()), meant, running.apply(member));
                 if (right.in(written).isMissing() && values.lose(member.kind().shape(), List.of())) {
                     dropping.add(new Fault(
                             fault.path(),

@@ -41,6 +41,7 @@ record ShortForm(Draft draft, Member member) {
 
     void translate() {
         if (member.kind() == Kind.JOB) {
+            refuseBeside(at("image"), at("ucr"));
             draft.put(at("docker", "image"), draft.take(at("image")), at("image"));
             secrets(at("env"));
             return;
@@ -64,6 +65,29 @@ record ShortForm(Draft draft, Member member) {
         LABELS.forEach((field, label) -> label(label, draft.take(at(field)), at(field)));
     }
 
+    /** Whether a definition in the long form has any value in the place that this short field stands for. */
+    static boolean isSet(String field, Json definition) {
+        Json labels = definition.get("labels");
+        Json container = definition.get("container");
+        return switch (field) {
+            case "image" ->
+                container.get("docker").isObject()
+                        || definition.at("run", "docker").isObject()
+                        || definition.at("run", "ucr").isObject();
+            case "port" ->
+                Stream.of(container, container.get("docker"))
+                        .flatMap(one -> one.get("portMappings").items().stream())
+                        .anyMatch(port -> port.get("containerPort").number(0) != 0);
+            case "health" -> !definition.get("healthChecks").items().isEmpty();
+            case "hosts" ->
+                !labels.get("HAPROXY_0_VHOST").isMissing()
+                        && !(labels.get("HAPROXY_GROUP").isMissing()
+                                && labels.get("HAPROXY_0_GROUP").isMissing());
+            case "tls" -> !labels.get("HAPROXY_0_REDIRECT_TO_HTTPS").isMissing();
+            default -> labels.fields().keySet().stream().anyMatch(name -> name.equals(LABELS.get(field)));
+        };
+    }
+
     private FieldPath at(Object... steps) {
         return member.task().below(steps);
     }
@@ -83,13 +107,26 @@ record ShortForm(Draft draft, Member member) {
         return draft.has(at("container", "docker")) || draft.isFaulty(at("image"));
     }
 
+    private void refuseBeside(FieldPath field, FieldPath... others) {
+        Stream.of(others)
+                .filter(other -> draft.has(field) && draft.has(other))
+                .forEach(
+                        other -> draft.refuse(field, "cannot be used together with " + other + "; remove one of them"));
+    }
+
     private void ports() {
+        if (hasImage()) {
+            refuseBeside(
+                    at("port"),
+                    at("ports"),
+                    at("portDefinitions"),
+                    at("container", "docker", "portMappings"),
+                    at("container", "docker", "network"));
+        }
+
         Json one = hasImage() ? draft.take(at("port")) : Json.MISSING;
         if (draft.has(at("port"))) {
             draft.ignore(at("port"), "a program without an image gets a free port in $PORT0; remove this field");
-        }
-        if (!one.isMissing() && draft.has(at("ports"))) {
-            draft.refuse(at("port"), "cannot be used together with ports; remove one of them");
         }
         if (draft.get(at("ports")).isObject()) {
             ports(draft.take(at("ports")).fields(), at("ports"));
@@ -134,6 +171,10 @@ record ShortForm(Draft draft, Member member) {
         if (hasImage() && !known) {
             draft.refuse(
                     origin, "needs the port at which the image listens, such as 'port: 8080' or 'ports: {http: 8080}'");
+        } else if (!hasImage()
+                && Stream.of("ports", "portDefinitions")
+                        .anyMatch(list -> draft.get(at(list)).equals(Json.array(List.of())))) {
+            draft.refuse(origin, "needs a port, but the list of ports is empty");
         }
     }
 

@@ -1,13 +1,14 @@
 package io.slipway.cli.deploy;
 
 import io.slipway.cli.app.Definition;
-import io.slipway.cli.app.Intake;
+import io.slipway.cli.app.SubmissionCheck;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.compose.ComposeDeployment;
 import io.slipway.cli.compose.ComposeOptions;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
-import io.slipway.cli.definition.Reading;
+import io.slipway.cli.definition.StrayFields;
+import io.slipway.cli.definition.TranslatedDefinition;
 import io.slipway.client.ClientException;
 import io.slipway.client.json.Json;
 import io.slipway.runtime.files.Sha256;
@@ -141,14 +142,18 @@ public final class DeployCommand extends ApiCommand {
                     + texts.get(0).name() + " has no 'services'.");
         } else {
             Definition file = definition(texts.get(0), buildInfo);
-            Reading reading = options.outageRetry(context(), isClusterConfigured())
-                    .retry(() -> new Intake(context(), client(), compose.isStrict()).releasing(file));
+            TranslatedDefinition translated = options.outageRetry(context(), isClusterConfigured())
+                    .retry(() -> new SubmissionCheck(context(), client(), compose.isStrict()).releasing(file));
             try {
-                options.fallBackOn(ReleaseField.of(reading.release()));
+                options.fallBackOn(ReleaseField.of(translated.release()));
             } catch (CommandException e) {
-                throw CommandException.usage(file.places().apply("/release") + ": /release: " + e.getMessage());
+                String text = file.places().apply("/release") + ": /release: " + e.getMessage();
+                if (compose.isStrict() || StrayFields.of(translated, false).isEmpty()) {
+                    throw CommandException.usage(text);
+                }
+                terminal().note("slipway: warning: " + text + " The field is ignored.");
             }
-            release(file.as(reading), buildInfo);
+            release(file.as(translated), buildInfo);
         }
     }
 

@@ -3,6 +3,7 @@ package io.slipway.cli.deploy;
 import io.slipway.cli.command.CommandException;
 import io.slipway.client.ReleasePolicy;
 import io.slipway.client.json.Json;
+import io.slipway.marathonapi.catalogue.Shape;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
@@ -22,9 +23,6 @@ public record ReleaseField(
         Duration timeout,
         @Nullable Integer maxFailures,
         Json staging) {
-    /** That of a file without the field. */
-    static final ReleaseField NONE = of(Json.MISSING);
-
     /**
      * Reads it.
      *
@@ -32,7 +30,7 @@ public record ReleaseField(
      * @throws CommandException (usage) if a step or a check cannot be read
      */
     public static ReleaseField of(Json field) {
-        String strategy = field.get("strategy").text(StrategyConverter.ROLLING).toLowerCase(Locale.ROOT);
+        String strategy = field.get("strategy").text(usual("strategy")).toLowerCase(Locale.ROOT);
         Json staging = StagingOptions.json(
                 field.get("steps").items().stream()
                         .map(step -> step.text(step.toString()))
@@ -48,10 +46,18 @@ public record ReleaseField(
         }
         return new ReleaseField(
                 strategy,
-                field.get("autoRollback").flag(false) || !strategy.equals(StrategyConverter.ROLLING),
-                Objects.requireNonNullElse(time(field.get("timeout")), Duration.ofMinutes(10)),
+                field.get("autoRollback").flag(Boolean.parseBoolean(usual("autoRollback")))
+                        || !strategy.equals(StrategyConverter.ROLLING),
+                Objects.requireNonNullElse(
+                        time(field.get("timeout")), Duration.ofSeconds(Long.parseLong(usual("timeout")))),
                 field.get("maxFailures").number().map(BigDecimal::intValue).orElse(null),
                 staging);
+    }
+
+    /** The default of one of its fields in the catalogue. */
+    static String usual(String name) {
+        return Objects.requireNonNull(new Shape.Struct("Release").fields().get(name))
+                .usual();
     }
 
     private static @Nullable Duration time(Json seconds) {

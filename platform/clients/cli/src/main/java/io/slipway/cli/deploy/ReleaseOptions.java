@@ -32,7 +32,7 @@ final class ReleaseOptions {
                     + " Default: 3, or 20 when a Compose application is new.")
     private @Nullable Integer failuresMax;
 
-    private int usualFailures = 3;
+    private boolean expectsRestarts;
 
     @Option(
             names = "--strategy",
@@ -55,20 +55,25 @@ final class ReleaseOptions {
     @Option(names = "--dry-run", description = "Let the cluster check the change and show it, without applying it.")
     private boolean dryRun;
 
-    private ReleaseField ofFile = ReleaseField.NONE;
+    private @Nullable ReleaseField ofFile;
 
     /** Takes from a file what no option says. */
     void fallBackOn(ReleaseField field) {
         ofFile = field;
     }
 
+    /** The defaults are read late, so that commands that release nothing do not load the catalogue. */
+    private ReleaseField ofFile() {
+        return ofFile == null ? ReleaseField.of(Json.MISSING) : ofFile;
+    }
+
     private Duration timeout() {
-        return Objects.requireNonNullElse(timeout, ofFile.timeout());
+        return Objects.requireNonNullElse(timeout, ofFile().timeout());
     }
 
     /** Many Compose files rely on a service being restarted until its database has initialised. */
     void expectRestarts() {
-        usualFailures = 20;
+        expectsRestarts = true;
     }
 
     boolean dryRun() {
@@ -81,23 +86,25 @@ final class ReleaseOptions {
     }
 
     ReleaseRunner.Request request(Specification desired, BuildInfo buildInfo, boolean rollBack, boolean json) {
-        String chosen = Objects.requireNonNullElse(strategy, ofFile.strategy());
+        String chosen = Objects.requireNonNullElse(strategy, ofFile().strategy());
         boolean staged = !chosen.equals(StrategyConverter.ROLLING);
         if (!staged && !staging.json().fields().isEmpty()) {
             throw CommandException.usage(
                     "--steps, --check, --keep-old and --hold-timeout need --strategy blue-green or canary.");
         }
-        Map<String, Json> stages = new LinkedHashMap<>(staged ? ofFile.staging().fields() : Map.of());
-        if (!chosen.equals(ofFile.strategy())) {
+        Map<String, Json> stages =
+                new LinkedHashMap<>(staged ? ofFile().staging().fields() : Map.of());
+        if (!chosen.equals(ofFile().strategy())) {
             stages.remove("steps"); // they are for the file's strategy
         }
         stages.putAll(staging.json().fields());
+        int usualFailures = expectsRestarts ? 20 : Integer.parseInt(ReleaseField.usual("maxFailures"));
         ReleasePolicy policy = new ReleasePolicy(
                 chosen,
-                rollBack || staged || ofFile.autoRollback(),
+                rollBack || staged || ofFile().autoRollback(),
                 timeout(),
                 Objects.requireNonNullElse(
-                        failuresMax, Objects.requireNonNullElse(ofFile.maxFailures(), usualFailures)),
+                        failuresMax, Objects.requireNonNullElse(ofFile().maxFailures(), usualFailures)),
                 SETTLE_TIME,
                 Json.object(stages));
         return new ReleaseRunner.Request(desired, buildInfo, policy, force, untilHold, json);

@@ -38,7 +38,7 @@ final class GroupAdd extends ChangeCommand {
 
     @Override
     protected void run() {
-        Definition written = strict.intake(context(), client()).adding(source.read(context(), file), Kind.GROUP);
+        Definition written = strict.check(context(), client()).adding(source.read(context(), file), Kind.GROUP);
         String id = Apps.absolute(written.json().get("id").text(""));
         report(written.sent(client().groups()::create), GroupMembers.of(id, written.json()), "Created group " + id);
     }

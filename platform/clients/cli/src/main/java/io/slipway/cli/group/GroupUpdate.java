@@ -56,7 +56,7 @@ final class GroupUpdate extends ChangeCommand {
     protected void run() {
         Definition given = source.read(context(), file);
         Group group = Group.get(client(), id);
-        Definition written = strict.intake(context(), client()).updating(given, Kind.GROUP, group.id());
+        Definition written = strict.check(context(), client()).updating(given, Kind.GROUP, group.id());
         List<String> deleted = written.sent(json -> client().groups().plan(group.id(), json)).stream()
                 .flatMap(List::stream)
                 .filter(action -> action.action().startsWith("Stop"))

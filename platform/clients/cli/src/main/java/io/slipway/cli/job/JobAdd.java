@@ -48,7 +48,7 @@ final class JobAdd extends ApiCommand {
         String id = argument == null || file != null ? null : JobId.of(argument);
         Definition given = file == null ? options.definition(context()) : Definition.read(context(), file);
         Definition written =
-                given == null ? null : strict.intake(context(), client()).adding(given, Kind.JOB);
+                given == null ? null : strict.check(context(), client()).adding(given, Kind.JOB);
         if (written == null && id == null) {
             throw CommandException.usage("give the id of the job and its command, or a definition with -f FILE.");
         }

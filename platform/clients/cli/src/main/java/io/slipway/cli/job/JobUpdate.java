@@ -49,7 +49,7 @@ final class JobUpdate extends ApiCommand {
         }
         Definition given = options.definition(context());
         Definition written =
-                given == null ? null : strict.intake(context(), client()).updating(given, Kind.JOB, id);
+                given == null ? null : strict.check(context(), client()).updating(given, Kind.JOB, id);
         Json base = written == null ? definition(client().jobs().get(id)) : written.json();
         Json definition = options.applied(base);
         Job job = JobOptions.sent(written, () -> client().jobs().update(id, definition));

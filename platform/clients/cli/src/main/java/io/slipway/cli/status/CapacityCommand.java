@@ -1,7 +1,7 @@
 package io.slipway.cli.status;
 
 import io.slipway.cli.app.Definition;
-import io.slipway.cli.app.Intake;
+import io.slipway.cli.app.SubmissionCheck;
 import io.slipway.cli.command.CommandException;
 import io.slipway.cli.command.DurationConverter;
 import io.slipway.cli.connection.ApiCommand;
@@ -79,7 +79,7 @@ public final class CapacityCommand extends ApiCommand {
             throw CommandException.usage("give either --file or --without.");
         }
         Definition written = Definition.read(context(), name);
-        Capacity.Forecast forecast = new Intake(context(), client(), false)
+        Capacity.Forecast forecast = new SubmissionCheck(context(), client(), false)
                 .adding(written, Kind.of(written.json()))
                 .sent(client().capacity()::fit);
         if (json()) {

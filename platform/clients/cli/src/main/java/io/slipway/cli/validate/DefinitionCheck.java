@@ -8,7 +8,7 @@ import io.slipway.cli.definition.Fault;
 import io.slipway.cli.definition.FieldPath;
 import io.slipway.cli.definition.Kind;
 import io.slipway.cli.definition.Member;
-import io.slipway.cli.definition.Reading;
+import io.slipway.cli.definition.TranslatedDefinition;
 import io.slipway.cli.deploy.ReleaseField;
 import io.slipway.client.json.Json;
 import io.slipway.marathonapi.ValidationFailure.Violation;
@@ -21,7 +21,7 @@ import java.util.ServiceLoader;
 final class DefinitionCheck {
     private final String name;
     private final Definition file;
-    private final Reading reading;
+    private final TranslatedDefinition translated;
     private final DefinitionRules rules =
             ServiceLoader.load(DefinitionRules.class).findFirst().orElseThrow();
     private final List<Finding> findings = new ArrayList<>();
@@ -29,36 +29,36 @@ final class DefinitionCheck {
     DefinitionCheck(String name, Definition file) {
         this.name = name;
         this.file = file;
-        this.reading = Reading.of(file.json(), Kind.of(file.json()));
+        this.translated = TranslatedDefinition.of(file.json(), Kind.of(file.json()));
     }
 
     List<Finding> run(Optional<ClusterCheck> cluster) {
-        reading.faults().forEach(this::add);
-        Json usable = reading.json();
-        for (Fault fault : reading.faults()) {
+        translated.faults().forEach(this::add);
+        Json usable = translated.json();
+        for (Fault fault : translated.faults()) {
             // The masters look at no rule while a value has the wrong type.
             if (fault.type() == Fault.Type.MISTYPED && !fault.path().in(usable).isMissing()) {
                 usable = fault.path().set(usable, Json.MISSING);
             }
         }
-        for (Member member : reading.members()) {
+        for (Member member : translated.members()) {
             report(member.path().toString(), rules.check(member.kind(), absolute(member, usable)));
         }
-        if (findings.isEmpty() && reading.kind() == Kind.GROUP) {
+        if (findings.isEmpty() && translated.kind() == Kind.GROUP) {
             report(
                     "",
-                    rules.checkTogether(reading.members().stream()
-                            .map(member -> absolute(member, reading.json()))
+                    rules.checkTogether(translated.members().stream()
+                            .map(member -> absolute(member, translated.json()))
                             .toList()));
         }
         try {
             report(
                     "/release",
-                    rules.checkPolicy(ReleaseField.of(reading.release()).policy()));
+                    rules.checkPolicy(ReleaseField.of(translated.release()).policy()));
         } catch (CommandException e) {
             report("/release", List.of(new Violation("/", String.valueOf(e.getMessage()))));
         }
-        cluster.ifPresent(known -> known.faults(reading).forEach(this::add));
+        cluster.ifPresent(known -> known.faults(translated).forEach(this::add));
         return findings;
     }
 
@@ -75,8 +75,8 @@ final class DefinitionCheck {
 
     private void report(String base, List<Violation> violations) {
         for (Violation violation : violations) {
-            String path = reading.origin(base + (violation.path().equals("/") ? "" : violation.path()));
-            if (reading.faults().stream().noneMatch(fault -> explains(fault, path))) {
+            String path = translated.origin(base + (violation.path().equals("/") ? "" : violation.path()));
+            if (translated.faults().stream().noneMatch(fault -> explains(fault, path))) {
                 add(path, violation.hint().isEmpty() ? violation.message() : violation.hint());
             }
         }
@@ -85,11 +85,12 @@ final class DefinitionCheck {
     /** Whether a broken rule may only follow from a mistake that is reported already. */
     private static boolean explains(Fault fault, String path) {
         String own = fault.path().toString();
-        return Reading.isWithin(path, own) || (fault.type() != Fault.Type.INEFFECTIVE && Reading.isWithin(own, path));
+        return TranslatedDefinition.isWithin(path, own)
+                || (fault.type() != Fault.Type.INEFFECTIVE && TranslatedDefinition.isWithin(own, path));
     }
 
     private void add(Fault fault) {
-        add(reading.origin(fault.path().toString()), fault.text());
+        add(translated.origin(fault.path().toString()), fault.text());
     }
 
     private void add(String path, String text) {

@@ -16,20 +16,20 @@ class ShortFormTest {
                 .json();
     }
 
-    private static Reading read(String fields) {
+    private static TranslatedDefinition read(String fields) {
         Json json = yaml("{id: a, " + fields + "}");
-        return Reading.of(json, Kind.of(json));
+        return TranslatedDefinition.of(json, Kind.of(json));
     }
 
     @Test
     void aWebAppNeedsNoLabel() {
-        Reading reading = read("""
+        TranslatedDefinition translated = read("""
                 image: web, ports: {http: 8080, admin: 9090}, health: {path: /up, port: admin, grace: 2m}, mem: 0.5Gi,
                 hosts: [a.example, b.example], tls: true, env: {DB: {fromSecret: shop/db}}, release: {timeout: 1h}""");
 
-        assertThat(reading.faults()).isEmpty();
-        assertThat(reading.release()).isEqualTo(yaml("timeout: 3600"));
-        assertThat(reading.json()).isEqualTo(yaml("""
+        assertThat(translated.faults()).isEmpty();
+        assertThat(translated.release()).isEqualTo(yaml("timeout: 3600"));
+        assertThat(translated.json()).isEqualTo(yaml("""
                 id: a
                 mem: 512
                 networks: [{mode: container/bridge}]
@@ -43,7 +43,7 @@ class ShortFormTest {
                 secrets: {shop/db: {source: shop/db}}
                 labels: {HAPROXY_0_GROUP: external, HAPROXY_0_PORT: 0, HAPROXY_0_VHOST: "a.example,b.example", HAPROXY_0_REDIRECT_TO_HTTPS: true}
                 """));
-        assertThat(reading.origin("/container/portMappings(1)/name")).isEqualTo("/ports");
+        assertThat(translated.origin("/container/portMappings(1)/name")).isEqualTo("/ports");
     }
 
     @ParameterizedTest
@@ -95,10 +95,10 @@ class ShortFormTest {
 
     @Test
     void notesThatOnlyShareTheNameOfAShortFieldAreStillSent() {
-        Reading reading = read("cmd: serve, port: 8080, release: v1");
+        TranslatedDefinition translated = read("cmd: serve, port: 8080, release: v1");
 
-        assertThat(reading.faults()).hasSize(2).allMatch(fault -> fault.type() == Fault.Type.INEFFECTIVE);
-        assertThat(reading.json()).isEqualTo(reading.written());
+        assertThat(translated.faults()).hasSize(2).allMatch(fault -> fault.type() == Fault.Type.INEFFECTIVE);
+        assertThat(translated.json()).isEqualTo(translated.written());
     }
 
     @Test
@@ -110,9 +110,9 @@ class ShortFormTest {
                 for (Json value : Json.parse(
                                 "[null, 1, \"a\", true, [], {}, [null], [1], [[]], [{}], {\"a\":null}, {\"a\":[]}]")
                         .items()) {
-                    Reading reading = Reading.of(full.with(name, value), kind);
-                    assertThat(reading.json().get("hosts").isMissing()
-                                    || !reading.faults().isEmpty())
+                    TranslatedDefinition translated = TranslatedDefinition.of(full.with(name, value), kind);
+                    assertThat(translated.json().get("hosts").isMissing()
+                                    || !translated.faults().isEmpty())
                             .as("%s %s", name, value)
                             .isTrue();
                 }

@@ -10,16 +10,16 @@ import java.util.stream.Stream;
 /**
  * What a definition in a file stands for. Pure.
  *
- * @param json as the API takes it, if no fault is {@link Fault.Type#UNTRANSLATABLE}
+ * @param json as the API takes it, if it {@link #isTranslated}
  * @param release the policy for {@code deploy}, with its times in seconds; may be missing
  * @param origins for each value that the file does not have, the short field that it comes from
  */
-public record Reading(
+public record TranslatedDefinition(
         Kind kind, Json written, Json json, Json release, List<Fault> faults, Map<FieldPath, FieldPath> origins) {
     static final String RELEASE = "release";
 
     /** Checks and translates it. */
-    public static Reading of(Json written, Kind kind) {
+    public static TranslatedDefinition of(Json written, Kind kind) {
         List<Fault> faults = new ArrayList<>();
         Draft draft = new Draft(new FieldCheck(faults).check(written, kind), faults);
         FieldPath policy = FieldPath.ROOT.below(RELEASE);
@@ -32,7 +32,8 @@ public record Reading(
                             draft.get(labels).fields().keySet())
                     .forEach(mistake -> faults.add(Fault.of(labels, mistake)));
         }
-        return new Reading(kind, written, draft.get(FieldPath.ROOT), release, List.copyOf(faults), draft.origins());
+        return new TranslatedDefinition(
+                kind, written, draft.get(FieldPath.ROOT), release, List.copyOf(faults), draft.origins());
     }
 
     private static int ports(Json json, Kind kind) {
@@ -60,7 +61,7 @@ public record Reading(
 
     /** Whether {@link #json} is complete. */
     public boolean isTranslated() {
-        return faults.stream().noneMatch(fault -> fault.type() == Fault.Type.UNTRANSLATABLE);
+        return faults.stream().noneMatch(Fault::preventsTranslation);
     }
 
     /** Converts a path in {@link #json} to that in the file. */

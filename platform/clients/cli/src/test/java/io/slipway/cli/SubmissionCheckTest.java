@@ -1,0 +1,151 @@
+package io.slipway.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.slipway.client.json.Json;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What the commands that take a file send, and what they refuse. */
+class SubmissionCheckTest {
+    private static final String RELEASES = "POST /slipway/v1/releases";
+    private static final String APP = "id: /shop/web\ncmd: serve\n";
+    private static final String CANARY =
+            APP + "release: {strategy: canary, steps: [10:2m, 50:manual], timeout: 90s, keepOld: 1m}";
+
+    private final FakeDoor door = new FakeDoor()
+            .on(
+                    "GET /v2/apps/shop/web",
+                    200,
+                    "{\"app\":{\"id\":\"/shop/web\",\"mem\":128.0,\"labels\":{\"HAPROXY_0_VHOST\":\"a\",\"HAPROXY_0_GROUP\":\"external\"}}}")
+            .on("GET /v2/apps/old", 200, "{\"app\":{\"id\":\"/old\",\"cmd\":\"serve\"}}")
+            .on("GET /v2/groups/shop", 200, "{\"id\":\"/shop\"}")
+            .on("GET /v1/jobs/report", 200, "{\"id\":\"report\",\"schedules\":[{\"id\":\"n\",\"cron\":\"0 3 * * *\"}]}")
+            .on("GET /secrets/v1/secret/default/shop/db", 200, "{\"secrets\":[]}")
+            .on(RELEASES, 403, "{\"message\":\"it has arrived\"}");
+
+    @AfterEach
+    void close() {
+        door.close();
+    }
+
+    private CommandRun run(String command, String file) {
+        return CommandRun.withInput(door, "---\n" + file, (command + " -f -").split(" "));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            deploy               | {id: /shop/web, cmd: serve, lables: {HAPROXY_0_VHOST: b}}  | /shop/web would lose
+            deploy --dry-run     | {id: /shop/web, cmd: serve, host: a}                       | did you mean 'hosts'
+            group update /shop   | {apps: [{id: web, labels: {HAPROXY_0_HOST: a}}]}           | /shop/web would lose
+            app update /shop/web | {labels: {HAPROXY_0_HOST: a}}                              | /shop/web would lose
+            job update report    | {run: {cmd: echo}, schedule: 0 4 * * *}                    | report would lose
+            app update /shop/web | {image: b, mem: 1Gi}                                       | use 'slipway deploy -f'
+            app update /shop/web | {hosts: a, labels: {a: b}}                                 | /shop/web would lose
+            deploy               | {id: /shop/web, cmd: serve, hosts: a, tls: always}         | /shop/web would lose
+            deploy               | {id: old, cmd: serve, hosts: [db1]}                        | would publish /old
+            deploy               | {id: /, apps: [{id: old, cmd: serve, image: b}]}           | move /old into a container
+            deploy               | {id: old, container: {docker: {image: b}}, port: 80}       | change the network
+            job update report    | {run: {cmd: echo, image: b}}                               | into a container
+            deploy               | {id: old, container: {docker: {image: b}}, image: c}       | contradicts
+            deploy               | {id: old, image: b, health: ok}                            | expected a path
+            deploy               | {id: old, cmd: serve, mem: 1Gi, tls: true}                 | needs hosts
+            deploy               | {id: old, image: b, release: {steps: [10]}}                | need the strategy
+            deploy --strict      | {id: old, cmd: serve, tls: true}                           | needs hosts
+            deploy --strict      | {id: /shop/web, cmd: serve, memory: 64}                    | did you mean 'mem'
+            job add --strict     | {id: a, run: {cmd: echo, env: {A: {fromSecret: shop/db}}}} | no secret shop/db
+            app add --strict     | {id: a, cmd: serve, labels: {HAPROXY_GROUP: externl}}      | expected external
+            """)
+    void refusesWithTheLineBeforeAnythingChanges(String command, String file, String message) {
+        CommandRun run = run(command, file);
+
+        assertThat(run.err()).contains("standard input:2: ", message);
+        assertThat(run.exitCode()).isEqualTo(2);
+        assertThat(door.asked).allMatch(request -> request.method().equals("GET"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            cmd: serve                                     | image: {name: b}
+            cmd: serve                                     | health: ok
+            cmd: serve                                     | tls: true
+            cmd: serve                                     | hosts: a, tls: always
+            cmd: serve                                     | image: b, hosts: a
+            cmd: serve                                     | release: {name: v1}
+            cmd: serve                                     | release: {steps: [build]}
+            cmd: serve                                     | jdk: temurin, image: null
+            cmd: serve, healthChecks: [{path: /a}]         | health: {url: /a}
+            cmd: serve, portDefinitions: []                | health: /a
+            cmd: serve, ports: [0]                         | image: b
+            container: {docker: {image: b, network: HOST}} | port: 80
+            groups: [{id: a, apps: [{id: b, cmd: serve}]}] | release: {name: v1}
+            """)
+    void strayFieldsThatAreNoValidShortFormAreIgnoredWithAWarning(String fields, String stray) {
+        run("deploy", "{id: old, " + fields + "}");
+        CommandRun run = run("deploy", "{id: old, " + fields + ", " + stray + "}");
+
+        assertThat(run.err()).contains("warning: standard input:2: ", "is ignored");
+        assertThat(door.bodies(RELEASES))
+                .hasSize(2)
+                .containsOnly(door.bodies(RELEASES).get(0));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            deploy          | id: new           | true
+            deploy          | id: /shop/web     | false
+            deploy          | id: old, mem: 1Gi | false
+            deploy --strict | id: old           | false
+            """)
+    void hostsApplyToANewAppWithAWarningAndQuietlyWhereTheyAreClearlyMeant(
+            String command, String fields, boolean warns) {
+        door.on("GET /v2/apps", 200, "{\"apps\":[]}");
+        CommandRun run = run(command, "{cmd: serve, hosts: b, " + fields + "}");
+
+        assertThat(door.bodies(RELEASES))
+                .as(run.err())
+                .singleElement()
+                .asString()
+                .contains("\"HAPROXY_0_VHOST\":\"b\"");
+        assertThat(run.err().contains("will publish")).isEqualTo(warns);
+    }
+
+    @Test
+    void anUpdateOfSomeFieldsIgnoresShortOnesWithAWarning() {
+        CommandRun run = run("app update /shop/web", "{mem: 64, image: b, hosts: c, port: 80}");
+
+        assertThat(run.err()).contains("/image: is ignored", "use 'slipway deploy -f'");
+        assertThat(door.asked)
+                .filteredOn(request -> !request.method().equals("GET"))
+                .flatMap(request -> door.bodies(request.method() + " /v2/apps/shop/web"))
+                .containsExactly("{\"mem\":64}");
+    }
+
+    @Test
+    void aMisspellingThatDropsNothingReachesTheClusterAndIsNoChange() {
+        CommandRun run = run("deploy", APP + "memory: 64");
+
+        assertThat(door.bodies(RELEASES)).singleElement().asString().contains("\"memory\":64");
+        assertThat(run.out() + run.err()).contains("/shop/web: cmd").doesNotContain("memory none");
+    }
+
+    @Test
+    void thePolicyOfTheFileAppliesUnlessAnOptionSaysOtherwise() {
+        run("deploy", CANARY);
+        run("deploy --steps 5:1m --timeout 20s", CANARY);
+        run("deploy --strategy rolling", CANARY);
+
+        assertThat(door.bodies(RELEASES))
+                .map(body -> Json.parse(body))
+                .allMatch(sent -> sent.get("apps").items().get(0).get("release").isMissing()
+                        && sent.get("autoRollback").flag(false))
+                .map(sent -> sent.get("strategy").text("")
+                        + sent.get("steps").items().stream()
+                                .map(step -> step.get("weight"))
+                                .toList() + sent.get("timeoutSeconds").number(0) + " "
+                        + sent.get("keepOldSeconds").number(0))
+                .containsExactly("canary[10, 50]90 60", "canary[5]20 60", "rolling[]90 0");
+    }
+}
