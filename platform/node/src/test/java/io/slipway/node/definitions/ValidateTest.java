@@ -10,6 +10,7 @@ import io.slipway.cli.definition.TranslatedDefinition;
 import io.slipway.cli.terminal.Terminal;
 import io.slipway.client.json.Json;
 import io.slipway.runtime.testing.SimulatedTime;
+import io.slipway.testing.Checkout;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -132,6 +133,9 @@ class ValidateTest {
             {id: a, cmd: echo, labels: {SLIPWAY_UNIQUE_HOSTS: True}}                              | expected true or false
             {masters: [10.0.0.1], agents: [10.0.0.1], ssh-usr: a}                                 | did you mean ssh-user
             {services: {web: {ports: [80]}}}                                                      | image
+            {services: {web: {image: a, x-slipway: {priorty: 1}}}}                                | supported name is 'priority'
+            {services: {web: {image: a, x-slipway: {autoscale: {min: 3, max: 2, cpu: 50}}}}}      | /autoscale
+            {services: {a: {image: a, links: [b]}, b: {image: a, links: [a]}}}                    | form a circle
             {id: [                                                                                | invalid YAML
             """)
     void checksEachKindByTheRulesOfItsReader(String text, String message) throws IOException {
@@ -155,6 +159,54 @@ class ValidateTest {
                 .contains("app.yaml:7: warning: ${version} has no value", "package.json is skipped", "Checked 4 files");
         assertThat(validate(folder.toString(), "--strict")).isEqualTo(2);
         assertThat(validate(folder.toString(), "--strict", "--var", "version=2"))
+                .as("%s", out)
+                .isZero();
+    }
+
+    @Test
+    void reportsEachErrorOfAComposeFileOnce() throws IOException {
+        String text = """
+                services:
+                  web:
+                    image: nginx:${TAG:?} # wrong
+                    ports:
+                      - http # wrong
+                      - 80:70000 # wrong
+                    cpus: half # wrong
+                    mem_limit: lots # wrong
+                    tty: maybe # wrong
+                    env_file: gone.env # wrong
+                    depends_on: [databse, copy] # wrong
+                    healthcheck:
+                      test: ls
+                      interval: often # wrong
+                      retries: few # wrong
+                  database: # wrong
+                    command: echo 'a # wrong
+                    volumes:
+                      - dta:/data # wrong
+                      - logs:/logs # wrong
+                    secrets: [key] # wrong
+                    network_mode: service:web # wrong
+                  copy:
+                    extends: gone # wrong
+                  text: nginx # wrong
+                volumes: {data: {}}
+                """;
+        List<String> lines = text.lines().toList();
+
+        assertThat(validate(write("compose.yaml", text), "--json")).isEqualTo(2);
+        assertThat(Json.parse(out.toString()).get("findings").items())
+                .filteredOn(one -> one.get("severity").text("").equals("error"))
+                .map(one -> lines.get((int) one.get("line").number(0) - 1))
+                .isEqualTo(
+                        lines.stream().filter(line -> line.endsWith("# wrong")).toList());
+        assertThat(out.toString()).contains("nearest name is 'database'", "nearest name is 'data'");
+    }
+
+    @Test
+    void theComposeFileOfTheExampleObeysTheRulesOfTheMasters() {
+        assertThat(validate(Checkout.path("examples/shop/compose.yaml").toString(), "--var", "DB_PASSWORD=a"))
                 .as("%s", out)
                 .isZero();
     }

@@ -1,5 +1,6 @@
 package io.slipway.cli.compose;
 
+import io.slipway.cli.app.Definition;
 import io.slipway.cli.connection.ApiCommand;
 import io.slipway.cli.connection.Context;
 import io.slipway.compose.file.Notes;
@@ -69,13 +70,15 @@ public final class ImportCommand extends ApiCommand {
         terminal().json(translation.group());
     }
 
-    /** What would differ from these files on an installed cluster with edge, each with its file and line. */
-    public static List<String> notes(Context context, List<SourceText> texts, Map<String, String> variables) {
-        Notes notes = new Notes();
+    /** The group that these files become on an installed cluster with edge. No cluster is asked. */
+    public static Definition group(
+            Context context, List<SourceText> texts, Map<String, String> variables, Notes notes) {
         ComposeOptions usual = new ComposeOptions();
         Project project = usual.read(context, texts, variables, notes);
-        Translation unused = translate(project, ClusterFacts.assumed(project, usual), notes, new LinkedHashSet<>());
-        return notes.lines();
+        Translation translation =
+                translate(project, ClusterFacts.assumed(project, usual), notes, new LinkedHashSet<>());
+        return new Definition(
+                translation.group(), path -> translation.place(path).toString());
     }
 
     /** @param needs gets the images and secrets that a deployment would create */

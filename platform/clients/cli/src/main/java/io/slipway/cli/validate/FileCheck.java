@@ -10,6 +10,7 @@ import io.slipway.cli.connection.Context;
 import io.slipway.cli.definition.ClusterCheck;
 import io.slipway.cli.definition.Kind;
 import io.slipway.cli.deploy.Template;
+import io.slipway.compose.file.Notes;
 import io.slipway.compose.file.Project;
 import io.slipway.runtime.text.SourceText;
 import io.slipway.runtime.text.TextException;
@@ -55,8 +56,7 @@ record FileCheck(Context context, Map<String, String> variables, Optional<Cluste
             SourceText text = Definition.text(context, file);
             if (ComposeOptions.isCompose(text)) {
                 kind = "compose";
-                ImportCommand.notes(context, withBase(text, named), variables)
-                        .forEach(note -> findings.add(Finding.parse(file, false, note)));
+                findings.addAll(compose(text, named));
             } else {
                 kind = check(text, named, findings);
             }
@@ -65,6 +65,23 @@ record FileCheck(Context context, Map<String, String> variables, Optional<Cluste
         }
         findings.sort(Comparator.comparing(Finding::file).thenComparingInt(Finding::line));
         return new Result(file, kind, findings.stream().distinct().toList());
+    }
+
+    private List<Finding> compose(SourceText text, boolean named) {
+        Notes notes = Notes.collectingErrors();
+        List<Finding> findings = new ArrayList<>();
+        try {
+            Definition group = ImportCommand.group(context, withBase(text, named), variables, notes);
+            if (notes.errors().isEmpty()) {
+                // The cluster is not asked, because a deployment creates the secrets of the file.
+                findings.addAll(new DefinitionCheck(text.name(), group).run(Optional.empty()));
+            }
+        } catch (CommandException e) {
+            findings.add(Finding.parse(text.name(), true, String.valueOf(e.getMessage())));
+        }
+        notes.errors().forEach(error -> findings.add(Finding.parse(text.name(), true, error)));
+        notes.lines().forEach(note -> findings.add(Finding.parse(text.name(), false, note)));
+        return findings;
     }
 
     /** In a folder with compose.yaml, the other Compose files are taken to override it. */

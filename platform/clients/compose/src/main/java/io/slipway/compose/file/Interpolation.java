@@ -26,8 +26,9 @@ final class Interpolation {
     }
 
     Yaml apply(Yaml document) {
-        return document.mapScalars(
-                value -> value.text().contains("$") ? value.withText(fill(value.text(), value)) : value);
+        return document.mapScalars(value -> value.text().contains("$")
+                ? notes.attempt(() -> value.withText(fill(value.text(), value)), () -> notes.incomplete(value))
+                : value);
     }
 
     String fill(String text, Yaml at) {

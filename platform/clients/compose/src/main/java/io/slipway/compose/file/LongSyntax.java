@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,7 +27,10 @@ record LongSyntax(Path folder, Map<String, String> variables, Notes notes) {
 
     Yaml document(Yaml document) {
         UnaryOperator<Yaml> files = all -> all.mapFields((name, one) -> one.change("file", this::path));
-        return document.change("services", all -> all.mapFields((name, service) -> service(service)))
+        return document.change(
+                        "services",
+                        all -> all.mapFields((name, service) -> notes.attempt(
+                                () -> service(service), () -> notes.incomplete(service.withFields(Map.of())))))
                 .change("secrets", files)
                 .change("configs", files);
     }
@@ -34,36 +38,45 @@ record LongSyntax(Path folder, Map<String, String> variables, Notes notes) {
     private Yaml service(Yaml written) {
         return written.mapFields((name, value) -> value.isNull() || value.tag().equals(Merge.RESET)
                 ? value
-                : switch (name) {
-                    case "command", "entrypoint" -> value.isScalar() ? ShellWords.split(value, notes) : value;
-                    case "environment" -> inherited(value);
-                    case "labels", "sysctls", "annotations" -> pairs(value);
-                    case "dns", "dns_search", "tmpfs" -> list(value);
-                    case "env_file", "label_file" ->
-                        list(value).mapItems(one -> mapping(one, "path").change("path", this::path));
-                    case "extra_hosts" -> hosts(value);
-                    case "networks" -> names(value);
-                    case "depends_on" ->
-                        names(value)
-                                .mapFields((other, how) -> how.with(
-                                        "condition", how.get("condition").text("service_started")));
-                    case "secrets", "configs" -> value.mapItems(one -> grant(mapping(one, "source"), name));
-                    case "ports" ->
-                        value.withItems(value.items().stream()
-                                .flatMap(one -> ports(one).stream())
-                                .toList());
-                    case "volumes" -> value.mapItems(this::volume);
-                    case "build" -> build(mapping(value, "context"));
-                    case "extends" -> mapping(value, "service").change("file", this::path);
-                    case "deploy" -> value.change("labels", LongSyntax::pairs);
-                    case "healthcheck" ->
-                        value.change(
-                                "test",
-                                test -> test.isScalar()
-                                        ? test.withItems(List.of(test.withText("CMD-SHELL"), test))
-                                        : test);
-                    default -> value;
-                });
+                : notes.attempt(
+                        () -> field(name, value),
+                        () -> name.matches("build|extends")
+                                ? Yaml.nothing(notes.incomplete(written).place())
+                                : Yaml.nothing(value.place())));
+    }
+
+    private Yaml field(String name, Yaml value) {
+        return switch (name) {
+            case "command", "entrypoint" -> value.isScalar() ? ShellWords.split(value, notes) : value;
+            case "environment" -> inherited(value);
+            case "labels", "sysctls", "annotations" -> pairs(value);
+            case "dns", "dns_search", "tmpfs" -> list(value);
+            case "env_file", "label_file" ->
+                list(value).mapItems(one -> mapping(one, "path").change("path", this::path));
+            case "extra_hosts" -> hosts(value);
+            case "networks" -> names(value);
+            case "depends_on" ->
+                names(value)
+                        .mapFields((other, how) ->
+                                how.with("condition", how.get("condition").text("service_started")));
+            case "secrets", "configs" -> value.mapItems(one -> grant(mapping(one, "source"), name));
+            case "ports" -> eachItem(value, LongSyntax::ports);
+            case "volumes" -> eachItem(value, one -> List.of(volume(one)));
+            case "build" -> build(mapping(value, "context"));
+            case "extends" -> mapping(value, "service").change("file", this::path);
+            case "deploy" -> value.change("labels", LongSyntax::pairs);
+            case "healthcheck" ->
+                value.change(
+                        "test",
+                        test -> test.isScalar() ? test.withItems(List.of(test.withText("CMD-SHELL"), test)) : test);
+            default -> value;
+        };
+    }
+
+    private Yaml eachItem(Yaml list, Function<Yaml, List<Yaml>> rewrite) {
+        return list.withItems(list.items().stream()
+                .flatMap(item -> notes.attempt(() -> rewrite.apply(item), List::<Yaml>of).stream())
+                .toList());
     }
 
     private Yaml build(Yaml build) {

@@ -1,13 +1,18 @@
 package io.slipway.compose.file;
 
 import io.slipway.runtime.text.EscapedText;
+import io.slipway.runtime.text.TextException;
 import io.slipway.runtime.words.Suggestions;
 import io.slipway.yaml.Place;
 import io.slipway.yaml.Yaml;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /** Collects what is not done as a file says. */
 public final class Notes {
@@ -16,7 +21,73 @@ public final class Notes {
                     .thenComparingInt(note -> note.place().line())
                     .thenComparing(Note::text));
 
+    private final Set<String> errors = new LinkedHashSet<>();
+    private final Set<Place> unknown = new HashSet<>();
+    private final boolean collectsErrors;
+
     private record Note(Place place, String text) {}
+
+    /** For a reading that ends at its first error. */
+    public Notes() {
+        this(false);
+    }
+
+    private Notes(boolean collectsErrors) {
+        this.collectsErrors = collectsErrors;
+    }
+
+    /** For a reading that goes on after an error to find the others. Its result is then unusable. */
+    public static Notes collectingErrors() {
+        return new Notes(true);
+    }
+
+    /** Reads a part of a file. If errors are collected, a part that is wrong gets the substitute. */
+    public <T> T attempt(Supplier<T> part, Supplier<T> substitute) {
+        try {
+            return part.get();
+        } catch (TextException e) {
+            fail(e);
+            return substitute.get();
+        }
+    }
+
+    /** Reads a part of a file that later parts can do without. */
+    public void attempt(Runnable part) {
+        try {
+            part.run();
+        } catch (TextException e) {
+            fail(e);
+        }
+    }
+
+    /** Collects an error, or else throws it. */
+    public void fail(TextException error) {
+        if (!collectsErrors) {
+            throw error;
+        }
+        String message = String.valueOf(error.getMessage());
+        if (unknown.stream().noneMatch(place -> message.startsWith(place + ":"))) {
+            errors.add(message);
+        }
+    }
+
+    /** Returns a value that an error has left incomplete. Later errors in its line would only follow from that one. */
+    Yaml incomplete(Yaml value) {
+        unknown.add(value.place());
+        return value;
+    }
+
+    /** The collected errors, each as {@code file:line: text}. */
+    public List<String> errors() {
+        return List.copyOf(errors);
+    }
+
+    /** The end of a message about an unknown name; empty if no known one is similar. */
+    public static String nearest(String name, Collection<String> known) {
+        return Suggestions.nearest(name, known)
+                .map(near -> "; the nearest name is '" + near + "'")
+                .orElse("");
+    }
 
     /** @param text what happens instead and what to do, without a full stop */
     public void add(Yaml about, String text) {

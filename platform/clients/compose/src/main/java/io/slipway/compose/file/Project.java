@@ -73,7 +73,9 @@ public record Project(String name, Path folder, Yaml model, Map<String, String> 
     public Yaml declared(String section, Yaml reference) {
         Yaml declared = model.get(section).fields().get(reference.text());
         if (declared == null) {
-            throw reference.wrong("'" + reference.text() + "' is not in the file's '" + section + "'; add it there");
+            throw reference.wrong("'" + reference.text() + "' is not in the file's '" + section + "'; add it there"
+                    + Notes.nearest(
+                            reference.text(), model.get(section).fields().keySet()));
         }
         return declared;
     }

@@ -52,7 +52,8 @@ record ProjectReader(LongSyntax syntax, Map<String, String> variables, Notes not
                 ? List.of(variables.getOrDefault("COMPOSE_PROFILES", "").split(" *, *"))
                 : sources.profiles();
         Map<String, Yaml> active = new LinkedHashMap<>(model.get("services").fields());
-        active.values().removeIf(service -> !isActive(service.get("profiles").texts(), profiles));
+        active.values()
+                .removeIf(service -> !isActive(notes.attempt(service.get("profiles")::texts, List::of), profiles));
         if (active.isEmpty()) {
             throw model.get("services")
                     .wrong("there is no service to run; add one below 'services', or choose a --profile");
@@ -94,7 +95,11 @@ record ProjectReader(LongSyntax syntax, Map<String, String> variables, Notes not
             model = Merge.of(
                     model,
                     document.without("include")
-                            .change("services", all -> all.mapFields((name, service) -> extended(service, all, 0))));
+                            .change(
+                                    "services",
+                                    all -> all.mapFields((name, service) -> notes.attempt(
+                                            () -> extended(service, all, 0),
+                                            () -> notes.incomplete(service.without("extends"))))));
         }
         return model.change(
                 "services",
@@ -157,11 +162,13 @@ record ProjectReader(LongSyntax syntax, Map<String, String> variables, Notes not
                 Map<String, String> known = new HashMap<>(variables);
                 service.get(mapping).fields().forEach((name, value) -> known.putIfAbsent(name, value.text()));
                 values.forEach((name, value) -> known.putIfAbsent(name, value.text()));
-                SourceText text = text(file.get("path"));
-                values.putAll(
-                        file.get("format").text().equals("raw")
-                                ? EnvFile.raw(text, known)
-                                : EnvFile.read(text, known, notes));
+                notes.attempt(() -> {
+                    SourceText text = text(file.get("path"));
+                    values.putAll(
+                            file.get("format").text().equals("raw")
+                                    ? EnvFile.raw(text, known)
+                                    : EnvFile.read(text, known, notes));
+                });
             }
         }
         values.putAll(service.get(mapping).fields());

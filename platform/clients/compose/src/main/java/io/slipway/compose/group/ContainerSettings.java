@@ -67,22 +67,22 @@ record ContainerSettings(Service service, Draft draft, Notes notes) {
             + " case $state$at in 0A*[!0]*:*) ;; 0A*) exit 0;; esac; done < $f; done; exit 1";
 
     void translate(ImageFacts image, boolean awaited) {
-        command();
+        notes.attempt(this::command);
         service.get("environment").fields().forEach((name, value) -> {
             if (!value.isNull()) {
-                draft.put("env", name, Json.of(value.text()), value);
+                notes.attempt(() -> draft.put("env", name, Json.of(value.text()), value));
             }
         });
-        if (Quantities.flag(service.get("privileged"))) {
+        if (isOn("privileged")) {
             draft.set("container/docker/privileged", Json.of(true), service.get("privileged"));
         }
-        if (Quantities.flag(service.get("tty"))) {
+        if (isOn("tty")) {
             draft.set("tty", Json.of(true), service.get("tty"));
         }
         Yaml grace = service.get("stop_grace_period");
-        draft.set("taskKillGracePeriodSeconds", Json.of(Quantities.seconds(grace, 10)), grace);
+        notes.attempt(() -> draft.set("taskKillGracePeriodSeconds", Json.of(Quantities.seconds(grace, 10)), grace));
         options();
-        structuredOptions();
+        notes.attempt(this::structuredOptions);
         if (!service.isJob()) {
             health(service.get("healthcheck"), image, awaited);
         } else if (service.has("healthcheck")) {
@@ -110,6 +110,10 @@ record ContainerSettings(Service service, Draft draft, Notes notes) {
                 && Service.commandLine(service.yaml()).matches("(?s)|(-|postgres|mysqld).*")) {
             addCheck(LISTENS, service.get("healthcheck").with("interval", "5s").with("retries", "60"));
         }
+    }
+
+    private boolean isOn(String field) {
+        return notes.attempt(() -> Quantities.flag(service.get(field)), () -> false);
     }
 
     private void command() {
@@ -143,8 +147,8 @@ record ContainerSettings(Service service, Draft draft, Notes notes) {
     private void each(String fields, BiConsumer<String, Yaml> translate) {
         Stream.of(fields.split(" "))
                 .filter(service::has)
-                .forEach(field ->
-                        translate.accept(OPTIONS.getOrDefault(field, field.replace('_', '-')), service.get(field)));
+                .forEach(field -> notes.attempt(() ->
+                        translate.accept(OPTIONS.getOrDefault(field, field.replace('_', '-')), service.get(field))));
     }
 
     private void pairs(String option, Yaml pairs) {
@@ -211,7 +215,7 @@ record ContainerSettings(Service service, Draft draft, Notes notes) {
         if (interval < wanted) {
             notes.add(check.get("interval"), "it is checked every " + interval + " s, since connections wait for that");
         }
-        int retries = Quantities.count(check.get("retries"), 0);
+        int retries = notes.attempt(() -> Quantities.count(check.get("retries"), 0), () -> 0);
         draft.add(
                 "healthChecks",
                 Json.object()
@@ -227,8 +231,8 @@ record ContainerSettings(Service service, Draft draft, Notes notes) {
                 check);
     }
 
-    private static long seconds(Yaml check, String field) {
-        long seconds = Quantities.seconds(check.get(field), 0);
+    private long seconds(Yaml check, String field) {
+        long seconds = notes.attempt(() -> Quantities.seconds(check.get(field), 0), () -> 0L);
         return seconds == 0 ? 30 : seconds;
     }
 }

@@ -40,21 +40,23 @@ final class Copies {
 
     void addGrants(Service service, Project project) {
         for (String section : FIELDS.split(" ")) {
-            for (Yaml grant : service.get(section).items()) {
-                notes.others(grant, "source target uid gid mode");
-                Yaml source = project.declared(section, grant.get("source"));
-                notes.others(source, "file environment content external name");
-                Json file = attributes(grant, source);
-                if (section.equals("secrets") || Mounts.isExternal(source)) {
-                    String name = grant.get("source").text();
-                    draft.put("secrets", name, Json.object().with("source", secret(name, source, project)), grant);
-                    draft.add("files", file.with("secret", name), grant);
-                } else {
-                    byte[] content = content(source, project);
-                    room -= content.length;
-                    add(with(file, content), grant);
-                }
-            }
+            service.get(section).items().forEach(grant -> notes.attempt(() -> addGrant(section, grant, project)));
+        }
+    }
+
+    private void addGrant(String section, Yaml grant, Project project) {
+        notes.others(grant, "source target uid gid mode");
+        Yaml source = project.declared(section, grant.get("source"));
+        notes.others(source, "file environment content external name");
+        Json file = attributes(grant, source);
+        if (section.equals("secrets") || Mounts.isExternal(source)) {
+            String name = grant.get("source").text();
+            draft.put("secrets", name, Json.object().with("source", secret(name, source, project)), grant);
+            draft.add("files", file.with("secret", name), grant);
+        } else {
+            byte[] content = content(source, project);
+            room -= content.length;
+            add(with(file, content), grant);
         }
     }
 

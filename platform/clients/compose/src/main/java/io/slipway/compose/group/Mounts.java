@@ -35,25 +35,27 @@ record Mounts(
 
     void translate() {
         noteUnkeptData();
-        for (Yaml mount : service.get("volumes").items()) {
-            notes.others(mount, "type source target read_only consistency bind volume tmpfs");
-            notes.others(mount.get("bind"), "create_host_path");
-            notes.others(mount.get("volume"), "");
-            switch (mount.get("type").text()) {
-                case "bind" -> bind(mount);
-                case "tmpfs" -> tmpfs(mount);
-                case "volume" -> {
-                    if (mount.has("source")) {
-                        named(mount, project.declared("volumes", mount.get("source")));
-                    } else {
-                        anonymous(mount);
-                    }
+        service.get("volumes").items().forEach(mount -> notes.attempt(() -> translate(mount)));
+    }
+
+    private void translate(Yaml mount) {
+        notes.others(mount, "type source target read_only consistency bind volume tmpfs");
+        notes.others(mount.get("bind"), "create_host_path");
+        notes.others(mount.get("volume"), "");
+        switch (mount.get("type").text()) {
+            case "bind" -> bind(mount);
+            case "tmpfs" -> tmpfs(mount);
+            case "volume" -> {
+                if (mount.has("source")) {
+                    named(mount, project.declared("volumes", mount.get("source")));
+                } else {
+                    anonymous(mount);
                 }
-                default ->
-                    throw mount.get("type")
-                            .wrong("the type '" + mount.get("type").text()
-                                    + "' is not supported; expected volume, bind or tmpfs");
             }
+            default ->
+                throw mount.get("type")
+                        .wrong("the type '" + mount.get("type").text()
+                                + "' is not supported; expected volume, bind or tmpfs");
         }
     }
 

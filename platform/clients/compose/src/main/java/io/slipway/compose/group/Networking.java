@@ -28,8 +28,8 @@ record Networking(Service service, Draft draft, Target target, Notes notes, List
         service.get("networks").fields().values().forEach(network -> notes.others(network, "aliases"));
         Yaml mode = service.get("network_mode");
         if (!mode.text().matches("|bridge|default|host|none")) {
-            throw mode.wrong(
-                    "network_mode '" + mode.text() + "' is not supported; containers that share a network are a pod");
+            notes.fail(mode.wrong(
+                    "network_mode '" + mode.text() + "' is not supported; containers that share a network are a pod"));
         }
         boolean bridged = !mode.text().matches("host|none");
         draft.add("networks", Json.object().with("mode", bridged ? "container/bridge" : "host"), mode);

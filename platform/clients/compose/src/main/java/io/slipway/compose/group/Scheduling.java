@@ -28,8 +28,8 @@ record Scheduling(Service service, Draft draft, Target target, Notes notes) {
         Yaml deploy = service.get("deploy");
         notes.others(deploy, "mode replicas resources restart_policy update_config placement labels");
         deploy.get("labels").fields().forEach((name, value) -> draft.label(name, value.text(), value));
-        resources(deploy.get("resources"));
-        placement(deploy.get("placement"));
+        notes.attempt(() -> resources(deploy.get("resources")));
+        notes.attempt(() -> placement(deploy.get("placement")));
         notes.others(deploy.get("restart_policy"), "condition");
         for (Yaml restart : List.of(service.get("restart"), deploy.get("restart_policy", "condition"))) {
             if (!restart.text().matches(service.isJob() ? "|no|none|false" : "|always|unless-stopped|any")) {
@@ -98,8 +98,8 @@ record Scheduling(Service service, Draft draft, Target target, Notes notes) {
         notes.others(limits, "cpus memory pids");
         notes.others(reserved, "cpus memory devices");
         Yaml cpus = either(limits.get("cpus"), "cpus");
-        BigDecimal limit = Quantities.decimal(cpus);
-        BigDecimal booked = Quantities.decimal(reserved.get("cpus"));
+        BigDecimal limit = notes.attempt(() -> Quantities.decimal(cpus), () -> BigDecimal.ZERO);
+        BigDecimal booked = notes.attempt(() -> Quantities.decimal(reserved.get("cpus")), () -> BigDecimal.ZERO);
         BigDecimal usual = limit.signum() > 0 ? limit.min(DEFAULT_CPUS) : DEFAULT_CPUS;
         draft.set("cpus", Json.of(booked.signum() > 0 ? booked : usual), reserved.get("cpus"));
         draft.set("resourceLimits/cpus", limit.signum() > 0 ? Json.of(limit) : Json.of("unlimited"), cpus);
@@ -116,7 +116,7 @@ record Scheduling(Service service, Draft draft, Target target, Notes notes) {
     }
 
     private void memory(Yaml reservation, Yaml limit) {
-        long most = Quantities.mebibytes(limit);
+        long most = notes.attempt(() -> Quantities.mebibytes(limit), () -> 0L);
         long booked = Quantities.mebibytes(reservation);
         if (booked == 0) {
             booked = most > 0 ? Math.max(Math.min(most, DEFAULT_MIB), (most + BURST - 1) / BURST) : DEFAULT_MIB;

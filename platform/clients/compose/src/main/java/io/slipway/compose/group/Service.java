@@ -30,18 +30,24 @@ record Service(String name, String id, Yaml yaml, boolean isJob, Set<String> nam
 
     /** All services, each after those that it needs. */
     static List<Service> allOf(Project project, String group, Notes notes) {
-        Set<String> jobs = OneShots.of(project, notes);
+        Set<String> jobs = notes.attempt(() -> OneShots.of(project, notes), Set::of);
         Map<String, Service> waiting = new LinkedHashMap<>();
         project.services().forEach((name, yaml) -> {
             String id = group + "/" + Ids.ofApp(yaml.get(EXTENSION, "id").text(name));
             Service other = waiting.put(
                     id,
-                    new Service(name, id, yaml, jobs.contains(name), names(project, name, yaml), needs(project, yaml)));
+                    new Service(
+                            name,
+                            id,
+                            yaml,
+                            jobs.contains(name),
+                            notes.attempt(() -> names(project, name, yaml), () -> Set.of(name)),
+                            notes.attempt(() -> needs(project, yaml, notes), Set::of)));
             if (other != null || !name.matches("[\\w.-]+") || id.endsWith("/")) {
-                throw yaml.wrong(
+                notes.fail(yaml.wrong(
                         other == null
                                 ? "'" + name + "' is not a name for a service; use letters, digits and -"
-                                : "'" + name + "' and '" + other.name + "' would both be " + id + "; rename one");
+                                : "'" + name + "' and '" + other.name + "' would both be " + id + "; rename one"));
             }
         });
         Map<String, Service> ordered = new LinkedHashMap<>();
@@ -49,14 +55,17 @@ record Service(String name, String id, Yaml yaml, boolean isJob, Set<String> nam
             Service next = waiting.values().stream()
                     .filter(one -> ordered.keySet().containsAll(one.needs))
                     .findFirst()
-                    .orElseThrow(() -> waiting.values()
-                            .iterator()
-                            .next()
-                            .get("depends_on")
-                            .wrong("the dependencies of "
-                                    + waiting.values().stream()
-                                            .map(Service::name)
-                                            .collect(Collectors.joining(", ")) + " form a circle; remove one"));
+                    .orElse(null);
+            if (next == null) {
+                String names = waiting.values().stream().map(Service::name).collect(Collectors.joining(", "));
+                notes.fail(waiting.values()
+                        .iterator()
+                        .next()
+                        .get("depends_on")
+                        .wrong("the dependencies of " + names + " form a circle; remove one"));
+                waiting.values().forEach(one -> ordered.put(one.name, one));
+                break;
+            }
             ordered.put(next.name, next);
             waiting.remove(next.id);
         }
@@ -95,14 +104,14 @@ record Service(String name, String id, Yaml yaml, boolean isJob, Set<String> nam
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
-    private static Set<String> needs(Project project, Yaml yaml) {
+    private static Set<String> needs(Project project, Yaml yaml, Notes notes) {
         Map<String, Yaml> needs = new TreeMap<>();
         yaml.get("links").items().forEach(link -> needs.put(link.text().split(":", 2)[0], link));
         yaml.get("depends_on").fields().forEach((name, how) -> {
             Yaml condition = how.get("condition");
             if (!List.of("service_started", HEALTHY, COMPLETED).contains(condition.text())) {
-                throw condition.wrong(
-                        "'" + condition.text() + "' is not service_started, " + HEALTHY + " or " + COMPLETED);
+                notes.fail(condition.wrong(
+                        "'" + condition.text() + "' is not service_started, " + HEALTHY + " or " + COMPLETED));
             }
             if (project.services().containsKey(name) || !how.has("required") || Quantities.flag(how.get("required"))) {
                 needs.put(name, how);
@@ -110,9 +119,11 @@ record Service(String name, String id, Yaml yaml, boolean isJob, Set<String> nam
         });
         needs.forEach((name, at) -> {
             if (!project.services().containsKey(name)) {
-                throw at.wrong("there is no service '" + name + "'; add it, or choose its --profile");
+                notes.fail(at.wrong("there is no service '" + name + "'; add it, or choose its --profile"
+                        + Notes.nearest(name, project.services().keySet())));
             }
         });
+        needs.keySet().retainAll(project.services().keySet());
         return needs.keySet();
     }
 

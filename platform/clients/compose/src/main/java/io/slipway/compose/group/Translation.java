@@ -5,6 +5,8 @@ import io.slipway.compose.file.Notes;
 import io.slipway.compose.file.Project;
 import io.slipway.compose.file.Quantities;
 import io.slipway.marathonapi.AppDefinition;
+import io.slipway.marathonapi.catalogue.Field;
+import io.slipway.marathonapi.catalogue.Shape;
 import io.slipway.yaml.Place;
 import io.slipway.yaml.Yaml;
 import java.nio.file.Path;
@@ -15,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A Compose application as the definition of a group for {@code slipway deploy}. */
@@ -47,7 +50,7 @@ public final class Translation {
         this.target = target;
         this.notes = notes;
         this.services = Service.allOf(project, target.group(), notes);
-        this.mentions = new Mentions(services);
+        this.mentions = notes.attempt(() -> new Mentions(services), () -> new Mentions(List.of()));
     }
 
     /**
@@ -100,15 +103,14 @@ public final class Translation {
                             ? LocalFiles.skim(Path.of(config.get("file").text()))
                             : config.get("content").text());
         }
-        networks();
-        services.stream().filter(service -> service.has("build")).forEach(service -> {
-            Build build = Build.of(service, project, notes);
-            ImageFacts image = target.image(build);
-            built.put(service.id(), image);
-            build.tags().forEach(tag -> built.put(withoutLatest(tag), image));
-            built.put(project.name() + "-" + service.name(), image);
-        });
-        List<Draft> drafts = services.stream().map(this::draft).toList();
+        notes.attempt(this::networks);
+        services.stream()
+                .filter(service -> service.has("build"))
+                .forEach(service -> built.put(
+                        service.id(), notes.attempt(() -> build(service), () -> ImageFacts.byName(service.name()))));
+        List<Draft> drafts = services.stream()
+                .map(service -> notes.attempt(() -> draft(service), () -> new Draft(service)))
+                .toList();
         if (target.isLocal() && !target.isConfined()) {
             Scheduling.fitOnLaptop(drafts, target, project.model().get("services"), notes);
         }
@@ -122,6 +124,15 @@ public final class Translation {
             draft.places().forEach((path, place) -> places.put(service.id() + ":" + path, place));
             list.add(draft.json());
         }
+    }
+
+    private ImageFacts build(Service service) {
+        Build build = Build.of(service, project, notes);
+        ImageFacts image = target.image(build);
+
+        build.tags().forEach(tag -> built.put(withoutLatest(tag), image));
+        built.put(project.name() + "-" + service.name(), image);
+        return image;
     }
 
     private void networks() {
@@ -145,22 +156,23 @@ public final class Translation {
         Draft draft = new Draft(service);
         draft.label(SERVICE_LABEL, service.name(), service.yaml());
         draft.label(AppDefinition.PORT_VARIABLES_LABEL, "false", service.yaml());
-        ImageFacts image = image(service, draft);
+        ImageFacts image = notes.attempt(() -> image(service, draft), () -> ImageFacts.byName("unknown"));
         ContainerSettings settings = new ContainerSettings(service, draft, notes);
-        settings.translate(image, Service.isAwaited(project, service.name(), Service.HEALTHY));
+        notes.attempt(() -> settings.translate(image, Service.isAwaited(project, service.name(), Service.HEALTHY)));
         settings.nameServers(
                 services.size() == 1 || service.get("network_mode").text().equals("host"));
         if (services.stream().anyMatch(other -> other.isJob() && other.needs().contains(service.name()))) {
             settings.awaitDatabase(image);
         }
-        new Scheduling(service, draft, target, notes).translate();
+        notes.attempt(new Scheduling(service, draft, target, notes)::translate);
         Copies copies = new Copies(draft, target, notes);
-        copies.addGrants(service, project);
-        new Mounts(service, image, draft, copies, project, target, notes).translate();
+        notes.attempt(() -> copies.addGrants(service, project));
+        notes.attempt(new Mounts(service, image, draft, copies, project, target, notes)::translate);
         new Networking(service, draft, target, notes, published)
                 .translate(Stream.concat(image.ports().stream(), mentions.of(service).stream())
                         .toList());
         if (!target.isLocal()
+                && notes.errors().isEmpty()
                 && services.size() > 1
                 && draft.get("container/portMappings").equals(Json.array(List.of()))) {
             notes.add(
@@ -170,7 +182,17 @@ public final class Translation {
         }
 
         order(service, draft);
-        draft.overlay(service.get(Service.EXTENSION).without("job").without("id"));
+        Yaml overlay = service.get(Service.EXTENSION).without("job").without("id");
+        if (!overlay.fields().isEmpty()) {
+            notes.others(
+                    overlay,
+                    new Shape.Struct(service.isJob() ? "ReleaseJob" : "App")
+                            .fields().values().stream()
+                                    .filter(field -> field.use() != Field.Use.SHORT)
+                                    .map(Field::name)
+                                    .collect(Collectors.joining(" ")));
+        }
+        draft.overlay(overlay);
         return draft;
     }
 
