@@ -176,7 +176,8 @@ public final class InventoryReader {
     }
 
     private Optional<Boolean> flag(Key key) {
-        return text(key, "true or false", text -> text.matches("true|false")).map(Boolean::valueOf);
+        return text(key, "true or false", text -> text.matches("(?i)true|false"))
+                .map(Boolean::valueOf);
     }
 
     private SshSettings ssh() {

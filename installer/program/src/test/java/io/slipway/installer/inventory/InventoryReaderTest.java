@@ -145,6 +145,7 @@ class InventoryReaderTest {
         String named = "masters: [10.0.0.1]\nhttp_proxy: http://proxy.example:3128\n";
         assertThat(inventory(named).proxy().http()).isEqualTo("http://proxy.example:3128");
         assertThat(inventory(named + "use_proxy: 'true'").proxy().isSet()).isTrue();
+        assertThat(inventory(named + "use_proxy: TRUE").proxy().isSet()).isTrue();
         assertThat(inventory(named + "use_proxy: 'false'").proxy()).isEqualTo(Proxy.NONE);
         assertThat(problems("masters: [10.0.0.1]\nuse_proxy: 'true'"))
                 .singleElement()

@@ -53,7 +53,8 @@ final class FieldCheck {
             faults.add(new Fault(
                     path,
                     isShort ? Fault.Type.UNTRANSLATABLE : Fault.Type.MISTYPED,
-                    "got " + shown(value, path) + ", expected " + shape.inWords()));
+                    "got " + shown(value, path) + ", expected " + shape.inWords()
+                            + (isQuoted(value, shape) ? "; remove the quotes" : "")));
         } else if (form instanceof Shape.Struct struct) {
             return object(value, struct, path, isShort);
         } else if (form instanceof Shape.ListOf list) {
@@ -137,6 +138,13 @@ final class FieldCheck {
                 .or(() -> names.stream()
                         .filter(one -> one.length() > 2 && name.startsWith(one))
                         .max(Comparator.comparingInt(String::length)));
+    }
+
+    private static boolean isQuoted(Json value, Shape shape) {
+        return value.text()
+                .filter(text -> text.matches("true|false|(0|[1-9][0-9]{0,11})(\\.[0-9]{1,6})?"))
+                .flatMap(text -> formOf(Json.parse(text), shape))
+                .isPresent();
     }
 
     private static boolean fits(Json value, Shape form) {

@@ -40,6 +40,10 @@ record ShortForm(Draft draft, Member member) {
             "failures", "maxConsecutiveFailures"));
 
     void translate() {
+        Json image = draft.get(at("image"));
+        if (image.text().filter(name -> !name.matches("\\p{Graph}*[\\w}-]")).isPresent()) {
+            draft.refuse(at("image"), "got " + image + ", expected the name of an image, such as nginx:1.27");
+        }
         if (member.kind() == Kind.JOB) {
             refuseBeside(at("image"), at("ucr"));
             draft.put(at("docker", "image"), draft.take(at("image")), at("image"));

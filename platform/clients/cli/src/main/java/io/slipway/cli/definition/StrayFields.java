@@ -103,11 +103,10 @@ public record StrayFields(TranslatedDefinition file, TranslatedDefinition withou
                 String effect =
                         DRASTIC.getOrDefault(field.name(), "apply to %s").replace("%s", member.id());
                 if (DRASTIC.containsKey(field.name()) && !running.apply(member).isMissing()) {
-                    errors.add(
-                            fault(
-                                    field,
-                                    "would " + effect
-                                            + ", but Slipway 0.2.0 ignored this field; remove it, or confirm it once with --strict"));
+                    errors.add(fault(
+                            field,
+                            "would " + effect + ", but Slipway 0.2.0 ignored this field;"
+                                    + " remove it, or confirm it once with --strict"));
                 } else {
                     warnings.add(fault(field, "will " + effect + "; Slipway 0.2.0 ignored this field"));
                 }

@@ -101,17 +101,15 @@ record FileCheck(Context context, Map<String, String> variables, Optional<Cluste
         if (!named && !isObject) {
             return OTHER;
         }
+        boolean isNamedCluster = Path.of(text.name()).endsWith("cluster.yaml");
+        if (isNamedCluster && !isObject) {
+            return cluster(text, findings);
+        }
         List<Finding> warnings = new ArrayList<>();
         Definition definition = filled(text, warnings);
         Set<String> fields = definition.json().fields().keySet();
-        if (!fields.contains("id")
-                && (!Collections.disjoint(fields, OF_CLUSTERS)
-                        || Path.of(text.name()).endsWith("cluster.yaml"))) {
-            findings.addAll(ServiceLoader.load(ClusterFileRules.class)
-                    .findFirst()
-                    .orElseThrow()
-                    .check(text));
-            return "cluster";
+        if (!fields.contains("id") && (!Collections.disjoint(fields, OF_CLUSTERS) || isNamedCluster)) {
+            return cluster(text, findings);
         }
         if (!named && Collections.disjoint(fields, OF_DEFINITIONS)) {
             return OTHER;
@@ -132,6 +130,14 @@ record FileCheck(Context context, Map<String, String> variables, Optional<Cluste
         List<String> lines = Kind.of(definition.json()) == Kind.JOB ? List.of() : text.lines();
         found.stream().filter(one -> !dependsOn(open, one, lines)).forEach(findings::add);
         return Kind.of(definition.json()).noun();
+    }
+
+    private static String cluster(SourceText text, List<Finding> findings) {
+        findings.addAll(ServiceLoader.load(ClusterFileRules.class)
+                .findFirst()
+                .orElseThrow()
+                .check(text));
+        return "cluster";
     }
 
     private static boolean dependsOn(List<String> variables, Finding finding, List<String> lines) {

@@ -76,6 +76,8 @@ class ShortFormTest {
             image: b, ports: [80], hosts: a                      | /ports: a list means
             image: b, hosts: a                                   | /hosts: needs the port
             cmd: serve, ports: {a: 8080}                         | /ports: a program without an image
+            image: "b ", port: 80                                | /image: got "b ", expected the name
+            image: b, port: "80"                                 | /port: got "80", expected a whole number; remove the quotes
             tls: true                                            | /tls: needs hosts
             hosts: "https://a", tls: true                        | /hosts: got "https://a"
             health: {pth: /a}                                    | /health/pth: unknown field; did you mean 'path'?
