@@ -10,6 +10,7 @@ import io.slipway.cli.connection.Context;
 import io.slipway.cli.definition.ClusterCheck;
 import io.slipway.cli.definition.Kind;
 import io.slipway.cli.deploy.Template;
+import io.slipway.compose.file.Notes;
 import io.slipway.compose.file.Project;
 import io.slipway.runtime.text.SourceText;
 import io.slipway.runtime.text.TextException;
@@ -55,8 +56,7 @@ record FileCheck(Context context, Map<String, String> variables, Optional<Cluste
             SourceText text = Definition.text(context, file);
             if (ComposeOptions.isCompose(text)) {
                 kind = "compose";
-                ImportCommand.notes(context, withBase(text, named), variables)
-                        .forEach(note -> findings.add(Finding.parse(file, false, note)));
+                findings.addAll(compose(text, named));
             } else {
                 kind = check(text, named, findings);
             }
@@ -65,6 +65,23 @@ record FileCheck(Context context, Map<String, String> variables, Optional<Cluste
         }
         findings.sort(Comparator.comparing(Finding::file).thenComparingInt(Finding::line));
         return new Result(file, kind, findings.stream().distinct().toList());
+    }
+
+    private List<Finding> compose(SourceText text, boolean named) {
+        Notes notes = Notes.collectingErrors();
+        List<Finding> findings = new ArrayList<>();
+        try {
+            Definition group = ImportCommand.group(context, withBase(text, named), variables, notes);
+            if (notes.errors().isEmpty()) {
+                // The cluster is not asked, because a deployment creates the secrets of the file.
+                findings.addAll(new DefinitionCheck(text.name(), group).run(Optional.empty()));
+            }
+        } catch (CommandException e) {
+            findings.add(Finding.parse(text.name(), true, String.valueOf(e.getMessage())));
+        }
+        notes.errors().forEach(error -> findings.add(Finding.parse(text.name(), true, error)));
+        notes.lines().forEach(note -> findings.add(Finding.parse(text.name(), false, note)));
+        return findings;
     }
 
     /** In a folder with compose.yaml, the other Compose files are taken to override it. */
@@ -84,17 +101,15 @@ record FileCheck(Context context, Map<String, String> variables, Optional<Cluste
         if (!named && !isObject) {
             return OTHER;
         }
+        boolean isNamedCluster = Path.of(text.name()).endsWith("cluster.yaml");
+        if (isNamedCluster && !isObject) {
+            return cluster(text, findings);
+        }
         List<Finding> warnings = new ArrayList<>();
         Definition definition = filled(text, warnings);
         Set<String> fields = definition.json().fields().keySet();
-        if (!fields.contains("id")
-                && (!Collections.disjoint(fields, OF_CLUSTERS)
-                        || Path.of(text.name()).endsWith("cluster.yaml"))) {
-            findings.addAll(ServiceLoader.load(ClusterFileRules.class)
-                    .findFirst()
-                    .orElseThrow()
-                    .check(text));
-            return "cluster";
+        if (!fields.contains("id") && (!Collections.disjoint(fields, OF_CLUSTERS) || isNamedCluster)) {
+            return cluster(text, findings);
         }
         if (!named && Collections.disjoint(fields, OF_DEFINITIONS)) {
             return OTHER;
@@ -115,6 +130,14 @@ record FileCheck(Context context, Map<String, String> variables, Optional<Cluste
         List<String> lines = Kind.of(definition.json()) == Kind.JOB ? List.of() : text.lines();
         found.stream().filter(one -> !dependsOn(open, one, lines)).forEach(findings::add);
         return Kind.of(definition.json()).noun();
+    }
+
+    private static String cluster(SourceText text, List<Finding> findings) {
+        findings.addAll(ServiceLoader.load(ClusterFileRules.class)
+                .findFirst()
+                .orElseThrow()
+                .check(text));
+        return "cluster";
     }
 
     private static boolean dependsOn(List<String> variables, Finding finding, List<String> lines) {
