@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A path with parameters: {@code /v2/apps/{id...}/tasks/{taskId}}. A parameter matches one segment; one that ends in
- * dots matches one or more with their slashes, as many as possible. With a question mark after the dots it may also match
- * none, and {@code **} is such a parameter without a name. {@code a|b} matches either word.
+ * dots matches one or more with their slashes, as many as possible. With a question mark after the dots it may also
+ * match none, and {@code **} is such a parameter without a name. {@code a|b} matches either word.
  *
  * @param text as written
  * @param before the segments before the parameter with dots, or all if there is none

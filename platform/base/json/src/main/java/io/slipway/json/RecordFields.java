@@ -12,12 +12,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /** The fields that records have in JSON, and those in a request that its record lacks. */
 public final class RecordFields {
-    private static final Map<Class<?>, Map<String, RecordComponent>> BY_RECORD = new ConcurrentHashMap<>();
+    private static final ClassValue<Map<String, RecordComponent>> BY_RECORD = new ClassValue<>() {
+        @Override
+        protected Map<String, RecordComponent> computeValue(Class<?> record) {
+            return read(record);
+        }
+    };
 
     /** @param known the fields of the object that it is in */
     public record Unknown(String name, List<String> known) {
@@ -31,7 +35,7 @@ public final class RecordFields {
 
     /** The components of a record by their names in JSON, with those of unwrapped components. */
     public static Map<String, RecordComponent> of(Class<?> record) {
-        return BY_RECORD.computeIfAbsent(record, RecordFields::read);
+        return BY_RECORD.get(record);
     }
 
     private static Map<String, RecordComponent> read(Class<?> record) {

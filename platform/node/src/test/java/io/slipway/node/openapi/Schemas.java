@@ -108,6 +108,8 @@ final class Schemas {
             return shape.startsWith("[") ? list(inner) : map(inner);
         } else if (shape.contains("|")) {
             return Json.object().set("anyOf", Json.array(List.of(shape.split("\\|")), this::of));
+        } else if (shape.equals("Variable")) {
+            return reference(shape, shape, () -> of("text|SecretValue"));
         } else if (Character.isUpperCase(shape.charAt(0))) {
             return reference(RELEASED.getOrDefault(shape, shape), shape, () -> object(shape));
         }

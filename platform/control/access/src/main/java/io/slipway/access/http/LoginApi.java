@@ -38,7 +38,7 @@ final class LoginApi {
                     .by((api, request, path) -> Bodies.guarded(() -> api.byProgram(request))),
             Route.of("listProviders", "GET", "/acs/api/v1/auth/providers", Need.OPEN, "Lists the ways to log in.")
                     .follower(Follower.HERE)
-                    .returns(200, "object")
+                    .returns(200, "dcos-users:object dcos-services:object sso:object")
                     .by((api, request, path) -> done(Bodies.json(200, api.providers()))),
             Route.of("getLoginPage", "GET", "/login", Need.OPEN, "Shows the form to log in with a browser.")
                     .follower(Follower.HERE)

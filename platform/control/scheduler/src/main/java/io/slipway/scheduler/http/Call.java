@@ -1,6 +1,5 @@
 package io.slipway.scheduler.http;
 
-import java.util.List;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
@@ -22,6 +21,7 @@ import io.slipway.marathonapi.MarathonFields;
 import io.slipway.marathonapi.PathId;
 import io.slipway.marathonapi.Timestamps;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 
@@ -72,7 +72,7 @@ record Call(HttpRequest request, PathParameters path) {
     }
 
     /** A response, without Slipway's additions if the client fails on them. */
-HttpResponse.Full json(int status, MarathonFields shape, JsonNode body) {
+    HttpResponse.Full json(int status, MarathonFields shape, JsonNode body) {
         if (client() == Additions.Client.STRICT) {
             List<String> warnings = shape.retainIn(body);
             return Answers.json(status, body).withWarnings(warnings);

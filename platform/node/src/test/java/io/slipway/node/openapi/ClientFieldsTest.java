@@ -1,0 +1,69 @@
+package io.slipway.node.openapi;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.slipway.json.Json;
+import io.slipway.testing.Checkout;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The Java client reads fields by their names, and a wrong name would give an empty text or 0. */
+class ClientFieldsTest {
+    private static final Pattern LOOK_UP = Pattern.compile("\\.(?:get|at)\\(((?:\"\\w+\"(?:, )?)+)\\)");
+
+    @ParameterizedTest
+    @CsvSource({
+        "Accounts, auth users tokens sso audit",
+        "Alerts, alerts",
+        "Backups, backups",
+        "Capacity, capacity",
+        "History, history",
+        "JoinToken JoinTokens, join-tokens revoked-agents",
+        "LogFormat, format",
+        "Logs, logs",
+        "Master Masters, masters format",
+        "Policies PolicyReport, policies",
+        "ProblemReport, problems",
+        "Release Releases, releases",
+        "Secret Secrets, secret",
+        "Team Teams, teams",
+        "Vips, vips",
+        "Volumes, volumes"
+    })
+    void readsOnlyFieldsThatTheRoutesHave(String classes, String tags) throws IOException {
+        JsonNode api = Json.parse(Files.readAllBytes(Checkout.path(OpenApi.FILE)));
+        Set<String> known = new HashSet<>();
+        api.path("paths")
+                .valueStream()
+                .flatMap(JsonNode::valueStream)
+                .filter(operation -> List.of(tags.split(" "))
+                        .contains(operation.at("/tags/0").asText()))
+                .forEach(operation -> collect(api, operation.path("responses"), known));
+        Set<String> read = new TreeSet<>();
+        for (String name : classes.split(" ")) {
+            LOOK_UP.matcher(Files.readString(
+                            Checkout.path("platform/clients/client/src/main/java/io/slipway/client/" + name + ".java")))
+                    .results()
+                    .forEach(found ->
+                            read.addAll(List.of(found.group(1).replace("\"", "").split(", "))));
+        }
+
+        assertThat(read).isNotEmpty().filteredOn(name -> !known.contains(name)).isEmpty();
+    }
+
+    private static void collect(JsonNode api, JsonNode part, Set<String> names) {
+        part.path("properties").fieldNames().forEachRemaining(names::add);
+        if (part.has("$ref") && names.add(part.get("$ref").asText())) {
+            collect(api, api.at(part.get("$ref").asText().substring(1)), names);
+        }
+        part.forEach(inner -> collect(api, inner, names));
+    }
+}
