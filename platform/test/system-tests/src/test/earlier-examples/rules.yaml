@@ -171,7 +171,7 @@ scenes:
 # What differs between two runs of the same programs.
 varying:
   # Ports, clocks, positions in the log, offers that are under way, and what an agent last measured as lendable
-  - { examples: '.', facts: '/(ports?|range/(begin|end)|registered_time|last_index|unchecked\S*|offered\S*|lendable\S*) = ' }
+  - { examples: '.', facts: '/(ports?|range/(begin|end)|registered_time|last_index|term|lag|silent_ms|wants_offers|unchecked\S*|offered\S*|lendable\S*) = ' }
   - { examples: slipway top, facts: 'out: (?!ROLE|FRAMEWORK)|/share = ' }
   - { examples: 'status /greedy|deployment show', facts: 'offers|CPUs free|State:' }
   # Logs, and events that the master collects in the background
