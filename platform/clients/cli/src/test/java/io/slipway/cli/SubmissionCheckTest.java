@@ -148,4 +148,34 @@ class SubmissionCheckTest {
                         + sent.get("keepOldSeconds").number(0))
                 .containsExactly("canary[10, 50]90 60", "canary[5]20 60", "rolling[]90 0");
     }
+
+    @Test
+    void argumentsOfAnUpdateTakeUnits() {
+        CommandRun.withInput(door, "", "app", "update", "/shop/web", "mem=1Gi");
+
+        assertThat(door.asked)
+                .filteredOn(request -> !request.method().equals("GET"))
+                .flatMap(request -> door.bodies(request.method() + " /v2/apps/shop/web"))
+                .containsExactly("{\"mem\":1024}");
+    }
+
+    @Test
+    void swappedLettersInAShortNameDropNothing() {
+        door.on("GET /v2/apps/a", 200, "{\"app\":{\"id\":\"/a\",\"env\":{\"A\":\"b\"}}}");
+
+        assertThat(run("deploy", "{id: a, cmd: serve, evn: {A: b}}").err())
+                .contains("did you mean 'env'", "would lose");
+        assertThat(door.bodies(RELEASES)).isEmpty();
+        assertThat(run("deploy", APP + "relase: {strategy: canary}").err()).contains("did you mean 'release'");
+    }
+
+    @Test
+    void tlsNeedsACertificateAtEdge() {
+        door.on("GET /v2/apps", 200, "{\"apps\":[{\"id\":\"/edge\",\"env\":{\"EDGE_GROUP\":\"external\"}}]}")
+                .on("GET /secrets/v1/secret/default/edge/certificates", 200, "{\"array\":[]}");
+        String file = APP + "hosts: a\ntls: true";
+
+        assertThat(run("deploy --strict", file).err()).contains("/edge has no certificate", "nothing was changed");
+        assertThat(run("deploy", file).err()).contains("/edge has no certificate", "it has arrived");
+    }
 }

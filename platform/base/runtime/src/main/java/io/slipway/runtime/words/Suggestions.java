@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Finds the known word that is most similar to a mistyped one. */
 public final class Suggestions {
@@ -21,22 +22,27 @@ public final class Suggestions {
                 .min(Comparator.comparingInt(one -> distance(lower, one)));
     }
 
-    /** The number of inserted, deleted or replaced letters (Levenshtein distance). */
+    /** The number of inserted, deleted or replaced letters, and of swapped neighbours. */
     private static int distance(String word, String known) {
         String other = known.toLowerCase(Locale.ROOT);
-        int[] row = new int[other.length() + 1];
-        for (int j = 0; j < row.length; j++) {
-            row[j] = j;
-        }
+        int[] twoAbove = new int[other.length() + 1];
+        int[] above = IntStream.rangeClosed(0, other.length()).toArray();
         for (int i = 1; i <= word.length(); i++) {
-            int diagonal = row[0];
+            int[] row = new int[above.length];
             row[0] = i;
             for (int j = 1; j < row.length; j++) {
-                int exchange = diagonal + (word.charAt(i - 1) == other.charAt(j - 1) ? 0 : 1);
-                diagonal = row[j];
-                row[j] = Math.min(exchange, 1 + Math.min(row[j], row[j - 1]));
+                int exchange = above[j - 1] + (word.charAt(i - 1) == other.charAt(j - 1) ? 0 : 1);
+                row[j] = Math.min(exchange, 1 + Math.min(above[j], row[j - 1]));
+                if (i > 1
+                        && j > 1
+                        && word.charAt(i - 1) == other.charAt(j - 2)
+                        && word.charAt(i - 2) == other.charAt(j - 1)) {
+                    row[j] = Math.min(row[j], twoAbove[j - 2] + 1);
+                }
             }
+            twoAbove = above;
+            above = row;
         }
-        return row[other.length()];
+        return above[other.length()];
     }
 }

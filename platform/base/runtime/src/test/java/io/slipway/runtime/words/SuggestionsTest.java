@@ -15,6 +15,7 @@ class SuggestionsTest {
         "instanecs, instances",
         "INSTANCE, instances",
         "mum, mem",
+        "mme, mem",
         "folder, data-folder",
         "jenkins, jenkins-agents",
         "max, ",

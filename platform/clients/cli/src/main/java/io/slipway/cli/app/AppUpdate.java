@@ -59,6 +59,11 @@ public final class AppUpdate extends ChangeCommand {
         Definition written = source == null ? null : Definition.read(context(), source);
         Json changes = written == null ? Definition.fields(fields) : written.json();
         Deployed found = Deployed.get(client(), noun(), id);
+        if (written == null && !(found instanceof PodWorkload)) {
+            changes = strict.check(context(), client())
+                    .updating(new Definition(changes, path -> "the arguments"), Kind.APP, found.id())
+                    .json();
+        }
         Change change = written == null
                 ? found.update(changes, force)
                 : strict.check(context(), client())

@@ -12,6 +12,7 @@ import io.slipway.cli.definition.TranslatedDefinition;
 import io.slipway.cli.terminal.Format;
 import io.slipway.client.SlipwayClient;
 import io.slipway.client.json.Json;
+import io.slipway.marathonapi.catalogue.Field;
 import io.slipway.runtime.text.EscapedText;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -87,7 +88,14 @@ public record SubmissionCheck(Context context, SlipwayClient client, boolean str
                             "the definition has " + Format.count(faults.size(), "error") + ", and nothing was changed:",
                             "")));
         }
-        verdict.warnings().forEach(fault -> context.terminal().note("slipway: warning: " + placed.apply(fault)));
+        List<Fault> warnings = new ArrayList<>(verdict.warnings());
+        if (!strict) {
+            warnings.addAll(new ClusterCheck(client).missingCertificates(translated));
+            translated.faults().stream()
+                    .filter(SubmissionCheck::meansShortField)
+                    .forEach(warnings::add);
+        }
+        warnings.forEach(fault -> context.terminal().note("slipway: warning: " + placed.apply(fault)));
         return translated;
     }
 
@@ -100,5 +108,14 @@ public record SubmissionCheck(Context context, SlipwayClient client, boolean str
             context.terminal().note("slipway: warning: " + text);
         }
         return file.as(translated);
+    }
+
+    /** The cluster does not know the short form, so its warning has no suggestion. */
+    private static boolean meansShortField(Fault fault) {
+        return fault.nearest()
+                        .map(Kind.APP.shape().fields()::get)
+                        .filter(field -> field.use() == Field.Use.SHORT)
+                        .isPresent()
+                && fault.path().steps().size() == 1;
     }
 }

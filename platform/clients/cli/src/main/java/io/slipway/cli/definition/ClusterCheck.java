@@ -48,7 +48,49 @@ public record ClusterCheck(SlipwayClient client) {
                 }
             });
         }
+        faults.addAll(missingCertificates(translated));
         return faults;
+    }
+
+    /** Where {@code tls} would send visitors to a closed port. Edge itself reports a certificate for other hosts. */
+    public List<Fault> missingCertificates(TranslatedDefinition translated) {
+        List<Fault> faults = new ArrayList<>();
+        for (Member member : translated.members()) {
+            FieldPath tls = member.path().below("tls");
+            Json labels = member.path().below("labels").in(translated.json());
+            if (translated.origins().containsValue(tls)
+                    && tls.in(translated.written()).flag(false)) {
+                List<String> groups = List.of(labels.get("HAPROXY_0_GROUP")
+                        .text(labels.get("HAPROXY_GROUP").text(""))
+                        .split("[, ]+"));
+                edges().stream()
+                        .filter(edge -> groups.contains(
+                                        edge.json().at("env", "EDGE_GROUP").text(""))
+                                && lacksTls(edge))
+                        .forEach(edge -> faults.add(fault(
+                                translated,
+                                tls,
+                                edge.id()
+                                        + " has no certificate, so the hosts would be unreachable; store one as a secret below "
+                                        + certificates(edge) + ", or set its option tls.acme-directory")));
+            }
+        }
+        return faults;
+    }
+
+    private List<App> edges() {
+        return client.apps().withLabels("DCOS_PACKAGE_NAME==edge");
+    }
+
+    /** A trusted proxy in front of it may end TLS. */
+    private boolean lacksTls(App edge) {
+        return Stream.of("EDGE_ACME_DIRECTORY", "EDGE_TRUSTED_PROXIES")
+                        .allMatch(name -> edge.json().at("env", name).text("").isEmpty())
+                && client.secrets().list(certificates(edge)).isEmpty();
+    }
+
+    private static String certificates(App edge) {
+        return edge.id().substring(1) + "/certificates";
     }
 
     private static Fault fault(TranslatedDefinition translated, FieldPath path, String text) {
@@ -71,7 +113,7 @@ public record ClusterCheck(SlipwayClient client) {
 
     /** A developer may not see edge, and a foreign load balancer is not known. Then only a near miss counts. */
     private Optional<String> checkGroups(String groups) {
-        List<String> seen = client.apps().withLabels("DCOS_PACKAGE_NAME==edge").stream()
+        List<String> seen = edges().stream()
                 .flatMap(edge -> edge.json().at("env", "EDGE_GROUP").text().stream())
                 .toList();
         List<String> known = seen.isEmpty() ? List.of("external", "internal") : seen;

@@ -23,7 +23,19 @@ final class FieldCheck {
     private static final int SHOWN_MAX = 40;
 
     /** Names of other systems. */
-    private static final Map<String, String> FOREIGN = Map.of("replicas", "instances", "command", "cmd");
+    private static final Map<String, String> FOREIGN = Map.of(
+            "replicas",
+            "instances",
+            "command",
+            "cmd",
+            "ssl",
+            "tls",
+            "https",
+            "tls",
+            "hostnames",
+            "hosts",
+            "domains",
+            "hosts");
 
     private static final Set<String> PORTS = Set.of("Port", "PortMapping", "Endpoint");
     private static final Set<String> WORKLOADS = Set.of("App", "Pod", "Job");

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Translates the short fields of one app, pod or job into those of the API. */
@@ -136,6 +137,10 @@ record ShortForm(Draft draft, Member member) {
             ports(draft.take(at("ports")).fields(), at("ports"));
         } else if (!one.isMissing()) {
             ports(Map.of("", one), at("port"));
+            if (one.number(0) != 0) {
+                // Many images listen at $PORT, which would otherwise be the port of the host.
+                draft.suggest(at("env", "PORT"), Json.of(String.valueOf(one.number(0))), at("port"));
+            }
         }
     }
 
@@ -244,6 +249,7 @@ record ShortForm(Draft draft, Member member) {
         Json hosts = draft.take(at("hosts"));
         if (!hosts.isMissing() && !asLabel(hosts).isBlank()) {
             requirePort(at("hosts"));
+            exposeFirstPort();
             label("HAPROXY_0_VHOST", hosts, at("hosts"));
             if (!draft.has(at("labels", "HAPROXY_GROUP"))) {
                 draft.suggest(at("labels", "HAPROXY_0_PORT"), Json.of("0"), at("hosts"));
@@ -255,6 +261,22 @@ record ShortForm(Draft draft, Member member) {
             label("HAPROXY_0_REDIRECT_TO_HTTPS", tls, at("tls"));
         } else if (tls.flag(false) && !draft.isFaulty(at("hosts"))) {
             draft.refuse(at("tls"), "needs hosts, such as 'hosts: [shop.example.com]'");
+        }
+    }
+
+    /** Edge connects to a port of the host. Only apps on the bridge or the host's network get one by default. */
+    private void exposeFirstPort() {
+        if (member.kind() == Kind.POD) {
+            IntStream.range(0, draft.get(at("containers")).items().size())
+                    .mapToObj(i -> at("containers", i, "endpoints", 0))
+                    .filter(draft::has)
+                    .findFirst()
+                    .ifPresentOrElse(
+                            endpoint -> draft.suggest(endpoint.below("hostPort"), Json.of(0), at("hosts")),
+                            () -> draft.refuse(at("hosts"), "needs a container with an entry in endpoints"));
+        } else if (draft.get(at("networks", 0, "mode")).text("").equalsIgnoreCase("container")
+                && draft.has(at("container", "portMappings", 0))) {
+            draft.suggest(at("container", "portMappings", 0, "hostPort"), Json.of(0), at("hosts"));
         }
     }
 

@@ -23,7 +23,7 @@ public final class Amounts {
     private static final String NONE = "none";
 
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,9}(\\.[0-9]{1,3})?");
-    private static final Pattern SIZE = Pattern.compile("([0-9]{1,9}(?:\\.[0-9]{1,3})?)([mgt])(?:i?b)?");
+    private static final Pattern SIZE = Pattern.compile("([0-9]{1,9}(?:\\.[0-9]{1,3})?)([mgt])i?b?");
     private static final Map<String, BigDecimal> UNITS =
             Map.of("m", BigDecimal.ONE, "g", BigDecimal.valueOf(1024), "t", BigDecimal.valueOf(1024 * 1024));
 

@@ -40,7 +40,7 @@ record FileCheck(Context context, Map<String, String> variables, Optional<Cluste
 
     private static final Set<String> OF_CLUSTERS =
             Set.of("masters", "master_list", "cluster-name", "public-agents", "ssh-user");
-    private static final Set<String> OF_DEFINITIONS = Set.of("id", "cmd", "cpus", "mem", "instances");
+    private static final Set<String> OF_DEFINITIONS = Set.of("id", "Id", "ID", "cmd", "cpus", "mem", "instances");
 
     /** Builds set them. */
     private static final Set<String> OF_BUILDS = Set.of("GIT_COMMIT", "BUILD_URL", "ARTIFACT_SHA256");

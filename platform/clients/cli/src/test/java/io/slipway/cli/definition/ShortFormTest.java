@@ -121,4 +121,22 @@ class ShortFormTest {
             }
         }
     }
+
+    @Test
+    void edgeReachesThePortOfTheHostsAndTheImageLearnsIt() {
+        assertThat(read("hosts: a, containers: [{name: a}, {name: b, endpoints: [{name: http, containerPort: 80}]}]")
+                        .json()
+                        .toString())
+                .contains("\"hostPort\":0");
+        assertThat(read("hosts: a, image: b, port: 80, networks: [{mode: container, name: n}]")
+                        .json()
+                        .toString())
+                .contains("\"hostPort\":0", "\"PORT\":\"80\"");
+        assertThat(read("hosts: a, containers: [{name: a}]").isTranslated()).isFalse();
+        assertThat(read("image: b, port: 80, env: {PORT: ':80'}")
+                        .json()
+                        .at("env", "PORT")
+                        .text())
+                .contains(":80");
+    }
 }
