@@ -35,6 +35,7 @@ final class Edge {
     private final RoutePlanner planner;
     private volatile Routes routes;
     private volatile List<String> ownFaults = List.of();
+    private volatile Map<String, String> uncertified = Map.of();
     private boolean hasApps;
     private @Nullable String thumbprint;
     private List<String> ofAcme = List.of();
@@ -97,6 +98,7 @@ final class Edge {
     /** All that it cannot do, each with the id of the app that it concerns; empty if it concerns none. */
     Map<String, String> faults() {
         Map<String, String> all = new TreeMap<>(routes.faults());
+        all.putAll(uncertified);
         ownFaults.forEach(fault -> all.put(fault, ""));
         return all;
     }
@@ -137,6 +139,30 @@ final class Edge {
                 .filter(problem -> !state.problems().contains(problem))
                 .forEach(problem -> LOG.warn("{}", problem));
         ownFaults = List.copyOf(problems.subList(routes.faults().size(), problems.size()));
+        // ACME reports its own failures, and a trusted proxy may end TLS.
+        uncertified =
+                thumbprint.isEmpty() && ports.settings().proxies().trusted().isEmpty()
+                        ? redirectsWithoutCertificate()
+                        : Map.of();
+        problems.addAll(uncertified.keySet());
         state = new State(serves, routes.all(), certificates.all(), problems);
+    }
+
+    private Map<String, String> redirectsWithoutCertificate() {
+        Map<String, String> faults = new TreeMap<>();
+        List<Certificate> present = certificates.all();
+        for (Route route : routes.all()) {
+            String app = route.service().startsWith("/") ? route.service() : ""; // a deployment group has several
+
+            route.rules().stream()
+                    .map(Route.Rule::host)
+                    .filter(host ->
+                            route.options().toHttps() && present.stream().noneMatch(one -> one.covers(host)))
+                    .forEach(host -> faults.put(
+                            host + " redirects to HTTPS, but has no certificate; store one in edge's secrets below "
+                                    + Certificates.FOLDER + ", or set its option tls.acme-directory",
+                            app));
+        }
+        return faults;
     }
 }

@@ -141,7 +141,7 @@ class EdgeTest {
 
     private void route(App... apps) throws InterruptedException {
         edge.takeApps(List.of(apps));
-        assertThat(edge.state().problems()).isEmpty();
+        assertThat(edge.state().problems()).allMatch(problem -> problem.contains("redirects to HTTPS"));
     }
 
     private static String get(int port, String host, String path, String... headers) throws IOException {
@@ -681,5 +681,15 @@ class EdgeTest {
         Await.until("the failed check", () -> states().equals(List.of("tls-failed")));
         assertThat(get(http, "known.example", "/foreign")).startsWith("HTTP/1.1 503");
         assertThat(get(http, "known.example", "/misnamed")).startsWith("HTTP/1.1 503");
+    }
+
+    @Test
+    void reportsARedirectToHttpsWithoutACertificate() throws IOException, InterruptedException {
+        route(app("/safe", "VHOST=safe.example;REDIRECT_TO_HTTPS=true"), app("/web", "VHOST=www.example"));
+        edge.takeCertificates(Map.of(), "", List.of());
+        assertThat(edge.faults().values()).containsExactly("/safe");
+
+        edge.takeCertificates(Map.of(), "acme", List.of());
+        assertThat(edge.faults()).isEmpty();
     }
 }

@@ -45,7 +45,8 @@ public record Certificate(String secret, String file, List<String> names, Instan
                 certificate.getNotAfter().toInstant());
     }
 
-    boolean covers(String host) {
+    /** Whether it is valid for this host. */
+    public boolean covers(String host) {
         return names.contains(host) || names.contains(host.replaceFirst("^[^.]+", "*"));
     }
 
