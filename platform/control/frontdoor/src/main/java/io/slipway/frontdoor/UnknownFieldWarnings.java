@@ -5,35 +5,57 @@ import io.slipway.http.HttpHandler;
 import io.slipway.http.HttpRequest;
 import io.slipway.http.HttpResponse;
 import io.slipway.http.ParsedBody;
+import io.slipway.http.paths.Parameter;
 import io.slipway.http.paths.PathTable;
+import io.slipway.http.paths.Route;
 import io.slipway.json.Json;
 import io.slipway.json.JsonException;
 import io.slipway.json.RecordFields;
 import io.slipway.runtime.words.Suggestions;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Warns of the fields in an accepted request that the record of its route does not have. Thread-safe. */
+/**
+ * Warns of the fields in an accepted request that the record of its route does not have, and of misspelt parameters of
+ * a change. Thread-safe.
+ */
 public record UnknownFieldWarnings(PathTable paths, HttpHandler inside) implements HttpHandler {
     private static final int WARNINGS_MAX = 10;
     private static final int NAME_MAX = 60;
 
     @Override
     public CompletionStage<? extends HttpResponse> handle(HttpRequest received) {
-        // A secret can be sent as it is, and its content must not appear in a warning.
-        boolean raw = received.headers().first("Content-Type").orElse("").startsWith("application/octet-stream");
-        Class<?> record = raw || received.body().length == 0
-                ? null
-                : paths.match(received).route().request().type();
-        if (record == null) {
+        if (received.method().equals("GET")) {
             return inside.handle(received);
         }
         HttpRequest request = ParsedBody.shared(received);
-        List<String> warnings = warnings(request, record);
-        return inside.handle(request)
-                .thenApply(answer -> answer instanceof HttpResponse.Full full && full.status() < 300
-                        ? full.withWarnings(warnings)
-                        : answer);
+        Route route = paths.match(request).route();
+        List<String> warnings = new ArrayList<>();
+        // Marathon's clients send parameters such as force everywhere, so only a near miss counts.
+        List<String> known = route.query().stream().map(Parameter::name).toList();
+        for (String name : request.query().values().keySet()) {
+            String meant =
+                    known.contains(name) ? "" : Suggestions.nearest(name, known).orElse("");
+            if (meant.equals("dryRun") && request.query().flag(name, false)) {
+                return CompletableFuture.completedStage(HttpResponse.message(
+                        400, "the parameter '" + name + "' is unknown; did you mean 'dryRun'? Nothing was changed."));
+            } else if (!meant.isEmpty() && warnings.size() < WARNINGS_MAX) {
+                warnings.add("the parameter '" + name + "' is unknown and was ignored; did you mean '" + meant + "'?");
+            }
+        }
+        // A secret can be sent as it is, and its content must not appear in a warning.
+        boolean raw = request.headers().first("Content-Type").orElse("").startsWith("application/octet-stream");
+        if (!raw && route.request().type() != null) {
+            warnings.addAll(warnings(request, route.request().type()));
+        }
+        return warnings.isEmpty()
+                ? inside.handle(request)
+                : inside.handle(request)
+                        .thenApply(answer -> answer instanceof HttpResponse.Full full && full.status() < 300
+                                ? full.withWarnings(warnings)
+                                : answer);
     }
 
     private static List<String> warnings(HttpRequest request, Class<?> record) {

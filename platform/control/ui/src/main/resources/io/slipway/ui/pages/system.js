@@ -83,7 +83,7 @@ function Cluster() {
           ['Backup', may.administer() && html`
             <a href="/system/v1/backup" download="slipway.backup">Download the state</a>
             <small>It has keys and secrets, and not the data of services.</small>`],
-          ['APIs', html`<a href="/help">Marathon</a>, <a href="/mesos/state">Mesos</a>, <a href="/metrics">metrics</a>`],
+          ['APIs', html`<a href="/help">Slipway and Marathon</a>, <a href="/mesos/state">Mesos</a>, <a href="/metrics">metrics</a>`],
         ]} />
       <//>
     </div>
