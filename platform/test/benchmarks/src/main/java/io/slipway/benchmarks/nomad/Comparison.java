@@ -15,20 +15,34 @@ import java.util.stream.Collectors;
 
 /**
  * Slipway and Nomad take turns at a {@link Round}, and at being the first. The results are medians of the rounds.
+ * The {@link Writes} follow; with {@code --writes} only they are measured.
  *
- * <p>Arguments: {@code [--json] [rounds (3)] [tasks (100)]}; environment: {@code SLIPWAY_ROOT}, the checkout.
+ * <p>Arguments: {@code [--json] [--writes] [rounds (3)] [tasks (100)]}; environment: {@code SLIPWAY_ROOT}, the checkout.
  */
 public final class Comparison {
     private Comparison() {}
 
     /** Runs it. After a failure the folder with the output of the servers stays. */
     public static void main(String[] arguments) throws IOException, InterruptedException {
-        Arguments given = Arguments.of(arguments, 3, 100);
+        List<String> words = new ArrayList<>(List.of(arguments));
+        boolean onlyWrites = words.remove("--writes");
+        Arguments given = Arguments.of(words.toArray(String[]::new), 3, 100);
         // A distribution, as users have it: the launcher of a checkout looks for changed sources at each start.
         Path launcher = Path.of(System.getenv("SLIPWAY_ROOT"), "distribution/target/builds/current/bin/slipway");
         List<Contender> contenders = List.of(new Slipway(launcher.toString()), new Nomad());
-        List<List<Map<Figure, Double>>> rounds = List.of(new ArrayList<>(), new ArrayList<>());
         Path folder = Files.createTempDirectory("slipway-benchmark");
+        if (!onlyWrites) {
+            compareRounds(contenders, folder, given);
+        }
+        new Writes(contenders).run(folder.resolve("writes")).forEach(result -> result.print(given.json()));
+        unmountBelow(folder);
+        FileTree.delete(folder);
+    }
+
+    private static void compareRounds(List<Contender> contenders, Path folder, Arguments given)
+            throws IOException, InterruptedException {
+        List<List<Map<Figure, Double>>> rounds = List.of(new ArrayList<>(), new ArrayList<>());
+
         for (int round = 0; round < given.number(0); round++) {
             for (int which : List.of(round % 2, 1 - round % 2)) {
                 Contender contender = contenders.get(which);
@@ -42,8 +56,6 @@ public final class Comparison {
             new Result(name(figure), median(rounds.get(0), figure), figure.unit, "Nomad", median(rounds.get(1), figure))
                     .print(given.json());
         }
-        unmountBelow(folder);
-        FileTree.delete(folder);
     }
 
     /** Nomad leaves a file system for the secrets of each task. */

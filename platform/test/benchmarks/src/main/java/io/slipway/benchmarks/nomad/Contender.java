@@ -14,8 +14,8 @@ interface Contender {
     /** The command for a server and an agent in one process, with its state in the folder. */
     List<String> single(Path folder) throws IOException;
 
-    /** The command for one of three servers. */
-    List<String> server(Path folder, int node) throws IOException;
+    /** The command for one server of a cluster that has one or three. */
+    List<String> server(Path folder, int node, int servers) throws IOException;
 
     /** Whether the single node can run tasks. */
     boolean isReady() throws IOException;

@@ -85,9 +85,9 @@ final class Nomad implements Contender {
     }
 
     @Override
-    public List<String> server(Path folder, int node) throws IOException {
-        String peers = "\"127.0.0.1:4840\", \"127.0.0.1:4841\", \"127.0.0.1:4842\"";
-        return agent(folder, AGENT.formatted(node, folder.resolve("data"), 3, peers));
+    public List<String> server(Path folder, int node, int servers) throws IOException {
+        String peers = servers == 1 ? "" : "\"127.0.0.1:4840\", \"127.0.0.1:4841\", \"127.0.0.1:4842\"";
+        return agent(folder, AGENT.formatted(node, folder.resolve("data"), servers, peers));
     }
 
     private static List<String> agent(Path folder, String settings) throws IOException {

@@ -144,7 +144,7 @@ final class Round {
         List<Process> servers = new ArrayList<>();
         for (int node = 0; node < 3; node++) {
             Path own = Files.createDirectories(folder.resolve("server" + node));
-            servers.add(machine.start(contender.server(own, node), own.resolve("output")));
+            servers.add(machine.start(contender.server(own, node, 3), own.resolve("output")));
         }
         await("a leader", SELDOM, () -> contender.leader(0) == contender.leader(1));
         for (int node = 0; node < 3; node++) {

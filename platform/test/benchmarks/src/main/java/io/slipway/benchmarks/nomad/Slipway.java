@@ -15,11 +15,13 @@ record Slipway(String launcher) implements Contender {
             home = %s
             port = %d
             member-id = m%d
-            members = m0@127.0.0.1:7170,m1@127.0.0.1:7171,m2@127.0.0.1:7172
+            members = %s
             join-token = only-for-this-benchmark
             dns = false
             vips = off
             """;
+
+    private static final List<String> MEMBERS = List.of("m0@127.0.0.1:7170", "m1@127.0.0.1:7171", "m2@127.0.0.1:7172");
 
     private static Endpoint at(int node) {
         return new Endpoint(7070 + node);
@@ -36,8 +38,9 @@ record Slipway(String launcher) implements Contender {
     }
 
     @Override
-    public List<String> server(Path folder, int node) throws IOException {
-        String settings = MASTER.formatted(folder.resolve("home"), at(node).port(), node);
+    public List<String> server(Path folder, int node, int servers) throws IOException {
+        String settings = MASTER.formatted(
+                folder.resolve("home"), at(node).port(), node, String.join(",", MEMBERS.subList(0, servers)));
         Path file = Files.writeString(folder.resolve("master.conf"), settings);
         return List.of(launcher, "master", "--config", file.toString());
     }
